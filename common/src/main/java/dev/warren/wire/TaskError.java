@@ -23,10 +23,13 @@ public record TaskError(
   /** The type of the error of a stored chunk that has ended early, with no item at fault. */
   public static final String CHUNK_FULL = "ChunkFull";
 
+  /**
+   * As {@link #CHUNK_FULL}, but the next batch has failed as a whole, and must run item by item.
+   */
+  public static final String BATCH_SPLIT = "BatchSplit";
+
   /** The type of the error of a task whose arguments a payload codec cannot decode. */
   public static final String NOT_DECODABLE = "PayloadNotDecodable";
-
-  private static final String ENDS_CHUNK = "; the rest of its chunk fails with it";
 
   /** Creates an error with the same name in Python. */
   public TaskError(String type, String message, @Nullable String trace) {
@@ -36,13 +39,8 @@ public record TaskError(
   /** The type in the notice that a worker has put a task off, without running it. */
   public static final String DEFERRED = "Deferred";
 
-  /** Returns this error as one that fails all unfinished items of a stored chunk. */
-  public TaskError endingChunk() {
-    return new TaskError(type, message + ENDS_CHUNK, trace);
-  }
-
-  /** Returns whether this error comes from {@link #endingChunk}. */
-  public boolean endsChunk() {
-    return message.endsWith(ENDS_CHUNK);
+  /** Returns whether this error only asks a store to send the remaining items of a chunk. */
+  public boolean continuesChunk() {
+    return type.equals(CHUNK_FULL) || type.equals(BATCH_SPLIT);
   }
 }

@@ -54,6 +54,9 @@ public final class CustomHeaders {
   public static final String LIFE = "warren_life";
   public static final String SNOOZES = "warren_snoozes";
 
+  /** Marks a chunk whose first batch runs item by item. */
+  public static final String SPLIT_BATCH = "warren_split";
+
   private static final Set<String> READABLE =
       Set.of(
           SCHEDULE,
@@ -63,7 +66,8 @@ public final class CustomHeaders {
           EARLIER_ATTEMPTS,
           ITEM_PLACE,
           LIFE,
-          SNOOZES);
+          SNOOZES,
+          SPLIT_BATCH);
 
   /** Headers by which the broker sends copies of a message to other queues. */
   private static final Set<String> ROUTING = Set.of("CC", "BCC");

@@ -1,5 +1,6 @@
 package dev.warren.engine.task;
 
+import dev.warren.wire.StuckBatch;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import java.time.Instant;
@@ -8,6 +9,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Applies the replies to a part of a group; {@link TaskStateMachine} has the common rules. Pure
@@ -70,8 +73,11 @@ public final class PartStateMachine {
       reached = part.withOutcomes(before.size(), 0);
       draft.part = reached;
     }
-    if (moved && TaskStateMachine.has(update, TaskError.CHUNK_FULL)) {
+    if (moved && update.error() != null && update.error().continuesChunk()) {
       goOn(draft, now, mayRunAgain);
+      if (mayRunAgain && TaskStateMachine.has(update, TaskError.BATCH_SPLIT)) {
+        draft.error = brief(update.error(), 1); // the next message passes it on
+      }
       return draft.done();
     }
     int retries = moved ? 0 : task.retries(); // I3
@@ -83,8 +89,8 @@ public final class PartStateMachine {
       TaskStateMachine.retry(draft, update, retries, now, jitter);
       return draft.done();
     }
-    boolean failsRest = before == null || (update.error() != null && update.error().endsChunk());
-    int items = failsRest ? reached.left() : 1;
+    int together = Math.max(1, note(update).path(StuckBatch.SIZE).asInt(1));
+    int items = before == null ? reached.left() : Math.min(together, reached.left());
     fail(draft, reached, brief(update.error(), items), items);
     goOn(draft, now, mayRunAgain);
     return draft.done();
@@ -150,8 +156,16 @@ public final class PartStateMachine {
 
   /** The values of the items before the failed one; null if the reply does not have them. */
   private static @Nullable List<String> valuesBefore(GroupPart part, TaskUpdate update) {
-    List<String> values = part.left() == 1 ? null : ItemOutcomes.elements(update.result());
+    JsonNode beforeStuck = note(update).get(StuckBatch.VALUES);
+    String json = beforeStuck == null ? update.result() : ExactJson.write(beforeStuck);
+    List<String> values = part.left() == 1 ? null : ItemOutcomes.elements(json);
     return values == null || values.size() >= part.left() ? null : values;
+  }
+
+  /** Returns the partial result of a failure if it is an object, and else a missing node. */
+  private static JsonNode note(TaskUpdate update) {
+    String json = update.result();
+    return json != null && json.startsWith("{") ? ExactJson.read(json) : MissingNode.getInstance();
   }
 
   private static void fail(TaskBuilder draft, GroupPart part, TaskError error, int items) {

@@ -50,24 +50,12 @@ class PartStateMachineTest {
   }
 
   @Test
-  void anErrorThatEndsTheChunkKeepsTheValuesBeforeIt() {
-    TaskUpdate stuck =
-        new TaskUpdate(
-            ID,
-            0,
-            TaskStatus.FAILURE,
-            "[1]",
-            ERROR.endingChunk(),
-            "w",
-            1,
-            null,
-            null,
-            TaskUpdate.Extras.NONE);
+  void aStuckBatchFailsItsOwnItemsAndTheOthersGoOn() {
+    StoredTask rest = after(part(5, 0), 0, TaskStatus.FAILURE, "{\"values\":[1.10],\"stuck\":2}");
 
-    StoredTask done = TaskStateMachine.after(part(4, 0), stuck, NOW, () -> 0.5);
-
-    assertThat(done.part()).isEqualTo(new GroupPart(ID, 0, 4, 4, 3, 0, false));
-    assertThat(done.result()).startsWith("[{\"v\":1},");
+    assertThat(rest.part()).isEqualTo(new GroupPart(ID, 0, 5, 3, 2, 1, false));
+    assertThat(rest.state()).isEqualTo(TaskState.QUEUED);
+    assertThat(rest.result()).startsWith("[{\"v\":1.10},");
   }
 
   @Test

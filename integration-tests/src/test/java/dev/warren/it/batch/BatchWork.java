@@ -14,6 +14,7 @@ import dev.warren.worker.RetryLater;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,6 +37,7 @@ public class BatchWork {
   static final TaskRef<String> APART = TaskRef.of("b.apart", String.class);
   static final TaskRef<String> NOTED = TaskRef.of("b.noted", String.class);
 
+  static final TaskRef<String> NOTED_BATCH = TaskRef.of("b.notedBatch", String.class);
   static final TaskRef<String> PATIENT = TaskRef.of("b.patient", String.class);
   static final TaskRef<String> TAGGED = TaskRef.of("b.tagged", String.class);
   static final TaskRef<String> TENANT = TaskRef.of("b.tenant", String.class);
@@ -72,6 +74,7 @@ public class BatchWork {
         case "halt" -> Runtime.getRuntime().halt(9);
         case "hold" -> RELEASE.acquire();
         case "stuck" -> UNSTUCK.join();
+        case "frozen" -> RELEASE.acquireUninterruptibly();
         case "busy" -> throw RetryLater.after(Duration.ZERO);
         case "deaf" -> {
           try {
@@ -115,6 +118,16 @@ public class BatchWork {
       Runtime.getRuntime().halt(9);
     }
     return item;
+  }
+
+  /** Notes each batch in the file that its items name before their last slash. */
+  @Task(value = "b.notedBatch", isolation = Isolation.PROCESS)
+  @Batch(size = 2)
+  public List<String> notedBatch(List<String> paths, BatchContext batch) throws Exception {
+    List<String> items =
+        paths.stream().map(path -> Path.of(path).getFileName().toString()).toList();
+    Journal.at(Path.of(paths.get(0)).getParent().toString()).note(String.join("+", items));
+    return small(items, batch);
   }
 
   @Task("b.patient")

@@ -284,8 +284,26 @@ class StoredMapTest {
           .containsExactly("a", "WorkerLostError", "b");
       assertThat(journal.begun()).containsOnlyOnce("a", "b");
 
-      assertThat(ends(tasks.map(BatchWork.APART.with().onQueue("deployed"), items, 3)))
-          .containsExactly("A1", "WorkerLostError", "B1");
+      Journal batches = Journal.at(folder + "/batches");
+      List<String> paths =
+          Stream.of("a", "b", "halt", "c", "d").map(item -> batches.file() + "/" + item).toList();
+      assertThat(ends(tasks.map(BatchWork.NOTED_BATCH.with().onQueue("deployed"), paths, 5)))
+          .containsExactly("A", "B", "WorkerLostError", "C", "D");
+      assertThat(batches.begun()).containsExactly("a+b", "halt+c", "halt", "halt", "c+d");
+    }
+  }
+
+  @Test
+  void aStuckBatchFailsWithoutARetryAndTheRestOfItsChunkGoesOn() throws Exception {
+    List<String> items = List.of("frozen", "a", "b", "c", "d", "e");
+    String late = "TimeLimitExceeded";
+    try {
+      assertThat(ends(tasks.map(SMALL.with().timeLimit(Duration.ofSeconds(2)), items, 6)))
+          .containsExactly(late, late, late, late, "D", "E");
+      assertThat(RUNS).containsExactly(items.subList(0, 4), items.subList(4, 6));
+    } finally {
+      BatchWork.RELEASE.release();
+      Deadline.await("the batch ends", Deadline.TASK, () -> !BatchWork.RELEASE.hasQueuedThreads());
     }
   }
 

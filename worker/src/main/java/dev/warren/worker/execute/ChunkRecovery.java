@@ -1,14 +1,20 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.StuckBatch;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.celery.CustomHeaders;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,41 +26,36 @@ import org.slf4j.LoggerFactory;
  * @param executor runs a message, and tells its second argument if the thread is stuck
  */
 @NullMarked
-record ChunkRecovery(
+public record ChunkRecovery(
     StepRun steps,
     BooleanSupplier revoked,
     BiFunction<TaskMessage, Consumer<Outcome>, Outcome> executor) {
   private static final Logger log = LoggerFactory.getLogger(ChunkRecovery.class);
 
+  private static final TaskError SPLIT =
+      new TaskError(TaskError.BATCH_SPLIT, "its next batch runs again, item by item", null);
+
   Outcome runItems(TaskMessage chunk, Consumer<Outcome> stuck) {
-    return withFinishedItems(
-        chunk, executor.apply(chunk, early -> stuck.accept(withFinishedItems(chunk, early))));
+    Outcome outcome = executor.apply(chunk, early -> stuck.accept(withStuckItems(chunk, early)));
+    return withFinishedItems(steps, chunk, outcome);
   }
 
-  /**
-   * Any item of a batch may be at fault, so one fails only if it has run first and alone. {@link
-   * MapTask} splits the first batch of a chunk that has a lost attempt. A stuck batch fails the
-   * rest of the chunk, because its items would otherwise run twice at once.
-   */
-  Outcome runBatches(TaskMessage chunk, Consumer<Outcome> stuck) {
+  /** Any item of a batch may be at fault, so one fails only if it has run first and alone. */
+  Outcome runBatches(TaskMessage chunk, int size, Consumer<Outcome> stuck) {
     AtomicBoolean isStuck = new AtomicBoolean();
     Outcome outcome =
-        withFinishedItems(
+        runItems(
             chunk,
-            executor.apply(
-                chunk,
-                early -> {
-                  isStuck.set(true);
-                  TaskError error = Objects.requireNonNull(early.error()).endingChunk();
-                  stuck.accept(
-                      withFinishedItems(
-                          chunk, new Outcome(early.kind(), null, error, null, early.log())));
-                }));
+            early -> {
+              isStuck.set(true);
+              stuck.accept(early);
+            });
     if (!isAborted(outcome) || isStuck.get() || revoked.getAsBoolean()) {
       return outcome;
     }
     List<Object> values = steps.finishedItems();
-    if (values.isEmpty() && chunk.lostAttempts() > 0) {
+    boolean ranAlone = MapTask.splitsFirstBatch(chunk) && values.size() < size;
+    if (ranAlone && values.isEmpty()) {
       return outcome;
     }
     log.warn(
@@ -62,27 +63,43 @@ record ChunkRecovery(
         MapTask.called(chunk),
         chunk.id(),
         Objects.requireNonNull(outcome.error()).message());
-    return values.isEmpty()
-        ? runBatches(chunk.withLostAttempts(1), stuck)
+    if (values.isEmpty()) {
+      Map<String, @Nullable Object> headers = new LinkedHashMap<>(chunk.headers());
+      headers.put(CustomHeaders.SPLIT_BATCH, true);
+      return runBatches(chunk.withHeaders(headers), size, stuck);
+    }
+    // A batch that has shared its time limit stays whole, and gets a limit of its own.
+    return ranAlone || outcome.kind() == Outcome.Kind.LOST
+        ? new Outcome(Outcome.Kind.RETRY, values, SPLIT, Duration.ZERO, outcome.log())
         : ChunkResults.continueAfter(values).withLog(outcome.log());
+  }
+
+  private Outcome withStuckItems(TaskMessage chunk, Outcome stuck) {
+    List<Object> values = steps.finishedItems();
+    int running = steps.batchEnd() - values.size();
+    return running > 1
+        ? new Outcome(
+            stuck.kind(), StuckBatch.json(values, running), stuck.error(), null, stuck.log())
+        : withFinishedItems(steps, chunk, stuck);
   }
 
   private static boolean isAborted(Outcome outcome) {
     return outcome.kind() == Outcome.Kind.LOST || outcome.hasTimeLimitError();
   }
 
-  private Outcome withFinishedItems(TaskMessage chunk, Outcome outcome) {
+  /** Adds the values of the finished items to the outcome of a run that was cut short. */
+  public static Outcome withFinishedItems(StepRun steps, TaskMessage chunk, Outcome outcome) {
     boolean isStopped = outcome.kind() == Outcome.Kind.ABANDONED;
     if (outcome.value() != null
         || !(isAborted(outcome) || isStopped || outcome.kind() == Outcome.Kind.REVOKED)) {
       return outcome;
     }
     List<Object> values = steps.finishedItems();
-    if (values.size() == MapTask.size(chunk)) {
-      return Outcome.succeeded(values).withLog(outcome.log());
-    }
     if (values.isEmpty() && !isAborted(outcome)) {
       return outcome;
+    }
+    if (values.size() == MapTask.size(chunk)) {
+      return Outcome.succeeded(values).withLog(outcome.log());
     }
     return isStopped
         ? ChunkResults.continueAfter(values)

@@ -69,6 +69,13 @@ public final class ChunkResults {
     }
   }
 
+  /** Says that so many of the next items begin as a batch. */
+  void beginBatch(int size) {
+    if (line != null) {
+      line.batchBegins(values.size() + size);
+    }
+  }
+
   /** Adds the result of the next item, or throws {@link EarlyEnd}. */
   void add(@Nullable Object value) {
     if (wire == null) {

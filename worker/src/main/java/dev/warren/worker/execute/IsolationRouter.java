@@ -115,9 +115,10 @@ public final class IsolationRouter implements TaskExecutor {
       ChunkRecovery recovery =
           new ChunkRecovery(
               steps, revoked, (chunk, ifStuck) -> executor.run(chunk, revoked, reports, ifStuck));
-      return registry.batchRules(MapTask.called(task)) == null
+      BatchRules batches = registry.batchRules(MapTask.called(task));
+      return batches == null
           ? recovery.runItems(task, stuck)
-          : recovery.runBatches(task, stuck);
+          : recovery.runBatches(task, batches.size(), stuck);
     }
     return executor.run(task, revoked, reports, stuck);
   }

@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.current.CurrentTask;
 import java.util.ArrayList;
@@ -61,6 +62,13 @@ final class MapTask implements TaskHandler {
     return chunk.wantsPartial() && RetryBudget.of(chunk.headers()) != null;
   }
 
+  /**
+   * Returns whether the first batch of a stored chunk is under suspicion, and runs item by item.
+   */
+  static boolean splitsFirstBatch(TaskMessage chunk) {
+    return chunk.lostAttempts() > 0 || chunk.headers().containsKey(CustomHeaders.SPLIT_BATCH);
+  }
+
   @Override
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
@@ -91,7 +99,7 @@ final class MapTask implements TaskHandler {
     List<@Nullable Object> results = collected.values();
     TaskHandler handler = registry.handler(task);
     ThreadState clean = ThreadState.now();
-    boolean splitsFirstBatch = isStored && itemsContext.message().lostAttempts() > 0;
+    boolean splitsFirstBatch = isStored && splitsFirstBatch(itemsContext.message());
     int step = 1 + (items.size() - 1) / MOST_REPORTS;
     int nextReport = step;
     ChunkCheckpoint checkpoint = new ChunkCheckpoint(itemsContext.message());

@@ -48,6 +48,9 @@ public interface StepLine {
    */
   default void itemFinished(byte[] value) {}
 
+  /** Reports that a chunk's items before this index begin as a batch, unless they have finished. */
+  default void batchBegins(int end) {}
+
   /** The format of values and calls. */
   WireFormat wire();
 

@@ -43,6 +43,7 @@ public final class StepRun implements StepLine {
   private final AtomicReference<@Nullable StepAnswer> last = new AtomicReference<>(); // D2
   private volatile StepAnswer claimed = StepAnswer.of(Verdict.RELEASED);
   private final Queue<byte[]> items = new ConcurrentLinkedQueue<>();
+  private volatile int batchEnd;
   private volatile boolean isCancelled;
   private volatile boolean hasAdvanced;
   private @Nullable Supplier<RunClaim> lateClaim; // guarded by this; null once it is sent
@@ -162,8 +163,18 @@ public final class StepRun implements StepLine {
     items.add(value);
   }
 
+  @Override
+  public void batchBegins(int end) {
+    batchEnd = end;
+  }
+
+  /** Returns the index behind the last item of a chunk's latest batch; 0 if there is none. */
+  int batchEnd() {
+    return batchEnd;
+  }
+
   /** Returns the values that a chunk has so far. */
-  public List<Object> finishedItems() {
+  List<Object> finishedItems() {
     return items.stream().map(ChunkResults::raw).toList();
   }
 
@@ -196,9 +207,7 @@ public final class StepRun implements StepLine {
           isCancelled
               && ofTheCode.kind() != Outcome.Kind.SUCCEEDED
               && ofTheCode.kind() != Outcome.Kind.REVOKED;
-      return isStopped
-          ? Outcome.terminated(ofTheCode.value() instanceof List<?> items ? items : null)
-          : ofTheCode;
+      return isStopped ? Outcome.terminated(items.isEmpty() ? null : finishedItems()) : ofTheCode;
     }
     return switch (end.verdict()) {
       case SILENT -> Outcome.notStarted("its store cannot be asked: " + end.detail());

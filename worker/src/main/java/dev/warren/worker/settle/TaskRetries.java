@@ -1,7 +1,6 @@
 package dev.warren.worker.settle;
 
 import dev.warren.wire.RetryBudget;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.TraceHeaders;
@@ -65,7 +64,7 @@ final class TaskRetries {
     Instant eta = clock.instant().plus(wait);
     String error = FailureLog.line(outcome.error());
     boolean snoozes = EndNote.in(outcome.value()) == EndNote.SNOOZED;
-    boolean yields = outcome.error() != null && outcome.error().type().equals(TaskError.CHUNK_FULL);
+    boolean yields = outcome.error() != null && outcome.error().continuesChunk();
     String verb = snoozes ? "snoozes" : yields ? "reports its finished items" : "failed";
     if (RetryBudget.of(task.headers()) != null) {
       if (outcome.isHeld()) {

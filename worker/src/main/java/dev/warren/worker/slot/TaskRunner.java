@@ -5,7 +5,7 @@ import dev.warren.wire.ChordMessage;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.execute.ChunkResults;
+import dev.warren.worker.execute.ChunkRecovery;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
 import dev.warren.worker.execute.StepLine;
@@ -306,7 +306,7 @@ public final class TaskRunner {
           }
         };
     if (ChunkMessage.is(task.task()) && StepLine.current() instanceof StepRun chunk) {
-      chunkRequeues.put(delivery, () -> requeueUnfinished(delivery, chunk.finishedItems(), stuck));
+      chunkRequeues.put(delivery, () -> requeueUnfinished(delivery, task, chunk, stuck));
     }
     try {
       if (StepLine.current() instanceof StepRun run && run.isUndoReplay()) {
@@ -352,11 +352,13 @@ public final class TaskRunner {
     running().forEach(one -> chunkRequeues.getOrDefault(one, () -> settlement.requeue(one)).run());
   }
 
-  private void requeueUnfinished(Delivery chunk, List<?> finished, Consumer<Outcome> stuck) {
-    if (finished.isEmpty()) {
-      settlement.requeue(chunk);
+  private void requeueUnfinished(
+      Delivery delivery, TaskMessage chunk, StepRun steps, Consumer<Outcome> stuck) {
+    Outcome outcome = ChunkRecovery.withFinishedItems(steps, chunk, Outcome.abandoned());
+    if (outcome.value() == null) {
+      settlement.requeue(delivery);
     } else {
-      stuck.accept(ChunkResults.continueAfter(finished));
+      stuck.accept(outcome);
     }
   }
 

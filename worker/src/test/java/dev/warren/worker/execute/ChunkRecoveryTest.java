@@ -14,6 +14,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.worker.Batch;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,18 +33,21 @@ class ChunkRecoveryTest {
   private final TaskRegistry registry = new TaskRegistry(wire);
   private final ScheduledExecutorService timer = mock();
   private final List<String> runs = new ArrayList<>();
+  private final List<Integer> attempts = new ArrayList<>();
   private Runnable nextTimeout;
 
   public final class Work {
     @Task("single")
-    public String single(String item) throws InterruptedException {
-      return batched(List.of(item)).get(0);
+    public String single(String item, TaskContext context) throws InterruptedException {
+      return batched(List.of(item), context).get(0);
     }
 
     @Task("batched")
     @Batch(size = 2)
-    public List<String> batched(List<String> items) throws InterruptedException {
+    public List<String> batched(List<String> items, TaskContext context)
+        throws InterruptedException {
       runs.add(String.join("+", items));
+      attempts.add(context.attempt());
       if (items.contains("hang")) {
         nextTimeout.run();
         throw new InterruptedException();
@@ -94,19 +98,39 @@ class ChunkRecoveryTest {
     assertThat(reply(chunk("batched", "a", "b", "c", "hang", "d").limitedTo(LIMIT)))
         .isEqualTo("[a,b] ChunkFull");
     assertThat(reply(chunk("batched", "c", "hang", "d").softlyLimitedTo(LIMIT)))
-        .isEqualTo("[c] ChunkFull");
-    assertThat(reply(chunk("batched", "hang", "d").limitedTo(LIMIT)))
+        .isEqualTo("[c] BatchSplit");
+    Map<String, Object> split = Map.of(RetryBudget.HEADER, "0/0", "warren_split", true);
+    assertThat(reply(chunk("batched", "hang", "d").limitedTo(LIMIT).withHeaders(split)))
         .isEqualTo("[] TimeLimitExceeded");
-    assertThat(runs).containsExactly("a+b", "c+hang", "c+hang", "c", "hang", "hang+d", "hang");
+    assertThat(runs).containsExactly("a+b", "c+hang", "c+hang", "c", "hang", "hang");
+    assertThat(attempts).containsOnly(1);
   }
 
   @Test
   void aStuckBatchKeepsTheValuesBeforeItAndDoesNotRunAgain() {
     assertThat(reply(chunk("batched", "a", "stuck").limitedTo(LIMIT)))
-        .isEqualTo("[] TimeLimitExceeded for the rest");
-    assertThat(reply(chunk("batched", "b", "c", "stuck").limitedTo(LIMIT)))
-        .isEqualTo("[b,c] TimeLimitExceeded for the rest");
-    assertThat(runs).containsExactly("a+stuck", "b+c", "stuck");
+        .isEqualTo("{values:[],stuck:2} TimeLimitExceeded");
+    assertThat(reply(chunk("batched", "b", "c", "stuck", "d", "e").limitedTo(LIMIT)))
+        .isEqualTo("{values:[b,c],stuck:2} TimeLimitExceeded");
+    assertThat(runs).containsExactly("a+stuck", "b+c", "stuck+d");
+  }
+
+  @Test
+  void aShutdownBehindTheLastItemLetsTheChunkSucceed() {
+    StepRun steps = newRun();
+    TaskMessage chunk = chunk("single", "a", "b");
+    List<Outcome.Kind> kinds = new ArrayList<>();
+    for (int finished = 0; finished <= 2; finished++) {
+      kinds.add(ChunkRecovery.withFinishedItems(steps, chunk, Outcome.abandoned()).kind());
+      steps.itemFinished(new byte[] {'1'});
+    }
+
+    assertThat(kinds)
+        .containsExactly(Outcome.Kind.ABANDONED, Outcome.Kind.RETRY, Outcome.Kind.SUCCEEDED);
+  }
+
+  private StepRun newRun() {
+    return new StepRun(UUID.randomUUID(), wire, WarrenTelemetry.NONE, request -> null, () -> {});
   }
 
   private TaskMessage chunk(String task, String... items) {
@@ -121,15 +145,13 @@ class ChunkRecoveryTest {
     List<Outcome> outcomes = new ArrayList<>();
     TaskExecutor executor =
         IsolationRouter.only(registry, Isolation.THREAD, new ThreadExecutor(registry, timer));
-    StepRun steps =
-        new StepRun(UUID.randomUUID(), wire, WarrenTelemetry.NONE, request -> null, () -> {});
+    StepRun steps = newRun();
     outcomes.add(
         StepLine.during(
             steps, () -> executor.run(chunk, () -> false, progress -> {}, outcomes::add)));
     Outcome first = outcomes.get(0);
     return wire.mapper().writeValueAsString(first.value()).replace("\"", "")
         + " "
-        + first.error().type()
-        + (first.error().endsChunk() ? " for the rest" : "");
+        + first.error().type();
   }
 }
