@@ -23,10 +23,8 @@ public record TaskError(
   /** The type of the error of a stored chunk that has ended early, with no item at fault. */
   public static final String CHUNK_FULL = "ChunkFull";
 
-  /**
-   * As {@link #CHUNK_FULL}, but the next batch has failed as a whole, and must run item by item.
-   */
-  public static final String BATCH_SPLIT = "BatchSplit";
+  /** As {@link #CHUNK_FULL}, but the next item may be at fault, and must run without a batch. */
+  public static final String SUSPECT_ITEM = "SuspectItem";
 
   /** The type of the error of a task whose arguments a payload codec cannot decode. */
   public static final String NOT_DECODABLE = "PayloadNotDecodable";
@@ -41,6 +39,6 @@ public record TaskError(
 
   /** Returns whether this error only asks a store to send the remaining items of a chunk. */
   public boolean continuesChunk() {
-    return type.equals(CHUNK_FULL) || type.equals(BATCH_SPLIT);
+    return type.equals(CHUNK_FULL) || type.equals(SUSPECT_ITEM);
   }
 }

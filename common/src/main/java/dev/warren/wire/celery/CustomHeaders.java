@@ -54,7 +54,7 @@ public final class CustomHeaders {
   public static final String LIFE = "warren_life";
   public static final String SNOOZES = "warren_snoozes";
 
-  /** Marks a chunk whose first batch runs item by item. */
+  /** How many of a chunk's first items run one by one, and not as a batch. */
   public static final String SPLIT_BATCH = "warren_split";
 
   private static final Set<String> READABLE =

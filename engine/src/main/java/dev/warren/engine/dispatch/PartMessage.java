@@ -5,16 +5,27 @@ import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a part of a group is sent as: the items that have no outcome yet. */
 public final class PartMessage {
 
+  private static final Set<String> SUSPICIOUS =
+      Set.of(
+          TaskError.SUSPECT_ITEM, "WorkerLostError", "TimeLimitExceeded", "SoftTimeLimitExceeded");
+
   private PartMessage() {}
+
+  /** Returns whether the next item of a chunk is likely to take a batch down with it. */
+  static boolean hasSuspectItem(StoredTask task, GroupPart part) {
+    return part.left() > 1 && task.error() != null && SUSPICIOUS.contains(task.error().type());
+  }
 
   /**
    * The message of a part. With one remaining item it is the plain task, otherwise a chunk, which

@@ -11,7 +11,6 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.RetryBudget;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.Turn;
@@ -174,10 +173,8 @@ public final class TaskMessages {
     GroupPart part = task.part();
     if (part != null) {
       headers.put(ItemPlace.HEADER, new ItemPlace(task.id().toString(), part.done()).text());
-      if (part.left() > 1
-          && task.error() != null
-          && task.error().type().equals(TaskError.BATCH_SPLIT)) {
-        headers.put(CustomHeaders.SPLIT_BATCH, true);
+      if (PartMessage.hasSuspectItem(task, part)) {
+        headers.put(CustomHeaders.SPLIT_BATCH, 1);
       }
     }
     if (task.life() != null) {

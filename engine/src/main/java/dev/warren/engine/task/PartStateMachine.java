@@ -75,7 +75,7 @@ public final class PartStateMachine {
     }
     if (moved && update.error() != null && update.error().continuesChunk()) {
       goOn(draft, now, mayRunAgain);
-      if (mayRunAgain && TaskStateMachine.has(update, TaskError.BATCH_SPLIT)) {
+      if (mayRunAgain && TaskStateMachine.has(update, TaskError.SUSPECT_ITEM)) {
         draft.error = brief(update.error(), 1); // the next message passes it on
       }
       return draft.done();

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import org.springframework.stereotype.Component;
 
 /**
@@ -62,7 +63,11 @@ public class BatchWork {
     return small(texts, batch);
   }
 
-  @Task(value = "b.small", maxRetries = 1, backoff = "10ms", retryOn = IOException.class)
+  @Task(
+      value = "b.small",
+      maxRetries = 1,
+      backoff = "10ms",
+      retryOn = {IOException.class, TimeoutException.class})
   @Batch(size = 4, maxWait = "10ms")
   public List<String> small(List<String> texts, BatchContext batch) throws InterruptedException {
     RUNS.add(List.copyOf(texts));

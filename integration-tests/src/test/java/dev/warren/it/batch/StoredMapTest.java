@@ -286,11 +286,21 @@ class StoredMapTest {
 
       Journal batches = Journal.at(folder + "/batches");
       List<String> paths =
-          Stream.of("a", "b", "halt", "c", "d").map(item -> batches.file() + "/" + item).toList();
-      assertThat(ends(tasks.map(BatchWork.NOTED_BATCH.with().onQueue("deployed"), paths, 5)))
-          .containsExactly("A", "B", "WorkerLostError", "C", "D");
-      assertThat(batches.begun()).containsExactly("a+b", "halt+c", "halt", "halt", "c+d");
+          Stream.of("a", "halt", "b", "c").map(item -> batches.file() + "/" + item).toList();
+      assertThat(ends(tasks.map(BatchWork.NOTED_BATCH.with().onQueue("deployed"), paths, 4)))
+          .containsExactly("A", "WorkerLostError", "B", "C");
+      assertThat(batches.begun()).containsExactly("a+halt", "a", "halt", "halt", "halt", "b+c");
     }
+  }
+
+  @Test
+  void theRetryOfAnItemThatHasTimedOutRunsWithoutItsBatch() throws Exception {
+    var limited = SMALL.with().softTimeLimit(Duration.ofSeconds(1));
+
+    assertThat(ends(tasks.map(limited, List.of("hold", "a"), 2)))
+        .containsExactly("SoftTimeLimitExceeded", "A");
+    assertThat(RUNS)
+        .containsExactly(List.of("hold", "a"), List.of("hold"), List.of("hold"), List.of("a"));
   }
 
   @Test

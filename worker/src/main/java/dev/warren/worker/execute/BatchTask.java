@@ -126,13 +126,14 @@ record BatchTask(
       throws Throwable {
     List<Item> items = arguments.stream().map(args -> new Item(args, Map.of(), chunk)).toList();
     int from = values.values().size();
-    List<Item> unsaved =
+    values.beginBatch(items.size());
+    run(
         IntStream.range(0, items.size())
             .filter(i -> !checkpoint.has(from + i))
             .mapToObj(items::get)
-            .toList();
-    values.beginBatch(items.indexOf(unsaved.get(unsaved.size() - 1)) + 1);
-    run(unsaved, chunk, some -> beforeFirstFailure(some, items));
+            .toList(),
+        chunk,
+        some -> beforeFirstFailure(some, items));
     int reported = 0;
     try {
       while (reported < items.size()) {

@@ -32,8 +32,9 @@ public record ChunkRecovery(
     BiFunction<TaskMessage, Consumer<Outcome>, Outcome> executor) {
   private static final Logger log = LoggerFactory.getLogger(ChunkRecovery.class);
 
-  private static final TaskError SPLIT =
-      new TaskError(TaskError.BATCH_SPLIT, "its next batch runs again, item by item", null);
+  private static final TaskError SUSPECT =
+      new TaskError(
+          TaskError.SUSPECT_ITEM, "its next item was cut short, and runs again alone", null);
 
   Outcome runItems(TaskMessage chunk, Consumer<Outcome> stuck) {
     Outcome outcome = executor.apply(chunk, early -> stuck.accept(withStuckItems(chunk, early)));
@@ -54,7 +55,7 @@ public record ChunkRecovery(
       return outcome;
     }
     List<Object> values = steps.finishedItems();
-    boolean ranAlone = MapTask.splitsFirstBatch(chunk) && values.size() < size;
+    boolean ranAlone = values.size() < MapTask.suspects(chunk, size);
     if (ranAlone && values.isEmpty()) {
       return outcome;
     }
@@ -65,12 +66,11 @@ public record ChunkRecovery(
         Objects.requireNonNull(outcome.error()).message());
     if (values.isEmpty()) {
       Map<String, @Nullable Object> headers = new LinkedHashMap<>(chunk.headers());
-      headers.put(CustomHeaders.SPLIT_BATCH, true);
+      headers.put(CustomHeaders.SPLIT_BATCH, size);
       return runBatches(chunk.withHeaders(headers), size, stuck);
     }
-    // A batch that has shared its time limit stays whole, and gets a limit of its own.
-    return ranAlone || outcome.kind() == Outcome.Kind.LOST
-        ? new Outcome(Outcome.Kind.RETRY, values, SPLIT, Duration.ZERO, outcome.log())
+    return ranAlone
+        ? new Outcome(Outcome.Kind.RETRY, values, SUSPECT, Duration.ZERO, outcome.log())
         : ChunkResults.continueAfter(values).withLog(outcome.log());
   }
 

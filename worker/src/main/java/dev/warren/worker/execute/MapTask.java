@@ -62,11 +62,12 @@ final class MapTask implements TaskHandler {
     return chunk.wantsPartial() && RetryBudget.of(chunk.headers()) != null;
   }
 
-  /**
-   * Returns whether the first batch of a stored chunk is under suspicion, and runs item by item.
-   */
-  static boolean splitsFirstBatch(TaskMessage chunk) {
-    return chunk.lostAttempts() > 0 || chunk.headers().containsKey(CustomHeaders.SPLIT_BATCH);
+  /** Returns how many of a stored chunk's first items are suspects, which run one by one. */
+  static int suspects(TaskMessage chunk, int batchSize) {
+    if (chunk.lostAttempts() > 0) {
+      return batchSize;
+    }
+    return chunk.headers().get(CustomHeaders.SPLIT_BATCH) instanceof Integer count ? count : 0;
   }
 
   @Override
@@ -99,7 +100,7 @@ final class MapTask implements TaskHandler {
     List<@Nullable Object> results = collected.values();
     TaskHandler handler = registry.handler(task);
     ThreadState clean = ThreadState.now();
-    boolean splitsFirstBatch = isStored && splitsFirstBatch(itemsContext.message());
+
     int step = 1 + (items.size() - 1) / MOST_REPORTS;
     int nextReport = step;
     ChunkCheckpoint checkpoint = new ChunkCheckpoint(itemsContext.message());
@@ -114,16 +115,19 @@ final class MapTask implements TaskHandler {
         if (checkpoint.has(results.size())) {
           collected.add(checkpoint.replay(results.size()));
         } else if (handler instanceof BatchTask batch) {
+          TaskMessage chunk = itemsContext.message();
           int size = batch.rules().size();
-          int together = splitsFirstBatch && results.size() < size ? 1 : size;
+          int together = isStored && results.size() < suspects(chunk, size) ? 1 : size;
           batch.runItems(
               IntStream.range(results.size(), Math.min(items.size(), results.size() + together))
+                  // If the batch gets stuck, a saved item in its midst would fail with it.
+                  .takeWhile(place -> chunk.timeLimit() == null || !checkpoint.has(place))
                   .mapToObj(place -> arguments(items.get(place)))
                   .toList(),
               itemsContext,
               collected,
               checkpoint,
-              registry.rules(itemsContext.message()).retries());
+              registry.rules(chunk).retries());
         } else {
           Object value = handler.call(arguments(items.get(results.size())), Map.of(), itemsContext);
           itemsContext.requireCompleted(value);

@@ -8,9 +8,12 @@ import static org.mockito.Mockito.when;
 
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.ItemPlace;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.step.StepAnswer;
 import dev.warren.worker.Batch;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.Task;
@@ -29,17 +32,27 @@ import org.junit.jupiter.api.Test;
 class ChunkRecoveryTest {
   private static final Duration LIMIT = Duration.ofHours(1);
 
+  private static final Map<String, Object> FIRST_ALONE =
+      Map.of(RetryBudget.HEADER, "0/0", CustomHeaders.SPLIT_BATCH, 1);
+
   private final WireFormat wire = new WireFormat(100_000);
   private final TaskRegistry registry = new TaskRegistry(wire);
   private final ScheduledExecutorService timer = mock();
   private final List<String> runs = new ArrayList<>();
   private final List<Integer> attempts = new ArrayList<>();
+  private final StepAnswer checkpoint = mock();
   private Runnable nextTimeout;
 
   public final class Work {
     @Task("single")
     public String single(String item, TaskContext context) throws InterruptedException {
       return batched(List.of(item), context).get(0);
+    }
+
+    @Task("wide")
+    @Batch(size = 3)
+    public List<String> wide(List<String> items, TaskContext context) throws InterruptedException {
+      return batched(items, context);
     }
 
     @Task("batched")
@@ -98,9 +111,9 @@ class ChunkRecoveryTest {
     assertThat(reply(chunk("batched", "a", "b", "c", "hang", "d").limitedTo(LIMIT)))
         .isEqualTo("[a,b] ChunkFull");
     assertThat(reply(chunk("batched", "c", "hang", "d").softlyLimitedTo(LIMIT)))
-        .isEqualTo("[c] BatchSplit");
-    Map<String, Object> split = Map.of(RetryBudget.HEADER, "0/0", "warren_split", true);
-    assertThat(reply(chunk("batched", "hang", "d").limitedTo(LIMIT).withHeaders(split)))
+        .isEqualTo("[c] SuspectItem");
+
+    assertThat(reply(chunk("batched", "hang", "d").limitedTo(LIMIT).withHeaders(FIRST_ALONE)))
         .isEqualTo("[] TimeLimitExceeded");
     assertThat(runs).containsExactly("a+b", "c+hang", "c+hang", "c", "hang", "hang");
     assertThat(attempts).containsOnly(1);
@@ -113,6 +126,26 @@ class ChunkRecoveryTest {
     assertThat(reply(chunk("batched", "b", "c", "stuck", "d", "e").limitedTo(LIMIT)))
         .isEqualTo("{values:[b,c],stuck:2} TimeLimitExceeded");
     assertThat(runs).containsExactly("a+stuck", "b+c", "stuck+d");
+  }
+
+  @Test
+  void theItemsBehindAnInnocentSuspectRunInBatchesAgain() {
+    assertThat(
+            reply(chunk("wide", "a", "b", "c", "hang").limitedTo(LIMIT).withHeaders(FIRST_ALONE)))
+        .isEqualTo("[a] ChunkFull");
+    assertThat(runs).containsExactly("a", "b+c+hang");
+  }
+
+  @Test
+  void aStuckBatchDoesNotFailAnItemWhoseValueIsSaved() {
+    when(checkpoint.verdict()).thenReturn(StepAnswer.Verdict.GO_ON);
+    when(checkpoint.detail()).thenReturn("{\"2\":{\"value\":\"saved\"}}");
+    Map<String, Object> rest =
+        Map.of(RetryBudget.HEADER, "0/0", ItemPlace.HEADER, new UUID(0, 0) + "/1");
+
+    assertThat(reply(chunk("wide", "stuck", "saved", "b").limitedTo(LIMIT).withHeaders(rest)))
+        .isEqualTo("[] TimeLimitExceeded");
+    assertThat(runs).containsExactly("stuck");
   }
 
   @Test
@@ -130,7 +163,8 @@ class ChunkRecoveryTest {
   }
 
   private StepRun newRun() {
-    return new StepRun(UUID.randomUUID(), wire, WarrenTelemetry.NONE, request -> null, () -> {});
+    return new StepRun(
+        UUID.randomUUID(), wire, WarrenTelemetry.NONE, request -> checkpoint, () -> {});
   }
 
   private TaskMessage chunk(String task, String... items) {
