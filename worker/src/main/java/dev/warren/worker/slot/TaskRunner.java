@@ -4,6 +4,7 @@ import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.ChunkRecovery;
 import dev.warren.worker.execute.Outcome;
@@ -163,6 +164,9 @@ public final class TaskRunner {
    * replay first.
    */
   void endUnrun(Delivery delivery, TaskMessage task, Outcome outcome) {
+    if (outcome.kind() == Outcome.Kind.EXPIRED && deferBehindEarlierRun(delivery, task)) {
+      return; // it has begun in time
+    }
     chords.endedUncalled(delivery, task);
     if (outcome.kind() != Outcome.Kind.REVOKED || !durable.mayHaveSteps(task)) {
       settlement.settle(delivery, task, outcome, null);
@@ -240,7 +244,26 @@ public final class TaskRunner {
       begin(delivery, task, executor.knows(task) ? durable.unclaimed(delivery, task) : null);
       return;
     }
-    claimAndBegin(delivery, task, false);
+    if (!deferBehindEarlierRun(delivery, task)) {
+      claimAndBegin(delivery, task, false);
+    }
+  }
+
+  /**
+   * Defers a task with an order or a limit if it still runs here from before a lost channel.
+   * Returns whether it did.
+   */
+  private boolean deferBehindEarlierRun(Delivery delivery, TaskMessage task) {
+    boolean stillRuns =
+        delivery.message().headers().containsKey(Turn.HEADER)
+            && running.values().stream()
+                .filter(one -> task.id().equals(WireFormat.taskId(one.message())))
+                .anyMatch(one -> !one.isOpen() && !one.done().isDone()); // a stuck thread's is done
+    if (stillRuns) {
+      String why = "its run from before a lost connection has not ended";
+      settlement.settle(delivery, task, Outcome.notStarted(why), null);
+    }
+    return stillRuns;
   }
 
   private void claimAndBegin(Delivery delivery, TaskMessage task, boolean isRevoked) {
