@@ -68,6 +68,7 @@ final class ChildPool implements AutoCloseable {
   private final StartFailures failures = new StartFailures();
   private int most;
   private int starting;
+  private int takers; // the callers of take
   private Deadline patience = Deadline.NEVER; // from the last task that got a child
   private int keptSpare;
   private Deadline spareKept = Deadline.NEVER;
@@ -178,6 +179,7 @@ final class ChildPool implements AutoCloseable {
   Child take(String task) throws InterruptedException, ChildStartException {
     lock.lockInterruptibly();
     try {
+      takers++;
       int failedBefore = failures.total();
       while (true) {
         int limit = limitFor(task);
@@ -198,11 +200,14 @@ final class ChildPool implements AutoCloseable {
             throw new ChildStartException(
                 "all children wait for other tasks; give those a worker of their own");
           }
-          startOneMore(limit);
+          if (starting < takers) {
+            startOneMore(limit);
+          }
           changed.await();
         }
       }
     } finally {
+      takers--;
       lock.unlock();
     }
   }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,21 @@ class ChildPoolTest {
     assertThat(child.isOver()).isFalse();
     assertThat(starts).hasValue(4);
     assertThat(pool.isReady()).isTrue();
+  }
+
+  @Test
+  void oneWaitingTaskStartsOneChildHoweverOftenItWakes() throws Exception {
+    AtomicReference<ChildPool> pool = new AtomicReference<>();
+    pool.set(
+        pool(
+            () -> {
+              pool.get().resize(3); // wakes the task, as the check of each second does
+              return ready();
+            }));
+
+    pool.get().take("task");
+
+    assertThat(timer.submit(starts::get).get()).isEqualTo(1);
   }
 
   @Test
