@@ -51,6 +51,18 @@ public class FlowWork {
     }
   }
 
+  /** As {@link #note}, but ignores interrupts. */
+  @Task("f.deaf")
+  public int deaf(String tag, int number) {
+    while (true) {
+      try {
+        return note(tag, number);
+      } catch (InterruptedException e) {
+        // It waits again.
+      }
+    }
+  }
+
   /** Fails in its first two attempts. */
   @Task(value = "f.flaky", maxRetries = 2, backoff = "50ms")
   public int flaky(String tag, int number) {

@@ -9,29 +9,29 @@ import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker loses its connection during a run, and gets that task again. */
 class ReconnectedWorkerTest {
-  private static final TaskRef<Integer> NOTE = TaskRef.of("f.note", Integer.class);
+  private static final TaskRef<Integer> DEAF = TaskRef.of("f.deaf", Integer.class);
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @ValueSource(strings = {"nothing", "expired", "cancelled"})
   @SuppressWarnings("try") // the engine and the worker only have to run
-  void anOrderedTaskDoesNotBeginBesideItsEarlierRun(boolean hasExpired) throws Exception {
+  void anOrderedTaskDoesNotBeginBesideItsEarlierRun(String meanwhile) throws Exception {
     String uri = TestBroker.shared().newVirtualHost();
     String tag = UUID.randomUUID().toString();
     FlowWork.Journal journal = FlowWork.of(tag);
     Instant expires = Instant.now().plus(Duration.ofDays(2));
-    AtomicBoolean isDeferred = new AtomicBoolean();
+
     try (AmqpProxy proxy = new AmqpProxy(TestBroker.shared());
         EmbeddedProducer engine = ProducerProcess.on(uri).queue("tasks").startEmbedded();
         EmbeddedWorker worker =
@@ -40,28 +40,28 @@ class ReconnectedWorkerTest {
                 .concurrency(2)
                 .running(FlowWork.class)
                 .startEmbedded();
-        Warren warren = Warren.connect(uri)) {
+        Warren warren = Warren.connect(uri);
+        LogLines log = new LogLines("dev.warren.worker.slot")) {
       TaskId<Integer> first =
-          warren.stored().enqueue(NOTE.with(tag, 1).key(tag).inOrder().expiresAt(expires));
-      TaskId<Integer> second = warren.stored().enqueue(NOTE.with(tag, 2).key(tag).inOrder());
+          warren.stored().enqueue(DEAF.with(tag, 1).key(tag).inOrder().expiresAt(expires));
+      TaskId<Integer> second = warren.stored().enqueue(DEAF.with(tag, 2).key(tag).inOrder());
       Deadline.await("the first runs", Deadline.TASK, () -> journal.running.get() == 1);
 
-      if (hasExpired) {
+      if (meanwhile.equals("cancelled")) {
+        warren.stored().cancel(first);
+        Deadline.await("it ignores its interrupt", Deadline.TASK, () -> journal.order.size() > 1);
+      } else if (meanwhile.equals("expired")) {
         String day = expires.toString().substring(0, 10);
         proxy.toClient(
             AmqpProxy.changing(frame -> frame.with(frame.text().replace(day, "2001-01-01"))));
       }
-      proxy.toBroker(
-          (frame, onward) -> {
-            if (frame.is(AmqpProxy.Method.BASIC_PUBLISH)
-                && frame.text().contains("warren.delay.2s")) {
-              isDeferred.set(true);
-            }
-            onward.send(frame);
-          });
+
       proxy.disconnect();
       Deadline.await(
-          "it comes again", Deadline.TASK, () -> journal.running.get() > 1 || isDeferred.get());
+          "it comes again",
+          Deadline.TASK,
+          () -> journal.running.get() > 1 || log.all.toString().contains(first + " still runs"));
+
       journal.gate.countDown();
 
       assertThat(warren.stored().result(first).get(Deadline.TASK)).isEqualTo(1);

@@ -10,6 +10,7 @@ import dev.warren.engine.embed.EmbeddedEngine;
 import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.jdbc.WarrenJdbcAutoConfiguration;
 import dev.warren.producer.embed.WarrenConsoleAutoConfiguration;

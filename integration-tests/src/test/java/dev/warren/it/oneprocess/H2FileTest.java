@@ -7,6 +7,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.LogLines;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.nio.file.Path;

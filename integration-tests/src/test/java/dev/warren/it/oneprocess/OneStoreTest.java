@@ -21,6 +21,7 @@ import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.queue.QueuePauses;
 import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.worker.Stored;

@@ -11,6 +11,7 @@ import dev.warren.TaskStatus;
 import dev.warren.engine.db.Database;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Stored;

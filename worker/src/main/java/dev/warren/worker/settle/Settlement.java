@@ -192,6 +192,11 @@ public final class Settlement {
     republisher.requeue(delivery);
   }
 
+  /** As {@link #requeue}, after a short pause. */
+  public void requeueLater(Delivery delivery) {
+    republisher.requeueLater(delivery);
+  }
+
   /** Offers a task that waits for a slot to other workers, see {@link Republisher#offer}. */
   public CompletableFuture<Boolean> offer(Delivery delivery) {
     return republisher.offer(delivery);

@@ -164,8 +164,8 @@ public final class TaskRunner {
    * replay first.
    */
   void endUnrun(Delivery delivery, TaskMessage task, Outcome outcome) {
-    if (outcome.kind() == Outcome.Kind.EXPIRED && deferBehindEarlierRun(delivery, task)) {
-      return; // it has begun in time
+    if (holdBehindEarlierRun(delivery, task)) {
+      return; // its end would let the next task of its key begin
     }
     chords.endedUncalled(delivery, task);
     if (outcome.kind() != Outcome.Kind.REVOKED || !durable.mayHaveSteps(task)) {
@@ -244,26 +244,30 @@ public final class TaskRunner {
       begin(delivery, task, executor.knows(task) ? durable.unclaimed(delivery, task) : null);
       return;
     }
-    if (!deferBehindEarlierRun(delivery, task)) {
+    if (!holdBehindEarlierRun(delivery, task)) {
       claimAndBegin(delivery, task, false);
     }
   }
 
   /**
-   * Defers a task with an order or a limit if it still runs here from before a lost channel.
-   * Returns whether it did.
+   * Holds the delivery of a task with an order or a limit while it still runs here from before a
+   * lost channel, so that no worker begins it. Returns whether it does.
    */
-  private boolean deferBehindEarlierRun(Delivery delivery, TaskMessage task) {
-    boolean stillRuns =
-        delivery.message().headers().containsKey(Turn.HEADER)
-            && running.values().stream()
-                .filter(one -> task.id().equals(WireFormat.taskId(one.message())))
-                .anyMatch(one -> !one.isOpen() && !one.done().isDone()); // a stuck thread's is done
-    if (stillRuns) {
-      String why = "its run from before a lost connection has not ended";
-      settlement.settle(delivery, task, Outcome.notStarted(why), null);
+  private boolean holdBehindEarlierRun(Delivery delivery, TaskMessage task) {
+    if (!delivery.message().headers().containsKey(Turn.HEADER)) {
+      return false;
     }
-    return stillRuns;
+    for (Delivery earlier : running.values()) {
+      if (task.id().equals(WireFormat.taskId(earlier.message()))
+          && !earlier.isOpen()
+          && !earlier.done().isDone()) { // that of a stuck thread is done
+        log.info("task {} {} still runs here, so its redelivery waits", task.task(), task.id());
+        // The pause lets the store read that run's reply, and refuse the next claim.
+        var unused = earlier.done().thenRun(() -> settlement.requeueLater(delivery));
+        return true;
+      }
+    }
+    return false;
   }
 
   private void claimAndBegin(Delivery delivery, TaskMessage task, boolean isRevoked) {

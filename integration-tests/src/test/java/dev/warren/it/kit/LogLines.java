@@ -1,4 +1,4 @@
-package dev.warren.it.oneprocess;
+package dev.warren.it.kit;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -9,12 +9,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
 /** Collects the log of a package or class from INFO up, which the tests' console leaves out. */
-final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
-  final List<String> all = new CopyOnWriteArrayList<>();
+public final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+  public final List<String> all = new CopyOnWriteArrayList<>();
   private final Logger logger;
   private final Level before;
 
-  LogLines(String name) {
+  public LogLines(String name) {
     logger = (Logger) LoggerFactory.getLogger(name);
     before = logger.getLevel();
     start();
