@@ -24,7 +24,7 @@ class ReconnectedWorkerTest {
   private static final TaskRef<Integer> DEAF = TaskRef.of("f.deaf", Integer.class);
 
   @ParameterizedTest
-  @ValueSource(strings = {"nothing", "expired", "cancelled"})
+  @ValueSource(strings = {"nothing", "expired", "cancelled", "lost again"})
   @SuppressWarnings("try") // the engine and the worker only have to run
   void anOrderedTaskDoesNotBeginBesideItsEarlierRun(String meanwhile) throws Exception {
     String uri = TestBroker.shared().newVirtualHost();
@@ -38,6 +38,7 @@ class ReconnectedWorkerTest {
             WorkerProcess.on(proxy.before(uri))
                 .queue("tasks")
                 .concurrency(2)
+                .set("warren.worker.max-lost-attempts", meanwhile.equals("lost again") ? 2 : 3)
                 .running(FlowWork.class)
                 .startEmbedded();
         Warren warren = Warren.connect(uri);
@@ -56,11 +57,14 @@ class ReconnectedWorkerTest {
             AmqpProxy.changing(frame -> frame.with(frame.text().replace(day, "2001-01-01"))));
       }
 
-      proxy.disconnect();
-      Deadline.await(
-          "it comes again",
-          Deadline.TASK,
-          () -> journal.running.get() > 1 || log.all.toString().contains(first + " still runs"));
+      for (int losses = meanwhile.equals("lost again") ? 2 : 1; losses > 0; losses--) {
+        log.all.clear();
+        proxy.disconnect();
+        Deadline.await(
+            "it comes again",
+            Deadline.TASK,
+            () -> journal.running.get() > 1 || log.all.toString().contains(first + " still runs"));
+      }
 
       journal.gate.countDown();
 

@@ -103,7 +103,9 @@ public final class SlotPool {
   /** Takes a delivery at once. Its task runs when a slot is free. */
   public void accept(Delivery delivery) {
     lostAttempts.classify(delivery);
-    enqueue(delivery);
+    if (!runner.holdBehindEarlierRun(delivery)) {
+      enqueue(delivery);
+    }
   }
 
   private void enqueue(Delivery delivery) {

@@ -164,9 +164,7 @@ public final class TaskRunner {
    * replay first.
    */
   void endUnrun(Delivery delivery, TaskMessage task, Outcome outcome) {
-    if (holdBehindEarlierRun(delivery, task)) {
-      return; // its end would let the next task of its key begin
-    }
+
     chords.endedUncalled(delivery, task);
     if (outcome.kind() != Outcome.Kind.REVOKED || !durable.mayHaveSteps(task)) {
       settlement.settle(delivery, task, outcome, null);
@@ -242,26 +240,32 @@ public final class TaskRunner {
     // A claim would tell the store that a task runs which this worker only puts off.
     if (!durable.mustClaim(delivery, task) || !executor.knows(task)) {
       begin(delivery, task, executor.knows(task) ? durable.unclaimed(delivery, task) : null);
-      return;
-    }
-    if (!holdBehindEarlierRun(delivery, task)) {
+    } else {
       claimAndBegin(delivery, task, false);
     }
   }
 
   /**
    * Holds the delivery of a task with an order or a limit while it still runs here from before a
-   * lost channel, so that no worker begins it. Returns whether it does.
+   * lost channel, so that no worker begins it, or ends it and frees its key. Returns whether it
+   * does.
    */
-  private boolean holdBehindEarlierRun(Delivery delivery, TaskMessage task) {
-    if (!delivery.message().headers().containsKey(Turn.HEADER)) {
+  boolean holdBehindEarlierRun(Delivery delivery) {
+    String id = WireFormat.taskId(delivery.message());
+    if (id == null || !delivery.message().headers().containsKey(Turn.HEADER)) {
       return false;
     }
     for (Delivery earlier : running.values()) {
-      if (task.id().equals(WireFormat.taskId(earlier.message()))
+      if (id.equals(WireFormat.taskId(earlier.message()))
           && !earlier.isOpen()
           && !earlier.done().isDone()) { // that of a stuck thread is done
-        log.info("task {} {} still runs here, so its redelivery waits", task.task(), task.id());
+        log.info(
+            "task {} {} still runs here, so its redelivery waits",
+            WireFormat.taskName(earlier.message()),
+            id);
+        if (delivery.isRedelivered()) {
+          lost(delivery);
+        }
         // The pause lets the store read that run's reply, and refuse the next claim.
         var unused = earlier.done().thenRun(() -> settlement.requeueLater(delivery));
         return true;
