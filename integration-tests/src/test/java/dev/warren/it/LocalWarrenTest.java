@@ -26,6 +26,7 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.plain.Worker;
 import dev.warren.worker.pool.PoolWorker;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,10 +61,17 @@ class LocalWarrenTest {
   /** Tasks that need no Spring. */
   public static class Tasks {
     private String state = "new";
+    private long classesAtStart;
 
     @PoolInitializer
     public void prepare() {
       state += ", prepared";
+      classesAtStart = classesSinceStart(0);
+    }
+
+    @Task(value = "classes", timeLimit = "1m")
+    public long classesSinceStart(int ignored) {
+      return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount() - classesAtStart;
     }
 
     @Task("note")
@@ -155,6 +163,16 @@ class LocalWarrenTest {
     assertThat(state.get(Deadline.TASK)).isEqualTo("new, prepared, noted");
     assertThat(pids.get(Deadline.TASK)).doesNotHaveDuplicates().noneMatch(LocalWarrenTest::isAlive);
     assertThatThrownBy(pool::queue).isInstanceOf(NoSuchQueueException.class);
+  }
+
+  @Test
+  void aChildLoadsMostOfWarrenBeforeTheTimeLimitOfItsFirstTaskBegins() throws Exception {
+    WorkerPool pool = warren.pool(of(1));
+    TaskRef<Long> classes = TaskRef.of("classes", Long.class);
+
+    pool.map(classes, List.of(1, 2), 2);
+
+    assertThat(pool.apply(classes, 0)).isLessThan(200); // a cold child loads about 370
   }
 
   @Test

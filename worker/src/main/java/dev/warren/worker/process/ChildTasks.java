@@ -3,15 +3,22 @@ package dev.warren.worker.process;
 import dev.warren.client.result.OpenHandles;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
+import dev.warren.worker.Task;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.ProgressReports;
 import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.execute.TaskLogContext;
+import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +63,29 @@ public final class ChildTasks {
   }
 
   void prepare() {
+    warmUp();
     preparation.run();
+  }
+
+  /**
+   * Loads the classes that each run needs, which would count against the first task's time limit.
+   * The chunk has a registry of its own, so no interceptor or codec of the application sees it.
+   */
+  private void warmUp() {
+    TaskRegistry registry = new TaskRegistry(wire.mapper());
+    PlainTasks.register(new WarmUp(), registry);
+    TaskMessage chunk =
+        ChunkMessage.ofMany("warm-up", "warm-up", List.of(1), false).limitedTo(Duration.ofHours(1));
+    TaskMessage task = Objects.requireNonNull(frames.task(frames.run(chunk)).value());
+    frames.done(task, new ThreadExecutor(registry, timer).run(task, () -> false, progress -> {}));
+  }
+
+  /** The task of {@link #warmUp}. */
+  public static final class WarmUp {
+    @Task("warm-up")
+    public int run(int item) {
+      return item;
+    }
   }
 
   /** Runs tasks in the calling thread until the process ends. */
