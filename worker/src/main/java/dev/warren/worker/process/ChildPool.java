@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *       {@link #resize} allows. Children that are starting count. When the limit falls, a child
  *       with a task ends after that task. The exception is a spare child for each one that waits
  *       for another task. It takes only tasks of other names, which are less likely to wait too.
- *   <li><b>P2</b> A child that ends is replaced, whatever the reason for its end.
+ *   <li><b>P2</b> A child that ends is replaced, whatever the reason, until the worker stops.
  *   <li><b>P3</b> A caller that waits for a child gets one, or an exception with the reason why
  *       none can be started.
  * </ol>
@@ -72,6 +72,7 @@ final class ChildPool implements AutoCloseable {
   private Deadline patience = Deadline.NEVER; // from the last task that got a child
   private int keptSpare;
   private Deadline spareKept = Deadline.NEVER;
+  private boolean isStopping;
   private boolean closed;
 
   /**
@@ -91,6 +92,11 @@ final class ChildPool implements AutoCloseable {
   void resize(int count) {
     var unused = locked(() -> most = count);
     retireExcess();
+  }
+
+  /** Replaces no more children that end. */
+  void stopping() {
+    var unused = locked(() -> isStopping = true);
   }
 
   private void retireExcess() {
@@ -321,7 +327,9 @@ final class ChildPool implements AutoCloseable {
       all.remove(child);
       idle.remove(child);
       leaving.remove(child);
-      startOneMore(most);
+      if (!isStopping) {
+        startOneMore(most);
+      }
       changed.signalAll();
     } finally {
       lock.unlock();

@@ -116,7 +116,7 @@ public final class ProcessExecutor implements TaskExecutor {
 
   @Override
   public void stopping() {
-    // nothing to record: an interrupt without a revocation always means that the worker stops
+    pool.stopping();
   }
 
   @Override

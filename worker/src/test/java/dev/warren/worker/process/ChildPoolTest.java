@@ -2,6 +2,7 @@ package dev.warren.worker.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.process.Frame.Type;
@@ -116,6 +117,18 @@ class ChildPoolTest {
     assertThat(first.awaitOver(Duration.ofSeconds(20))).isTrue();
 
     assertThat(pool.take("task").pid()).isEqualTo(processes.get(1).pid());
+  }
+
+  @Test
+  void aChildThatEndsWhileTheWorkerStopsIsNotReplaced() throws Exception {
+    ChildPool pool = pool(this::ready);
+    pool.take("task");
+
+    pool.stopping();
+    processes.get(0).destroyForcibly();
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> pool.size() == 0);
+    assertThat(timer.submit(starts::get).get()).isEqualTo(1);
   }
 
   @Test
