@@ -177,7 +177,8 @@ final class LostTaskRounds {
     if (counts == null) {
       broker.redeclare(queue); // found empty in the next round; missing if its node is down
     } else {
-      waiting.silent(queue, silent.size(), counts);
+      long sinceOutage = System.currentTimeMillis() - broker.consuming().lastOutageMillis();
+      waiting.silent(queue, silent.size(), counts, Duration.ofMillis(sinceOutage));
     }
     List<String> ids = search.begin(now, counts, delays, silent);
     probe(queue, replyQueue);

@@ -2,6 +2,7 @@ package dev.warren.control;
 
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.QueueCounts;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,11 +14,21 @@ public final class WaitingTasksLog {
 
   private static final Logger log = LoggerFactory.getLogger(WaitingTasksLog.class);
 
+  /** After an outage of the broker, workers may reconnect later than this client. */
+  private static final Duration RECONNECT_GRACE = Duration.ofSeconds(15);
+
   private final OncePerMinute causes = new OncePerMinute();
 
-  /** Records the state of a queue in which tasks have been silent for a while. */
-  void silent(String queue, int tasks, QueueCounts counts) {
-    if (counts.consumers() == 0 && counts.ready() > 0 && causes.tryAcquire("queue " + queue)) {
+  /**
+   * Records the state of a queue in which tasks have been silent for a while.
+   *
+   * @param sinceOutage the time since this client last failed to reconnect
+   */
+  void silent(String queue, int tasks, QueueCounts counts, Duration sinceOutage) {
+    if (counts.consumers() == 0
+        && counts.ready() > 0
+        && sinceOutage.compareTo(RECONNECT_GRACE) > 0
+        && causes.tryAcquire("queue " + queue)) {
       log.warn(
           "{} tasks of this client wait in queue '{}', on which no worker listens. Is a worker for"
               + " this queue running?",

@@ -5,6 +5,7 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.PublishRetries;
 import dev.warren.rabbit.publish.RetryingPublish;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.OneLine;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -109,7 +110,8 @@ final class RetryingRepublish extends RetryingPublish {
     lost = end;
     if (end.hasPassed()) {
       log.warn(
-          "Gave up publishing a message for queue '{}', because its delivery's channel has closed; the broker redelivers the task",
+          "Gave up publishing a message of task {} for queue '{}': its delivery's channel has closed, so the broker has taken the task back",
+          OneLine.of(String.valueOf(WireFormat.taskId(delivery.message()))),
           OneLine.of(queue));
       delivery.abandon();
       return false;

@@ -16,6 +16,7 @@ import dev.warren.rabbit.publish.PublishOutcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,7 +54,7 @@ class RetryingRepublishTest {
             channel,
             null,
             new Envelope(1, false, "", "queue"),
-            new BasicProperties(),
+            new BasicProperties.Builder().headers(Map.of("id", "t-1")).build(),
             new byte[0],
             "queue",
             false,
@@ -95,7 +96,7 @@ class RetryingRepublishTest {
 
     assertThat(end).isNotDone();
     assertThat(delivery.done()).isCompleted();
-    assertThat(log.getAll()).contains("channel has closed").doesNotContain("PT0S");
+    assertThat(log.getAll()).contains("task t-1", "channel has closed").doesNotContain("PT0S");
   }
 
   @Test
