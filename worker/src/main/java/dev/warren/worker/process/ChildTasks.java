@@ -63,7 +63,11 @@ public final class ChildTasks {
   }
 
   void prepare() {
-    warmUp();
+    try {
+      warmUp();
+    } catch (RuntimeException e) { // the application's Jackson modules take part
+      log.debug("Failed to warm up", e);
+    }
     preparation.run();
   }
 

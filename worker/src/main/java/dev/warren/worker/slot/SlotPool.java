@@ -103,9 +103,14 @@ public final class SlotPool {
   /** Takes a delivery at once. Its task runs when a slot is free. */
   public void accept(Delivery delivery) {
     lostAttempts.classify(delivery);
-    if (!runner.holdBehindEarlierRun(delivery)) {
+    if (!holdBehindEarlierRun(delivery)) {
       enqueue(delivery);
     }
+  }
+
+  /** A redelivery is copied first, which counts its loss and resets the broker's delivery limit. */
+  private boolean holdBehindEarlierRun(Delivery delivery) {
+    return !lostAttempts.mayRunAgain(delivery) && runner.holdBehindEarlierRun(delivery);
   }
 
   private void enqueue(Delivery delivery) {
@@ -129,7 +134,9 @@ public final class SlotPool {
       delivery.done().thenRun(this::reconsider);
     }
     try {
-      handle(delivery, policy.admit(delivery));
+      if (!holdBehindEarlierRun(delivery)) { // a channel may have closed since its arrival
+        handle(delivery, policy.admit(delivery));
+      }
     } catch (Throwable e) {
       log.error("failed to handle a delivery", e);
       settlement.failed(delivery, e);

@@ -164,7 +164,6 @@ public final class TaskRunner {
    * replay first.
    */
   void endUnrun(Delivery delivery, TaskMessage task, Outcome outcome) {
-
     chords.endedUncalled(delivery, task);
     if (outcome.kind() != Outcome.Kind.REVOKED || !durable.mayHaveSteps(task)) {
       settlement.settle(delivery, task, outcome, null);
@@ -263,9 +262,6 @@ public final class TaskRunner {
             "task {} {} still runs here, so its redelivery waits",
             WireFormat.taskName(earlier.message()),
             id);
-        if (delivery.isRedelivered()) {
-          lost(delivery);
-        }
         // The pause lets the store read that run's reply, and refuse the next claim.
         var unused = earlier.done().thenRun(() -> settlement.requeueLater(delivery));
         return true;

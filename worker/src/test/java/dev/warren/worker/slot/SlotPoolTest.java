@@ -61,6 +61,21 @@ class SlotPoolTest {
   }
 
   @Test
+  void aCopyIsHeldIfAnEarlierRunWasCutOffWhileItWaited() {
+    Delivery copy = delivery();
+    Delivery next = delivery();
+    when(runner.holdBehindEarlierRun(copy)).thenReturn(false, true);
+    when(policy.admit(next)).thenReturn(AdmissionDecision.of(AdmissionDecision.Kind.ABANDON));
+
+    slots.accept(copy);
+    slots.accept(next);
+
+    verify(policy, timeout(DEADLINE)).admit(next);
+    verify(runner, timeout(DEADLINE).times(2)).holdBehindEarlierRun(copy);
+    verify(policy, never()).admit(copy);
+  }
+
+  @Test
   void aFaultLeavesTheSlotFreeForTheNextTask() {
     Delivery broken = delivery();
     Delivery next = delivery();
