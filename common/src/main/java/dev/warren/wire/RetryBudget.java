@@ -1,7 +1,6 @@
 package dev.warren.wire;
 
 import dev.warren.wire.celery.CustomHeaders;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +54,7 @@ public record RetryBudget(int used, int most) {
     if (budget == null) {
       return task;
     }
-    Map<String, @Nullable Object> headers = new LinkedHashMap<>(task.headers());
-    headers.put(HEADER, new RetryBudget(used, budget.most).text());
-    return task.withHeaders(headers);
+    return task.withHeader(HEADER, new RetryBudget(used, budget.most).text());
   }
 
   /** Returns the value of the header. */

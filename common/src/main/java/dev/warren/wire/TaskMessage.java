@@ -3,6 +3,7 @@ package dev.warren.wire;
 import dev.warren.wire.celery.Canvas;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -161,7 +162,7 @@ public record TaskMessage(
       String otherTask,
       List<? extends @Nullable Object> itsArgs,
       Map<String, ? extends @Nullable Object> itsKwargs) {
-    Copy copy = new Copy(this);
+    Copy copy = new Copy();
     copy.task = otherTask;
     copy.args = itsArgs;
     copy.kwargs = itsKwargs;
@@ -176,6 +177,13 @@ public record TaskMessage(
   /** Returns this task with other headers of the caller. */
   public TaskMessage withHeaders(Map<String, @Nullable Object> newHeaders) {
     return with(copy -> copy.headers = newHeaders);
+  }
+
+  /** Returns this task with one header added or replaced. */
+  public TaskMessage withHeader(String name, Object value) {
+    Map<String, @Nullable Object> all = new LinkedHashMap<>(headers);
+    all.put(name, value);
+    return withHeaders(all);
   }
 
   /** Returns this task with the properties of its delivery. */
@@ -194,66 +202,44 @@ public record TaskMessage(
   }
 
   private TaskMessage with(Consumer<Copy> change) {
-    Copy copy = new Copy(this);
+    Copy copy = new Copy();
     change.accept(copy);
     return copy.message();
   }
 
   /** A modifiable copy of a task's variable fields. */
-  private static final class Copy {
-    private final TaskMessage of;
-    private String task;
-    private List<? extends @Nullable Object> args;
-    private Map<String, ? extends @Nullable Object> kwargs;
-    private @Nullable String replyTo;
-    private int retries;
-    private int lostAttempts;
-    private @Nullable Instant expires;
-    private boolean trackStarted;
-    private boolean wantsPartial;
-    private @Nullable Duration softTimeLimit;
-    private @Nullable Duration timeLimit;
-    private @Nullable Instant eta;
-    private @Nullable Integer priority;
-    private boolean bundledReplies;
-    private Canvas canvas;
-    private Map<String, @Nullable Object> delivery;
-    private Map<String, @Nullable Object> headers;
-
-    Copy(TaskMessage of) {
-      this.of = of;
-      this.task = of.task;
-      this.args = of.args;
-      this.kwargs = of.kwargs;
-      this.replyTo = of.replyTo;
-      this.retries = of.retries;
-      this.lostAttempts = of.lostAttempts;
-      this.expires = of.expires;
-      this.trackStarted = of.trackStarted;
-      this.wantsPartial = of.wantsPartial;
-      this.softTimeLimit = of.softTimeLimit;
-      this.timeLimit = of.timeLimit;
-      this.eta = of.eta;
-      this.priority = of.priority;
-      this.bundledReplies = of.bundledReplies;
-      this.canvas = of.canvas;
-      this.delivery = of.delivery;
-      this.headers = of.headers;
-    }
+  private final class Copy {
+    String task = task();
+    List<? extends @Nullable Object> args = args();
+    Map<String, ? extends @Nullable Object> kwargs = kwargs();
+    @Nullable String replyTo = replyTo();
+    int retries = retries();
+    int lostAttempts = lostAttempts();
+    @Nullable Instant expires = expires();
+    boolean trackStarted = trackStarted();
+    boolean wantsPartial = wantsPartial();
+    @Nullable Duration softTimeLimit = softTimeLimit();
+    @Nullable Duration timeLimit = timeLimit();
+    @Nullable Instant eta = eta();
+    @Nullable Integer priority = priority();
+    boolean bundledReplies = bundledReplies();
+    Canvas canvas = canvas();
+    Map<String, @Nullable Object> delivery = delivery();
+    Map<String, @Nullable Object> headers = headers();
 
     TaskMessage message() {
       return new TaskMessage(
-          of.id,
+          id,
           task,
           args,
           kwargs,
           replyTo,
-          of.correlationId,
+          correlationId,
           retries,
           expires,
-          of.ignoreResult,
+          ignoreResult,
           trackStarted,
-          of.unknownSince,
+          unknownSince,
           wantsPartial,
           lostAttempts,
           softTimeLimit,

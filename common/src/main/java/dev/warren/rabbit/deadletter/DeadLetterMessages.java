@@ -62,16 +62,8 @@ final class DeadLetterMessages {
             .builder()
             .headers(headers(response.getProps(), Set.of(KEY, MESSAGE_ID)::contains))
             .build();
-    WireMessage whole = AmqpMessages.read(shown, body);
     WireMessage cut =
-        new WireMessage(
-            whole.contentType(),
-            whole.contentEncoding(),
-            whole.correlationId(),
-            whole.replyTo(),
-            whole.headers(),
-            body.length <= bodyBytes ? body : Arrays.copyOf(body, bodyBytes),
-            whole.priority());
+        AmqpMessages.read(shown, body.length <= bodyBytes ? body : Arrays.copyOf(body, bodyBytes));
     return new DeadLetter(key(response), cut, body.length, messageId(response));
   }
 

@@ -68,13 +68,7 @@ public final class ControlAnswers {
     }
     Map<String, @Nullable Object> headers = new LinkedHashMap<>(written.headers());
     headers.put("clock", clock.forward());
-    return new WireMessage(
-        written.contentType(),
-        written.contentEncoding(),
-        written.correlationId(),
-        written.replyTo(),
-        headers,
-        written.body());
+    return written.withHeaders(headers);
   }
 
   private CompletableFuture<?> publish(ReplyTo to, WireMessage message) {

@@ -5,16 +5,13 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.CustomHeaders;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,9 +62,7 @@ public record ChunkRecovery(
         chunk.id(),
         Objects.requireNonNull(outcome.error()).message());
     if (values.isEmpty()) {
-      Map<String, @Nullable Object> headers = new LinkedHashMap<>(chunk.headers());
-      headers.put(CustomHeaders.SPLIT_BATCH, size);
-      return runBatches(chunk.withHeaders(headers), size, stuck);
+      return runBatches(chunk.withHeader(CustomHeaders.SPLIT_BATCH, size), size, stuck);
     }
     return ranAlone
         ? new Outcome(Outcome.Kind.RETRY, values, SUSPECT, Duration.ZERO, outcome.log())

@@ -11,9 +11,7 @@ import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.wire.step.StepRequest.Verb;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.UUID;
@@ -108,10 +106,8 @@ public final class StepRun implements StepLine {
   /** The message with the store's counts. A wait is no attempt, and the store holds each retry. */
   public TaskMessage counted(TaskMessage message) {
     Grant grant = grant();
-    Map<String, @Nullable Object> headers = new LinkedHashMap<>(message.headers());
-    headers.put(RetryBudget.HEADER, new RetryBudget(grant.retries(), grant.maxRetries()).text());
     return message
-        .withHeaders(headers)
+        .withHeader(RetryBudget.HEADER, new RetryBudget(grant.retries(), grant.maxRetries()).text())
         .retriedTimes(Math.max(0, grant.attempt() - 1 - message.lostAttempts()));
   }
 
