@@ -24,10 +24,10 @@ final class ReplyFormat {
       Set.of(
           "ChordError",
           TaskError.NOT_REGISTERED,
-          "TaskRevokedError",
-          "WorkerLostError",
-          "TimeLimitExceeded",
-          "SoftTimeLimitExceeded");
+          TaskError.REVOKED,
+          TaskError.WORKER_LOST,
+          TaskError.TIME_LIMIT_EXCEEDED,
+          TaskError.SOFT_TIME_LIMIT_EXCEEDED);
 
   /** The values of a failed chunk, because the failure takes the place of the result. */
   private static final String PARTIAL = "warren_partial";

@@ -17,6 +17,18 @@ public record TaskError(
   /** The type of the error of a task that a worker does not know; the name is Celery's. */
   public static final String NOT_REGISTERED = "NotRegistered";
 
+  /** Celery's type for a task whose worker or child process was lost. */
+  public static final String WORKER_LOST = "WorkerLostError";
+
+  /** Celery's type for a task that has passed its hard time limit. */
+  public static final String TIME_LIMIT_EXCEEDED = "TimeLimitExceeded";
+
+  /** Celery's type for a task that its soft time limit has ended. */
+  public static final String SOFT_TIME_LIMIT_EXCEEDED = "SoftTimeLimitExceeded";
+
+  /** Celery's type for a task that was revoked or has expired. */
+  public static final String REVOKED = "TaskRevokedError";
+
   /** The type of what a task shows while it snoozes. */
   public static final String SNOOZE = "Snooze";
 

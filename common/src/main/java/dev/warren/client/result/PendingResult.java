@@ -243,7 +243,7 @@ public final class PendingResult<R> extends FutureResult<R> {
       return new TaskFailedException(id, "Exception", "", null);
     }
     return switch (error.type()) {
-      case "WorkerLostError" -> new WorkerLostException(id, error.message());
+      case TaskError.WORKER_LOST -> new WorkerLostException(id, error.message());
       case IntakeFormat.REFUSED -> new TaskRefusedException(id, error.message());
       default ->
           isRevoked

@@ -7,6 +7,7 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.MapVerb;
+import dev.warren.wire.TaskError;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -98,7 +99,7 @@ final class StoredResults<R> implements ResultStream<R> {
     try {
       if (outcome.has("e")) {
         JsonNode error = outcome.get("e");
-        if (error.path("type").asString("").equals("TaskRevokedError")) {
+        if (error.path("type").asString("").equals(TaskError.REVOKED)) {
           throw new TaskRevokedException(item(), error.path("message").asString(""));
         }
         throw new TaskFailedException(

@@ -174,8 +174,6 @@ public record Outcome(
     NOT_STARTED
   }
 
-  private static final String TIME_LIMIT_EXCEEDED = "TimeLimitExceeded";
-  private static final String SOFT_TIME_LIMIT_EXCEEDED = "SoftTimeLimitExceeded";
   private static final int LONGEST_MESSAGE = 4_000;
 
   /** An engine that cannot hold a task tries it again after this time. */
@@ -217,7 +215,7 @@ public record Outcome(
         Kind.LOST,
         null,
         new TaskError(
-            "WorkerLostError",
+            TaskError.WORKER_LOST,
             bounded(message),
             output.isEmpty() ? null : text(output, LONGEST_MESSAGE)));
   }
@@ -240,7 +238,7 @@ public record Outcome(
     return new Outcome(
         Kind.NOT_STARTED,
         null,
-        new TaskError("WorkerLostError", bounded(String.valueOf(why)), null));
+        new TaskError(TaskError.WORKER_LOST, bounded(String.valueOf(why)), null));
   }
 
   /** Children do not start, and no other worker can take the task. */
@@ -277,8 +275,8 @@ public record Outcome(
   /** As above, also if a retry follows. */
   boolean hasTimeLimitError() {
     return error != null
-        && (error.type().equals(TIME_LIMIT_EXCEEDED)
-            || error.type().equals(SOFT_TIME_LIMIT_EXCEEDED));
+        && (error.type().equals(TaskError.TIME_LIMIT_EXCEEDED)
+            || error.type().equals(TaskError.SOFT_TIME_LIMIT_EXCEEDED));
   }
 
   /** The task exceeded its time limit, ignores its interrupt, and still runs. */
@@ -296,7 +294,7 @@ public record Outcome(
         "the process that ran it was lost, %s, and it ends here: %s"
             .formatted(times == 1 ? "once" : times + " times", how);
     return new Outcome(
-        Kind.FAILED, value, new TaskError("WorkerLostError", bounded(message), output()));
+        Kind.FAILED, value, new TaskError(TaskError.WORKER_LOST, bounded(message), output()));
   }
 
   /** The worker was lost while it held the task, so often that the task does not run again. */
@@ -304,7 +302,7 @@ public record Outcome(
     String message =
         "its worker was lost while it had the task, %s: killed, cut off, or past the broker's consumer_timeout; it ends here so that it takes no more workers with it"
             .formatted(times == 1 ? "once" : times + " times");
-    return new Outcome(Kind.FAILED, null, new TaskError("WorkerLostError", message, null));
+    return new Outcome(Kind.FAILED, null, new TaskError(TaskError.WORKER_LOST, message, null));
   }
 
   /**
@@ -315,12 +313,12 @@ public record Outcome(
    */
   static Outcome timeLimitExceeded(
       Duration limit, @Nullable Throwable thrown, @Nullable Object partial) {
-    return exceeded(TIME_LIMIT_EXCEEDED, "time limit", limit, thrown, partial);
+    return exceeded(TaskError.TIME_LIMIT_EXCEEDED, "time limit", limit, thrown, partial);
   }
 
   /** The task was interrupted at its soft time limit, and ended because of that. */
   static Outcome softTimeLimitExceeded(Duration limit, Throwable thrown, @Nullable Object partial) {
-    return exceeded(SOFT_TIME_LIMIT_EXCEEDED, "soft time limit", limit, thrown, partial);
+    return exceeded(TaskError.SOFT_TIME_LIMIT_EXCEEDED, "soft time limit", limit, thrown, partial);
   }
 
   private static Outcome exceeded(
@@ -347,12 +345,12 @@ public record Outcome(
 
   /** The task's {@code expires} has passed. */
   public static Outcome expired() {
-    return new Outcome(Kind.EXPIRED, null, new TaskError("TaskRevokedError", "expired", null));
+    return new Outcome(Kind.EXPIRED, null, new TaskError(TaskError.REVOKED, "expired", null));
   }
 
   /** The task was revoked before it began. */
   public static Outcome revoked() {
-    return new Outcome(Kind.REVOKED, null, new TaskError("TaskRevokedError", "revoked", null));
+    return new Outcome(Kind.REVOKED, null, new TaskError(TaskError.REVOKED, "revoked", null));
   }
 
   /** The task was revoked while it ran, and the interrupt ended it. */
@@ -362,8 +360,7 @@ public record Outcome(
 
   /** As above, with the values that a chunk has, or null. */
   static Outcome terminated(@Nullable Object partial) {
-    return new Outcome(
-        Kind.REVOKED, partial, new TaskError("TaskRevokedError", "terminated", null));
+    return new Outcome(Kind.REVOKED, partial, new TaskError(TaskError.REVOKED, "terminated", null));
   }
 
   /** The worker shuts down. */

@@ -819,7 +819,7 @@ final class RunningSteps implements Steps {
       TaskError error = step.error();
       if (error != null) {
         WarrenException failure =
-            PendingResult.failure(id.toString(), error.type().equals("TaskRevokedError"), error);
+            PendingResult.failure(id.toString(), error.type().equals(TaskError.REVOKED), error);
         journal.replayed(step, failure);
         throw failure;
       }

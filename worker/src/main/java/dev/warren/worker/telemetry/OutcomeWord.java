@@ -21,8 +21,8 @@ public final class OutcomeWord {
       case ABANDONED, NOT_STARTED, LOST -> "lost";
       default ->
           switch (type) {
-            case "WorkerLostError" -> "lost";
-            case "TimeLimitExceeded", "SoftTimeLimitExceeded" -> "timed-out";
+            case TaskError.WORKER_LOST -> "lost";
+            case TaskError.TIME_LIMIT_EXCEEDED, TaskError.SOFT_TIME_LIMIT_EXCEEDED -> "timed-out";
             default -> "failed";
           };
     };
