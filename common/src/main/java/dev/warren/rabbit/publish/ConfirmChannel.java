@@ -95,8 +95,7 @@ final class ConfirmChannel implements ConfirmListener {
             .build();
     unconfirmed.put(sequence, message);
     try {
-      channel.basicPublish(
-          message.exchange(), message.routingKey(), true, properties, message.body());
+      channel.basicPublish("", message.routingKey(), true, properties, message.body());
     } catch (AlreadyClosedException e) {
       unconfirmed.remove(sequence);
       message.refuse("the broker cannot be reached", false);

@@ -119,17 +119,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
    */
   public CompletableFuture<PublishOutcome> publish(
       String queue, BasicProperties properties, byte[] body) {
-    return publish("", queue, properties, body);
-  }
-
-  /**
-   * Publishes through an exchange, as {@link #publish(String, BasicProperties, byte[])}. The
-   * exchange must exist. Otherwise the broker closes the channel, and the outcome of all messages
-   * in flight is unknown.
-   */
-  CompletableFuture<PublishOutcome> publish(
-      String exchange, String routingKey, BasicProperties properties, byte[] body) {
-    return publish(new Outgoing(exchange, routingKey, properties, body, confirmTimeoutNanos, true));
+    return publish(new Outgoing(queue, properties, body, confirmTimeoutNanos, true));
   }
 
   /**
@@ -138,7 +128,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
    */
   public CompletableFuture<PublishOutcome> publishTransient(
       String queue, BasicProperties properties, byte[] body) {
-    return publish(new Outgoing("", queue, properties, body, confirmTimeoutNanos, false));
+    return publish(new Outgoing(queue, properties, body, confirmTimeoutNanos, false));
   }
 
   private CompletableFuture<PublishOutcome> publish(Outgoing message) {
@@ -183,7 +173,6 @@ public final class ConfirmedPublisher implements AutoCloseable {
     }
     if (outcome == PublishOutcome.UNKNOWN
         && message.isLate(System.nanoTime())
-        && message.exchange().isEmpty()
         && !message.routingKey().equals(NOWHERE)
         && link.blockedReason() == null) {
       leaderless.suspect(message.routingKey());
@@ -280,7 +269,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
   private void nacked(Outgoing message) {
     Function<String, @Nullable CompletableFuture<PublishOutcome>> known = judge;
     CompletableFuture<PublishOutcome> verdict =
-        known == null || !message.exchange().isEmpty() ? null : known.apply(message.routingKey());
+        known == null ? null : known.apply(message.routingKey());
     if (verdict == null) {
       message.complete(PublishOutcome.FULL);
     } else {

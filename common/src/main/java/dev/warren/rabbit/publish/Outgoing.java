@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class Outgoing {
 
-  private final String exchange;
   private final String routingKey;
   private final BasicProperties properties;
   private final byte[] body;
@@ -41,14 +40,12 @@ final class Outgoing {
    * @param timeoutNanos the time for an outcome, from when the message enters its window
    */
   Outgoing(
-      String exchange,
       String routingKey,
       BasicProperties properties,
       byte[] body,
       long timeoutNanos,
       boolean isPersistent) {
     this.isPersistent = isPersistent;
-    this.exchange = exchange;
     this.routingKey = routingKey;
     this.properties = properties;
     this.body = body;
@@ -80,10 +77,6 @@ final class Outgoing {
 
   boolean isPersistent() {
     return isPersistent;
-  }
-
-  String exchange() {
-    return exchange;
   }
 
   String routingKey() {

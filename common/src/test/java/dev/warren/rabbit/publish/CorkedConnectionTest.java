@@ -57,12 +57,7 @@ class CorkedConnectionTest {
     ConfirmChannel confirms = new ConfirmChannel(channel, () -> {}, message -> {});
     Outgoing message =
         new Outgoing(
-            "",
-            "q",
-            new com.rabbitmq.client.AMQP.BasicProperties(),
-            new byte[0],
-            Long.MAX_VALUE,
-            true);
+            "q", new com.rabbitmq.client.AMQP.BasicProperties(), new byte[0], Long.MAX_VALUE, true);
 
     confirms.cork(() -> confirms.write(message));
 

@@ -19,7 +19,7 @@ class PublishWindowTest {
   private final long entered = System.nanoTime();
 
   private Outgoing add(String queue) {
-    Outgoing added = new Outgoing("", queue, new BasicProperties(), new byte[0], TIMEOUT, true);
+    Outgoing added = new Outgoing(queue, new BasicProperties(), new byte[0], TIMEOUT, true);
     window.add(added);
     return added;
   }
