@@ -47,6 +47,13 @@ public final class Channels {
     }
   }
 
+  /** Declares a durable queue on a channel of its own, because a refusal closes the channel. */
+  public static void declareDurable(
+      Connection connection, String queue, Map<String, Object> arguments)
+      throws IOException, TimeoutException {
+    open(connection, channel -> channel.queueDeclare(queue, true, false, false, arguments)).close();
+  }
+
   private static @Nullable Channel create(Connection connection) throws IOException {
     while (true) {
       try {

@@ -43,14 +43,10 @@ public final class IntakeTopology {
   /** Declares the intake and the queue of requests. Existing queues are used as they are. */
   public static void declare(Connection connection, String intake, QueueType type)
       throws IOException, TimeoutException {
-    Map<String, Object> arguments = new LinkedHashMap<>();
-    arguments.put("x-queue-type", type.argument());
+    Map<String, Object> arguments = QueueArguments.unlimitedDeliveries(type);
     arguments.put("x-max-length", MOST_MESSAGES);
     arguments.put("x-max-length-bytes", MOST_BYTES);
     arguments.put("x-overflow", "reject-publish");
-    if (type == QueueType.QUORUM) {
-      arguments.put("x-delivery-limit", Topology.UNLIMITED_DELIVERIES);
-    }
     Map<String, Object> inOrder = new LinkedHashMap<>(arguments);
     inOrder.put("x-single-active-consumer", true);
     QueueDeclaration.declareWithDefaults(connection, intake, inOrder, any -> true);

@@ -4,7 +4,6 @@ import dev.warren.QueueSettings;
 import dev.warren.QueueType;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The arguments of the queues that {@link Topology} declares. Pure functions. */
 public final class QueueArguments {
@@ -52,25 +51,30 @@ public final class QueueArguments {
           "x-dead-letter-routing-key",
           Topology.due(queue));
     }
-    return waiting(Topology.DELAY.toMillis(), "", Topology.due(queue));
+    return waiting(Topology.DELAY.toMillis(), Topology.due(queue));
   }
 
   /**
-   * Arguments of a queue in which a message waits before it is dead-lettered to an exchange. It is
-   * a quorum queue, because only quorum queues dead-letter at least once.
-   *
-   * @param routingKey the routing key of the dead-lettered message; null to keep its own
+   * Arguments of a queue in which a message waits before it is dead-lettered to another queue. It
+   * is a quorum queue, because only quorum queues dead-letter at least once.
    */
-  public static Map<String, Object> waiting(
-      long millis, String exchange, @Nullable String routingKey) {
+  public static Map<String, Object> waiting(long millis, String next) {
     Map<String, Object> arguments = new LinkedHashMap<>();
     arguments.put("x-queue-type", "quorum");
     arguments.put("x-message-ttl", millis);
     arguments.put("x-overflow", "reject-publish");
     arguments.put("x-dead-letter-strategy", "at-least-once");
-    arguments.put("x-dead-letter-exchange", exchange);
-    if (routingKey != null) {
-      arguments.put("x-dead-letter-routing-key", routingKey);
+    arguments.put("x-dead-letter-exchange", "");
+    arguments.put("x-dead-letter-routing-key", next);
+    return arguments;
+  }
+
+  /** Returns modifiable arguments of a queue that keeps a message however often it is requeued. */
+  public static Map<String, Object> unlimitedDeliveries(QueueType type) {
+    Map<String, Object> arguments = new LinkedHashMap<>();
+    arguments.put("x-queue-type", type.argument());
+    if (type == QueueType.QUORUM) {
+      arguments.put("x-delivery-limit", Topology.UNLIMITED_DELIVERIES);
     }
     return arguments;
   }

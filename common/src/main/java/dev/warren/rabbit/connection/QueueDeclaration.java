@@ -49,8 +49,7 @@ final class QueueDeclaration {
       all.put("x-expires", Topology.POOL_QUEUE_EXPIRY.toMillis());
     }
     try {
-      Channels.open(connection, channel -> channel.queueDeclare(queue, true, false, false, all))
-          .close();
+      Channels.declareDurable(connection, queue, all);
     } catch (IOException e) {
       if (!ChannelErrors.isRefused(e) || !QueueInspection.exists(connection, queue)) {
         throw explain(queue, e);

@@ -157,9 +157,7 @@ public final class QueueInspection {
     for (QueueType type : QueueType.values()) {
       Map<String, Object> arguments = QueueArguments.task(queue, type, QueueSettings.AS_IT_IS);
       try {
-        Channels.open(
-                connection, channel -> channel.queueDeclare(queue, true, false, false, arguments))
-            .close();
+        Channels.declareDurable(connection, queue, arguments);
         return false;
       } catch (IOException e) {
         String argument = QueueDeclaration.inequivalentArgument(e);

@@ -184,14 +184,9 @@ public final class Topology {
       Connection connection, String queue, QueueType type, boolean mustExist)
       throws IOException, TimeoutException {
     boolean found = !mustExist || QueueInspection.exists(connection, queue);
-    Map<String, Object> arguments = new LinkedHashMap<>();
-    arguments.put("x-queue-type", type.argument());
+    Map<String, Object> arguments = QueueArguments.unlimitedDeliveries(type);
     arguments.put("x-expires", REPLY_QUEUE_EXPIRY.toMillis());
-    if (type == QueueType.QUORUM) {
-      arguments.put("x-delivery-limit", UNLIMITED_DELIVERIES);
-    }
-    Channels.open(connection, channel -> channel.queueDeclare(queue, true, false, false, arguments))
-        .close();
+    Channels.declareDurable(connection, queue, arguments);
     return found;
   }
 
@@ -202,12 +197,10 @@ public final class Topology {
    */
   public static void declareDeferredReplies(Connection connection)
       throws IOException, TimeoutException {
-    Map<String, Object> retry = new LinkedHashMap<>();
-    retry.put("x-queue-type", "quorum"); // accepts every message that is dead-lettered to it
-    retry.put("x-delivery-limit", UNLIMITED_DELIVERIES);
+    // A quorum queue accepts every message that is dead-lettered to it.
+    Map<String, Object> retry = QueueArguments.unlimitedDeliveries(QueueType.QUORUM);
     QueueDeclaration.declare(connection, RETRIED_REPLIES, retry, true);
-    Map<String, Object> deferred =
-        QueueArguments.waiting(REPLY_PAUSE.toMillis(), "", RETRIED_REPLIES);
+    Map<String, Object> deferred = QueueArguments.waiting(REPLY_PAUSE.toMillis(), RETRIED_REPLIES);
     deferred.put("x-max-length", MOST_DEFERRED_REPLIES);
     deferred.put("x-max-length-bytes", MOST_DEFERRED_BYTES);
     QueueDeclaration.declare(connection, DEFERRED_REPLIES, deferred, true);
@@ -222,11 +215,7 @@ public final class Topology {
   public static void declareSharedReplyQueue(
       Connection connection, String queue, QueueType type, boolean isDefault)
       throws IOException, TimeoutException {
-    Map<String, Object> arguments = new LinkedHashMap<>();
-    arguments.put("x-queue-type", type.argument());
-    if (type == QueueType.QUORUM) {
-      arguments.put("x-delivery-limit", UNLIMITED_DELIVERIES);
-    }
+    Map<String, Object> arguments = QueueArguments.unlimitedDeliveries(type);
     QueueDeclaration.declareWithDefaults(connection, queue, arguments, name -> isDefault);
   }
 
@@ -292,8 +281,7 @@ public final class Topology {
    */
   public static void declareRunning(Channel channel, String queue, String taskQueue)
       throws IOException {
-    Map<String, Object> arguments =
-        QueueArguments.waiting(LOST_AFTER.toMillis(), "", due(taskQueue));
+    Map<String, Object> arguments = QueueArguments.waiting(LOST_AFTER.toMillis(), due(taskQueue));
     arguments.put("x-expires", RUNNING_QUEUE_EXPIRY.toMillis());
     channel.queueDeclare(queue, true, false, false, arguments);
   }

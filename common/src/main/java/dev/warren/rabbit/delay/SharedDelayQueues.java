@@ -9,7 +9,6 @@ import dev.warren.rabbit.publish.ConfirmedPublisher;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,14 +76,9 @@ public final class SharedDelayQueues {
     if (before != null && System.nanoTime() - before < DECLARED_FOR.toNanos()) {
       return CompletableFuture.completedFuture(null);
     }
-    Map<String, Object> arguments = new LinkedHashMap<>(QueueArguments.waiting(millis, "", queue));
+    Map<String, Object> arguments = QueueArguments.waiting(millis, queue);
     arguments.put("x-expires", millis + UNUSED.toMillis());
-    BrokerLink.Opener opener =
-        connection ->
-            Channels.open(
-                    connection,
-                    channel -> channel.queueDeclare(name, true, false, false, arguments))
-                .close();
+    BrokerLink.Opener opener = connection -> Channels.declareDurable(connection, name, arguments);
     long now = System.nanoTime();
     return broker
         .consuming()

@@ -3,11 +3,13 @@ package dev.warren.rabbit.publish;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import dev.warren.QueueType;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.QueueArguments;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.delay.DelayMover;
@@ -217,22 +219,14 @@ public final class DelayQueues {
    * returned 20 times.
    */
   private static void declareDead(Connection connection) throws IOException, TimeoutException {
-    Map<String, Object> arguments =
-        Map.of(
-            "x-queue-type",
-            "quorum",
-            "x-message-ttl",
-            DEAD_TTL.toMillis(),
-            "x-delivery-limit",
-            Topology.UNLIMITED_DELIVERIES);
-    Channels.open(connection, channel -> channel.queueDeclare(DEAD, true, false, false, arguments))
-        .close();
+    Map<String, Object> arguments = QueueArguments.unlimitedDeliveries(QueueType.QUORUM);
+    arguments.put("x-message-ttl", DEAD_TTL.toMillis());
+    Channels.declareDurable(connection, DEAD, arguments);
   }
 
   private static void declareAll(Channel channel) throws IOException {
     // Movers requeue messages that they hold for long; older brokers have no "unlimited".
-    Map<String, Object> arguments =
-        Map.of("x-queue-type", "quorum", "x-delivery-limit", Topology.UNLIMITED_DELIVERIES);
+    Map<String, Object> arguments = QueueArguments.unlimitedDeliveries(QueueType.QUORUM);
     for (String level : DelayLevels.queues()) {
       channel.queueDeclare(level, true, false, false, arguments);
     }

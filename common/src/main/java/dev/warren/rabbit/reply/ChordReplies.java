@@ -12,6 +12,7 @@ import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.QueueArguments;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
@@ -110,14 +111,11 @@ public final class ChordReplies implements AutoCloseable {
   private static void declare(
       Connection connection, String queue, @Nullable QueueType type, Duration expiry)
       throws IOException, TimeoutException {
-    Map<String, Object> arguments = new HashMap<>();
-    arguments.put("x-queue-type", (type == null ? QueueType.CLASSIC : type).argument());
+    // Each check requeues the replies.
+    Map<String, Object> arguments =
+        QueueArguments.unlimitedDeliveries(type == null ? QueueType.CLASSIC : type);
     arguments.put("x-expires", expiry.toMillis());
-    if (type == QueueType.QUORUM) {
-      arguments.put("x-delivery-limit", 1_000_000_000); // each check requeues the replies
-    }
-    Channels.open(connection, fresh -> fresh.queueDeclare(queue, true, false, false, arguments))
-        .close();
+    Channels.declareDurable(connection, queue, arguments);
   }
 
   /**
