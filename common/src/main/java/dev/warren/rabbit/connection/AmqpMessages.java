@@ -85,6 +85,12 @@ public final class AmqpMessages {
         properties.getPriority());
   }
 
+  /** Returns a header in the broker's own types; null if it is absent. */
+  public static @Nullable Object header(BasicProperties properties, String name) {
+    Map<String, Object> headers = properties.getHeaders();
+    return headers == null ? null : headers.get(name);
+  }
+
   /**
    * The broker's record of the last time that it dead-lettered a message: {@code queue}, {@code
    * reason}, {@code time} and more. Null if it never did.

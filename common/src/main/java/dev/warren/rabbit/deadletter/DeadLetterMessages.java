@@ -45,8 +45,7 @@ final class DeadLetterMessages {
   }
 
   private static @Nullable String header(GetResponse response, String name) {
-    Map<String, Object> headers = response.getProps().getHeaders();
-    return headers == null ? null : Objects.toString(headers.get(name), null);
+    return Objects.toString(AmqpMessages.header(response.getProps(), name), null);
   }
 
   /**

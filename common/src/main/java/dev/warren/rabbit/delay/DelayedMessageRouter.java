@@ -130,8 +130,7 @@ final class DelayedMessageRouter {
     if (properties == null || body == null || stopping || !one.channel.isOpen()) {
       return;
     }
-    Map<String, Object> headers = properties.getHeaders();
-    Object queue = headers == null ? null : headers.get(DelayHeaders.QUEUE);
+    Object queue = AmqpMessages.header(properties, DelayHeaders.QUEUE);
     Long due = DelayHeaders.number(properties, DelayHeaders.DUE);
     if (queue == null || due == null || !AmqpMessages.fitsShortString(Topology.due("" + queue))) {
       log.warn("A message in {} names no queue; keeping it in {}", levelOf(one), DelayQueues.DEAD);

@@ -179,8 +179,7 @@ final class StrandedDelays {
    * routing key.
    */
   private static @Nullable String queue(GetResponse message) {
-    Map<String, Object> headers = message.getProps().getHeaders();
-    Object named = headers == null ? null : headers.get(DelayHeaders.QUEUE);
+    Object named = AmqpMessages.header(message.getProps(), DelayHeaders.QUEUE);
     String key = message.getEnvelope().getRoutingKey();
     String queue = null;
     if (named != null) {

@@ -1,6 +1,7 @@
 package dev.warren.rabbit.publish;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
@@ -107,8 +108,7 @@ public final class DelayHeaders {
 
   /** A number in a message's headers, which any client can write; null if there is none. */
   public static @Nullable Long number(BasicProperties properties, String header) {
-    Map<String, Object> headers = properties.getHeaders();
-    return headers != null && headers.get(header) instanceof Number number
+    return AmqpMessages.header(properties, header) instanceof Number number
         ? number.longValue()
         : null;
   }

@@ -157,8 +157,7 @@ public final class CommandLog {
             if (isRead.getCount() == 0) {
               return; // this worker also receives later commands directly
             }
-            Object mark =
-                properties.getHeaders() == null ? null : properties.getHeaders().get(MARKER);
+            Object mark = AmqpMessages.header(properties, MARKER);
             if (mark != null && marker.equals(mark.toString())) {
               isRead.countDown(); // the channel may be closed from now on
               return;

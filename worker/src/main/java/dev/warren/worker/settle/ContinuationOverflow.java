@@ -2,6 +2,7 @@ package dev.warren.worker.settle;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Topology;
@@ -155,13 +156,13 @@ public final class ContinuationOverflow {
   }
 
   private static int times(BasicProperties properties) {
-    Object times = header(properties, TIMES);
+    Object times = AmqpMessages.header(properties, TIMES);
     return times instanceof Number number ? Math.max(0, number.intValue()) : 0;
   }
 
   private Instant until(BasicProperties properties) {
     Instant latest = clock.instant().plus(LONGEST);
-    Object until = header(properties, UNTIL);
+    Object until = AmqpMessages.header(properties, UNTIL);
     if (until == null) {
       return latest;
     }
@@ -171,9 +172,5 @@ public final class ContinuationOverflow {
     } catch (DateTimeParseException e) {
       return latest;
     }
-  }
-
-  private static @Nullable Object header(BasicProperties properties, String name) {
-    return properties.getHeaders() == null ? null : properties.getHeaders().get(name);
   }
 }
