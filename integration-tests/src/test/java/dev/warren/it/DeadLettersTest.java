@@ -100,7 +100,7 @@ class DeadLettersTest {
     amqp.put(dead, properties, bytes("mine"));
     String key = deadLetters.list(queue, 2, WHOLE).get(1).key();
 
-    assertThat(deadLetters.requeue(queue, key)).isTrue();
+    assertThat(deadLetters.requeue(queue, key, null)).isTrue();
 
     GetResponse requeued = amqp.awaitOne(queue + ".due", Deadline.TASK);
     assertThat(text(requeued)).isEqualTo("mine");
@@ -111,7 +111,7 @@ class DeadLettersTest {
         .isSubsetOf("task", "x-delivery-count"); // RabbitMQ 3.10 counts the first delivery, too
     assertThat(requeued.getEnvelope().isRedeliver()).isFalse();
     assertThat(bodies(deadLetters.list(queue, 10, WHOLE))).containsExactly("other");
-    assertThat(deadLetters.requeue(queue, key)).isFalse();
+    assertThat(deadLetters.requeue(queue, key, null)).isFalse();
   }
 
   @Test
@@ -134,7 +134,7 @@ class DeadLettersTest {
         new BasicProperties(),
         IntStream.range(0, 250).mapToObj(i -> bytes("body " + i)).toList());
 
-    DeadLetters.Moved moved = deadLetters.requeueAll(queue, 201, letter -> true);
+    DeadLetters.Moved moved = deadLetters.requeueAll(queue, 201, letter -> true, letter -> true);
 
     assertThat(moved).isEqualTo(new DeadLetters.Moved(201, 49, null));
     assertThat(amqp.takeAll(queue + ".due").stream().map(DeadLettersTest::text))
@@ -156,7 +156,8 @@ class DeadLettersTest {
     Predicate<DeadLetter> lost =
         letter -> "worker-lost".equals(letter.message().headers().get("x-warren-reason"));
 
-    assertThat(deadLetters.requeueAll(queue, 2, lost)).isEqualTo(new DeadLetters.Moved(2, 6, null));
+    assertThat(deadLetters.requeueAll(queue, 2, lost, letter -> true))
+        .isEqualTo(new DeadLetters.Moved(2, 6, null));
     assertThat(amqp.takeAll(queue + ".due").stream().map(DeadLettersTest::text))
         .containsExactly("lost 0", "lost 1");
     assertThat(deadLetters.dropAll(queue, 10, lost)).isEqualTo(new DeadLetters.Moved(2, 4, null));
@@ -170,7 +171,7 @@ class DeadLettersTest {
     IntStream.range(0, 3).forEach(i -> kill("body " + i));
     amqp.delete(queue + ".due");
 
-    DeadLetters.Moved moved = deadLetters.requeueAll(queue, 10, letter -> true);
+    DeadLetters.Moved moved = deadLetters.requeueAll(queue, 10, letter -> true, letter -> true);
 
     assertThat(moved.failure()).isInstanceOf(WarrenException.NoSuchQueueException.class);
     assertThat(moved.messages()).isZero();
@@ -178,7 +179,8 @@ class DeadLettersTest {
     assertThat(bodies(deadLetters.list(queue, 10, WHOLE)))
         .containsExactly("body 0", "body 1", "body 2");
     Deadline.await("the queue is declared again", Deadline.TASK, () -> amqp.exists(queue + ".due"));
-    assertThat(deadLetters.requeueAll(queue, 10, letter -> true).messages()).isEqualTo(3);
+    assertThat(deadLetters.requeueAll(queue, 10, letter -> true, letter -> true).messages())
+        .isEqualTo(3);
   }
 
   @Test

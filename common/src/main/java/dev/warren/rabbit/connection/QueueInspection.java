@@ -148,8 +148,11 @@ public final class QueueInspection {
     }
   }
 
-  /** As {@link Topology#isForeign}. */
-  static boolean isForeign(Connection connection, String queue)
+  /**
+   * Whether an existing task queue sends nothing to {@link Topology#due}, because Celery declared
+   * it. The broker reveals this when it refuses to declare the queue as Warren does.
+   */
+  public static boolean isForeign(Connection connection, String queue)
       throws IOException, TimeoutException {
     if (queue.startsWith(Topology.POOL_QUEUE)) {
       return false;

@@ -291,13 +291,4 @@ public final class Topology {
       throws IOException, TimeoutException {
     QueueDeclaration.declare(connection, REVOCATIONS, REVOCATIONS_ARGUMENTS, false);
   }
-
-  /**
-   * Whether an existing task queue sends nothing to {@link #due}, because Celery declared it. The
-   * broker reveals this when it refuses to declare the queue as Warren does.
-   */
-  public static boolean isForeign(Connection connection, String queue)
-      throws IOException, TimeoutException {
-    return QueueInspection.isForeign(connection, queue);
-  }
 }

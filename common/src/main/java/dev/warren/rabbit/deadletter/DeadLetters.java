@@ -127,17 +127,9 @@ public final class DeadLetters {
    * Requeues a message to {@code <queue>.due}, which has no bound. The copy has no headers about
    * its death, as if the task had never run, and it does not expire. Throws as {@link #list}.
    *
+   * @param changed another message to requeue in its place; null for a copy
    * @return whether the message was there
    * @throws EncodingException if its properties are too large to be published again
-   */
-  public boolean requeue(String queue, String key) {
-    return requeue(queue, key, null);
-  }
-
-  /**
-   * As {@link #requeue(String, String)}, but with another message in its place.
-   *
-   * @param changed the other message; null for a copy
    */
   public boolean requeue(String queue, String key, @Nullable WireMessage changed) {
     return browse(
@@ -181,14 +173,6 @@ public final class DeadLetters {
    *
    * @param limit the largest number of messages, up to {@link #MOST}
    * @param filter which messages to requeue. It does not see their bodies
-   */
-  public Moved requeueAll(String queue, int limit, Predicate<DeadLetter> filter) {
-    return requeueAll(queue, limit, filter, letter -> true);
-  }
-
-  /**
-   * As above.
-   *
    * @param needsCopy whether a message that matches is published again. The others are only
    *     removed, and count too
    */

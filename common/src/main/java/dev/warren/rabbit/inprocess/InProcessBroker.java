@@ -58,9 +58,8 @@ public final class InProcessBroker implements AutoCloseable {
    * The state of a queue.
    *
    * @param unacknowledged the messages that consumers hold
-   * @param bytes the memory of all its messages, roughly
    */
-  public record QueueView(String name, int ready, int unacknowledged, int consumers, long bytes) {}
+  public record QueueView(String name, int ready, int unacknowledged, int consumers) {}
 
   /** Starts a broker with this machine's time. */
   public InProcessBroker() {

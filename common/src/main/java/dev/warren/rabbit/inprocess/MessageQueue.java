@@ -75,7 +75,7 @@ final class MessageQueue {
     dispatch();
     int bound = rules.maxLength > Integer.MAX_VALUE ? 1 : (int) rules.maxLength;
     int waiting = host.turnstile.isFilled(name) ? Math.max(bound, ready.size()) : ready.size();
-    return new InProcessBroker.QueueView(name, waiting, unacknowledged, consumers.size(), memory);
+    return new InProcessBroker.QueueView(name, waiting, unacknowledged, consumers.size());
   }
 
   /** The memory of all its messages, roughly. */

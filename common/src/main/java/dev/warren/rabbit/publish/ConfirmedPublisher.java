@@ -90,11 +90,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
   private volatile @Nullable Function<String, @Nullable CompletableFuture<PublishOutcome>> judge;
   private volatile boolean closed;
 
-  public ConfirmedPublisher(BrokerLink link, Duration confirmTimeout) {
-    this(link, confirmTimeout, link.leaderless());
-  }
-
-  /** As above, with what another link knows of leaders. */
+  /** Publishes over a link, with what this or another link knows of leaders. */
   public ConfirmedPublisher(BrokerLink link, Duration confirmTimeout, LeaderlessQueues leaderless) {
     this.leaderless = leaderless;
     this.link = link;

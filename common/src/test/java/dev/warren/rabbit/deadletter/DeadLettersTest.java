@@ -103,7 +103,7 @@ class DeadLettersTest {
   void aRequeuedMessageIsRemovedOnceItsCopyIsConfirmed() {
     brokerAnswers("ACCEPTED");
 
-    assertThat(letters.requeue("jobs", key(0))).isTrue();
+    assertThat(letters.requeue("jobs", key(0), null)).isTrue();
     assertThat(ready).containsExactly("b", "c");
   }
 
@@ -119,7 +119,7 @@ class DeadLettersTest {
     brokerAnswers(answer);
     String key = key(0);
 
-    assertThatThrownBy(() -> letters.requeue("jobs", key))
+    assertThatThrownBy(() -> letters.requeue("jobs", key, null))
         .extracting(e -> e.getClass().getSimpleName())
         .isEqualTo(failure);
     verify(channel, never()).basicAck(anyLong(), anyBoolean());
@@ -130,7 +130,7 @@ class DeadLettersTest {
   void requeuingManyKeepsOnlyTheMessagesWhoseCopiesAreNotConfirmed() {
     brokerAnswers("ACCEPTED UNKNOWN ACCEPTED");
 
-    DeadLetters.Moved moved = letters.requeueAll("jobs", 10, letter -> true);
+    DeadLetters.Moved moved = letters.requeueAll("jobs", 10, letter -> true, letter -> true);
 
     assertThat(moved.messages()).isEqualTo(2);
     assertThat(moved.left()).isEqualTo(1);
@@ -147,7 +147,8 @@ class DeadLettersTest {
               return Answers.of("ACCEPTED");
             });
 
-    assertThat(letters.requeueAll("jobs", 10, letter -> true).messages()).isEqualTo(3);
+    assertThat(letters.requeueAll("jobs", 10, letter -> true, letter -> true).messages())
+        .isEqualTo(3);
     assertThat(ready).containsExactly("again", "again", "again");
   }
 

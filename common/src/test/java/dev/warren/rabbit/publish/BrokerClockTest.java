@@ -23,7 +23,8 @@ class BrokerClockTest {
       new BrokerLink("test", new ConnectionFactory(), List.of(new Address("127.0.0.1", 1)));
 
   @AutoClose
-  private final ConfirmedPublisher publisher = new ConfirmedPublisher(link, Duration.ofSeconds(1));
+  private final ConfirmedPublisher publisher =
+      new ConfirmedPublisher(link, Duration.ofSeconds(1), link.leaderless());
 
   private final BrokerClock clock =
       new BrokerClock(link, publisher, Clock.fixed(NOW, ZoneOffset.UTC), () -> 5);

@@ -32,7 +32,7 @@ class ConfirmedPublisherTest {
 
   @AutoClose
   private final ConfirmedPublisher publisher =
-      new ConfirmedPublisher(broker.link, Duration.ofDays(1));
+      new ConfirmedPublisher(broker.link, Duration.ofDays(1), broker.link.leaderless());
 
   private FakeChannel channel;
 

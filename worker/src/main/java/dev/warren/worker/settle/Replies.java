@@ -160,11 +160,7 @@ public final class Replies {
               TaskReport failed =
                   new TaskReport(TaskStatus.FAILURE, null, error, report.startedAt());
               return send(
-                  delivery,
-                  replyTo,
-                  task.id(),
-                  message(delivery, task, failed, clock.instant()),
-                  false);
+                  delivery, replyTo, task.id(), message(delivery, task, failed, clock.instant()));
             });
   }
 
@@ -181,7 +177,7 @@ public final class Replies {
     ReplyMessage reply =
         new ReplyMessage(
             id, report.status(), null, report.error(), worker, 0, null, clock.instant());
-    return send(delivery, replyTo, id, encode(reply, id), false);
+    return send(delivery, replyTo, id, encode(reply, id));
   }
 
   /** Sends the final reply of a task to the queue of its chord. Completes as {@link #end} does. */
@@ -193,7 +189,7 @@ public final class Replies {
   /** Forwards a task's reply to another reply queue. Completes as {@link #end} does. */
   CompletableFuture<Void> forward(Delivery delivery, String replyTo, ReplyMessage reply) {
     return isAllowed(replyTo)
-        ? send(delivery, replyTo, reply.taskId(), encode(reply, reply.taskId()), false)
+        ? send(delivery, replyTo, reply.taskId(), encode(reply, reply.taskId()))
         : CompletableFuture.completedFuture(null);
   }
 
@@ -203,7 +199,7 @@ public final class Replies {
     String replyTo = listener(task);
     return replyTo == null
         ? CompletableFuture.completedFuture(null)
-        : send(delivery, replyTo, task.id(), message(delivery, task, report, null), false);
+        : send(delivery, replyTo, task.id(), message(delivery, task, report, null));
   }
 
   /** Sends an intermediate reply without waiting for its publisher confirm. */
@@ -317,14 +313,14 @@ public final class Replies {
                 delivery.ticket(),
                 Life.of(refused.headers())));
     String correlationId = refused.correlationId() == null ? id : refused.correlationId();
-    return send(delivery, replyTo, id, encode(reply, correlationId), false);
+    return send(delivery, replyTo, id, encode(reply, correlationId));
   }
 
   /** Sends a reply. A reply that can never be encoded completes as if no one waited for it. */
   private CompletableFuture<Void> send(
-      Delivery delivery, String replyTo, String taskId, WireMessage message, boolean withOthers) {
+      Delivery delivery, String replyTo, String taskId, WireMessage message) {
     return ReplySending.start(
-            delivery, new ReplySending.Reply(replyTo, message, taskId, null, withOthers), parts)
+            delivery, new ReplySending.Reply(replyTo, message, taskId, null, false), parts)
         .exceptionally(
             failure -> {
               log.error("Failed to send the reply of task {}; dropped", taskId, failure);

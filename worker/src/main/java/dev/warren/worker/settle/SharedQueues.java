@@ -5,6 +5,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.delay.SharedDelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;
@@ -99,7 +100,7 @@ public final class SharedQueues {
     }
     BrokerLink.Opener opener =
         connection -> {
-          if (Topology.isForeign(connection, queue)) {
+          if (QueueInspection.isForeign(connection, queue)) {
             shared.put(queue, true);
             log.info("Queue '{}' is Celery's; deferred tasks return to it", queue);
           }
