@@ -114,9 +114,6 @@ public final class ControlPublisher implements AutoCloseable {
   @Override
   public void close() {
     Threads.finish(thread, CLOSE_TIMEOUT);
-    Channel open = channel;
-    if (open != null) {
-      Channels.abortQuietly(open);
-    }
+    Channels.abortQuietly(channel);
   }
 }
