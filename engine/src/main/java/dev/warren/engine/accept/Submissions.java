@@ -16,20 +16,12 @@ public interface Submissions {
    * Submits a task. The future completes once the task is stored, and the broker has confirmed it
    * or has not answered in time.
    *
+   * @param created receives the new task's id before the task can run. It must not block. If it
+   *     throws, the task is not accepted. A repeated request has another id in the end
    * @return the accepted task. Fails with {@link NotAcceptedException}, {@code
    *     BrokerUnavailableException}, {@code EncodingException} or a certain {@code
    *     StoreUnavailableException} if the task will not run, and with {@link
    *     OutcomeUnknownException} if that is unknown
-   */
-  default CompletableFuture<Submitted> submit(NewTask task, @Nullable Idempotency idempotency) {
-    return submit(task, idempotency, id -> {});
-  }
-
-  /**
-   * As {@link #submit(NewTask, Idempotency)}.
-   *
-   * @param created receives the new task's id before the task can run. It must not block. If it
-   *     throws, the task is not accepted. A repeated request has another id in the end
    */
   CompletableFuture<Submitted> submit(
       NewTask task, @Nullable Idempotency idempotency, Consumer<UUID> created);

@@ -57,7 +57,7 @@ public final class OutboxClaims {
 
   public static final String SILENT =
       """
-      select id, queue, heard_at, generation, state from task
+      select id, heard_at, generation, state from task
       where queue = :queue and heard_at %s and heard_at < :before and publish_at is null
       order by queue, heard_at limit :limit
       """
@@ -301,7 +301,6 @@ public final class OutboxClaims {
     return new Silent(
         id,
         StoreIds.inMessage(id, row.getInt("generation")),
-        TaskRows.text(row, "queue"),
         TaskRows.instant(row, "heard_at"),
         TaskRows.text(row, "state").equals("RETRYING"));
   }
@@ -368,5 +367,5 @@ public final class OutboxClaims {
    * @param since when it was sent, or its last reply arrived
    * @param isRetrying whether it waits for another attempt, which a worker may have delayed
    */
-  public record Silent(UUID id, UUID messageId, String queue, Instant since, boolean isRetrying) {}
+  public record Silent(UUID id, UUID messageId, Instant since, boolean isRetrying) {}
 }

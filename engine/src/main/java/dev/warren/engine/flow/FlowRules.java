@@ -6,20 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** What the rules for new tasks need to know of flow control. */
 public interface FlowRules {
 
-  /** For a store that holds no limit, and so takes any. */
-  FlowRules ANY =
-      new FlowRules() {
-        @Override
-        public boolean hasLimit(String name) {
-          return true;
-        }
-
-        @Override
-        public @Nullable TurnRule declared(String task) {
-          return null;
-        }
-      };
-
   /** Returns rules that take any limit, and know what code declares. */
   static FlowRules declaredIn(FlowRules rules) {
     return new FlowRules() {

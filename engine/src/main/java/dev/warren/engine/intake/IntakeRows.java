@@ -60,12 +60,7 @@ public final class IntakeRows {
    * that leads to another task, because it is a duplicate. A task that has continued as another
    * call has an empty name here.
    */
-  public record Known(String task, @Nullable Content content, @Nullable UUID duplicateOf) {
-
-    public Known(String task, @Nullable Content content) {
-      this(task, content, null);
-    }
-  }
+  public record Known(String task, @Nullable Content content) {}
 
   public IntakeRows(
       Database database, TaskInserts inserts, ResultUpdates results, Retention retention) {
@@ -127,7 +122,7 @@ public final class IntakeRows {
       List<Arrival> arrivals, Map<UUID, UUID> duplicates, Map<UUID, Known> known) {
     for (Arrival one : arrivals) {
       if (duplicates.containsKey(one.id())) {
-        known.put(one.id(), new Known(one.row.task().task(), null, duplicates.get(one.id())));
+        known.put(one.id(), new Known(one.row.task().task(), null));
       }
     }
   }

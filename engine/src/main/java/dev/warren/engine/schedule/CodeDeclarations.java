@@ -108,18 +108,10 @@ public record CodeDeclarations(
    * Creates or updates a schedule.
    *
    * @param definition its fields; null if the code switches it off
+   * @param initialDelay from the first declaration of an interval to its first tick, or null
    * @param build when the code was built
    * @param isBinding whether callers must not change it
    * @throws RefusalException if the definition is not valid here
-   */
-  void declare(String id, @Nullable JsonNode definition, Instant build, boolean isBinding) {
-    declare(id, definition, null, build, isBinding);
-  }
-
-  /**
-   * As above.
-   *
-   * @param initialDelay from the first declaration of an interval to its first tick, or null
    */
   void declare(
       String id,

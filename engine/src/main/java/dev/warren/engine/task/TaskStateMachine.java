@@ -64,15 +64,6 @@ public final class TaskStateMachine {
    * @param now the end of a task that finishes, and the start of the delay before a retry. Never
    *     from a worker's clock, which may be days off
    * @param jitter from 0 to 1, for {@link RetryBackoff}
-   */
-  public static StoredTask after(
-      StoredTask task, TaskUpdate update, Instant now, DoubleSupplier jitter) {
-    return after(task, update, now, jitter, true);
-  }
-
-  /**
-   * As above.
-   *
    * @param mayRunAgain false for a task that was cancelled while it ran
    */
   public static StoredTask after(

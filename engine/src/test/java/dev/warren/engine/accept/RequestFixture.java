@@ -1,5 +1,7 @@
 package dev.warren.engine.accept;
 
+import static org.mockito.Mockito.mock;
+
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskProperties;
 import dev.warren.engine.flow.FlowRules;
@@ -23,7 +25,7 @@ public final class RequestFixture {
         new KnownQueues(settings),
         BINDER,
         clock,
-        FlowRules.ANY,
+        FlowRules.declaredIn(mock()),
         new WireFormat(settings.maxMessageBytes()),
         new TaskProperties(null, null));
   }

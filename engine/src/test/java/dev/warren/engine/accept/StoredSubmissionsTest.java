@@ -97,7 +97,7 @@ class StoredSubmissionsTest {
     paused.add(TASK.queue());
     broker = Broker.State.DOWN;
 
-    StoredTask task = submissions.submit(TASK, null).join().task();
+    StoredTask task = submit(TASK, null).join().task();
 
     assertThat(sent).isEmpty();
     assertThat(store.find(task.id())).get().returns(TaskState.QUEUED, StoredTask::state);
@@ -108,7 +108,7 @@ class StoredSubmissionsTest {
 
   @Test
   void aTaskIsCommittedBeforeItIsSent() throws Exception {
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
 
     CompletableFuture<PublishOutcome> publish = nextSent();
 
@@ -121,7 +121,7 @@ class StoredSubmissionsTest {
   @Test
   void aTaskIsKeptWithTheTraceOfItsCaller() throws Exception {
     trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
     nextSent().complete(PublishOutcome.ACCEPTED);
 
     assertThat(get(submitted).task().options().origin().traceParent()).isEqualTo(trace);
@@ -129,7 +129,7 @@ class StoredSubmissionsTest {
 
   @Test
   void whatTheBrokerHasIsNotPublishedAgain() throws Exception {
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
     nextSent().complete(PublishOutcome.ACCEPTED);
     get(submitted);
 
@@ -140,7 +140,7 @@ class StoredSubmissionsTest {
 
   @Test
   void aTaskThatDidNotFitIsGoneWhenItsCallerIsTold() throws Exception {
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
     nextSent().complete(PublishOutcome.FULL);
 
     assertThat(refusal(submitted)).isEqualTo(Reason.QUEUE_FULL);
@@ -149,7 +149,7 @@ class StoredSubmissionsTest {
 
   @Test
   void aTaskWhoseQueueIsMissingIsGoneAndTheQueueIsDeclaredAgain() throws Exception {
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
     nextSent().complete(PublishOutcome.UNROUTABLE);
 
     assertThat(refusal(submitted)).isEqualTo(Reason.NO_SUCH_QUEUE);
@@ -159,7 +159,7 @@ class StoredSubmissionsTest {
 
   @Test
   void aTaskThatWasNotWrittenIsGone() throws Exception {
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
     nextSent().completeExceptionally(new BrokerUnavailableException("blocked", true));
 
     assertThatThrownBy(() -> get(submitted)).hasCauseInstanceOf(BrokerUnavailableException.class);
@@ -168,7 +168,7 @@ class StoredSubmissionsTest {
 
   @Test
   void aTaskOfWhichTheBrokerSaysNothingIsAcceptedAndPublishedAgain() throws Exception {
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
     nextSent().complete(PublishOutcome.UNKNOWN);
 
     StoredTask task = get(submitted).task();
@@ -178,7 +178,7 @@ class StoredSubmissionsTest {
 
   @Test
   void aCallerWaitsForTheBrokerOnlyForAMoment() throws Exception {
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
     CompletableFuture<PublishOutcome> silent = nextSent();
 
     StoredTask task = get(submitted).task();
@@ -190,7 +190,7 @@ class StoredSubmissionsTest {
 
   @Test
   void aTaskThatAnotherProducerTookOverIsNotRefused() throws Exception {
-    CompletableFuture<Submitted> submitted = submissions.submit(TASK, null);
+    CompletableFuture<Submitted> submitted = submit(TASK, null);
     CompletableFuture<PublishOutcome> publish = nextSent();
     assertThat(claimLater()).hasSize(1);
 
@@ -207,7 +207,7 @@ class StoredSubmissionsTest {
   void nothingIsStoredWhileTheBrokerTakesNothing(Broker.State state) {
     broker = state;
 
-    assertThatThrownBy(() -> get(submissions.submit(TASK, null)))
+    assertThatThrownBy(() -> get(submit(TASK, null)))
         .hasCauseInstanceOf(BrokerUnavailableException.class);
     assertThat(all()).isEmpty();
   }
@@ -217,8 +217,7 @@ class StoredSubmissionsTest {
     broker = Broker.State.DOWN;
     Instant eta = clock.instant().plusSeconds(60);
 
-    Submitted submitted =
-        get(submissions.submit(task(new TaskOptions(null, eta, null, null, null, 0)), null));
+    Submitted submitted = get(submit(task(new TaskOptions(null, eta, null, null, null, 0)), null));
 
     assertThat(submitted.task().state()).isEqualTo(TaskState.SCHEDULED);
     assertThat(sent).isEmpty();
@@ -236,43 +235,42 @@ class StoredSubmissionsTest {
             "tasks",
             TaskOptions.NONE);
 
-    assertThatThrownBy(() -> get(submissions.submit(large, null)))
-        .hasCauseInstanceOf(EncodingException.class);
+    assertThatThrownBy(() -> get(submit(large, null))).hasCauseInstanceOf(EncodingException.class);
     assertThat(all()).isEmpty();
   }
 
   @Test
   void aRepeatedRequestIsTheSameTask() throws Exception {
     Idempotency key = new Idempotency("key", "a");
-    CompletableFuture<Submitted> first = submissions.submit(TASK, key);
+    CompletableFuture<Submitted> first = submit(TASK, key);
     nextSent().complete(PublishOutcome.ACCEPTED);
     StoredTask task = get(first).task();
 
-    Submitted again = get(submissions.submit(TASK, key));
+    Submitted again = get(submit(TASK, key));
 
     assertThat(again.repeated()).isTrue();
     assertThat(again.task().id()).isEqualTo(task.id());
-    assertThat(refusal(submissions.submit(TASK, new Idempotency("key", "b"))))
+    assertThat(refusal(submit(TASK, new Idempotency("key", "b"))))
         .isEqualTo(Reason.IDEMPOTENCY_MISMATCH);
   }
 
   @Test
   void aRepeatedRequestHasNoOutcomeWhileTheFirstHasNone() throws Exception {
     Idempotency key = new Idempotency("key", "a");
-    submissions.submit(TASK, key);
+    submit(TASK, key);
     nextSent();
 
-    assertThat(refusal(submissions.submit(TASK, key))).isEqualTo(Reason.IN_PROGRESS);
+    assertThat(refusal(submit(TASK, key))).isEqualTo(Reason.IN_PROGRESS);
   }
 
   @Test
   void aRequestThatWasRefusedMayBeRepeated() throws Exception {
     Idempotency key = new Idempotency("key", "a");
-    CompletableFuture<Submitted> first = submissions.submit(TASK, key);
+    CompletableFuture<Submitted> first = submit(TASK, key);
     nextSent().complete(PublishOutcome.FULL);
     assertThat(refusal(first)).isEqualTo(Reason.QUEUE_FULL);
 
-    CompletableFuture<Submitted> second = submissions.submit(TASK, key);
+    CompletableFuture<Submitted> second = submit(TASK, key);
     nextSent().complete(PublishOutcome.ACCEPTED);
 
     assertThat(get(second).repeated()).isFalse();
@@ -281,19 +279,19 @@ class StoredSubmissionsTest {
   @Test
   void aFullStoreRefuses() throws Exception {
     for (int i = 0; i < 2; i++) {
-      CompletableFuture<Submitted> one = submissions.submit(TASK, null);
+      CompletableFuture<Submitted> one = submit(TASK, null);
       nextSent().complete(PublishOutcome.ACCEPTED);
       get(one);
     }
 
-    assertThat(refusal(submissions.submit(TASK, null))).isEqualTo(Reason.STORE_FULL);
+    assertThat(refusal(submit(TASK, null))).isEqualTo(Reason.STORE_FULL);
   }
 
   @Test
   void aProducerThatDrainsRefuses() {
     submissions.drain();
 
-    assertThat(refusal(submissions.submit(TASK, null))).isEqualTo(Reason.DRAINING);
+    assertThat(refusal(submit(TASK, null))).isEqualTo(Reason.DRAINING);
   }
 
   private CompletableFuture<PublishOutcome> send(String queue, WireMessage message) {
@@ -337,5 +335,9 @@ class StoredSubmissionsTest {
   private static NewTask task(TaskOptions options) {
     List<JsonNode> args = List.of(JsonNodeFactory.instance.numberNode(1));
     return new NewTask("demo.sleep", args, Map.of(), "tasks", options);
+  }
+
+  private CompletableFuture<Submitted> submit(NewTask task, @Nullable Idempotency key) {
+    return submissions.submit(task, key, id -> {});
   }
 }

@@ -706,8 +706,8 @@ public abstract class TaskStoreContract {
 
     assertThat(other.silent("q", NOW.plusSeconds(10), 10))
         .containsExactly(
-            new Silent(waits.id(), waits.id(), "q", NOW, false),
-            new Silent(runs.id(), runs.id(), "q", NOW.plusSeconds(1), false));
+            new Silent(waits.id(), waits.id(), NOW, false),
+            new Silent(runs.id(), runs.id(), NOW.plusSeconds(1), false));
     assertThat(other.silent("q", NOW.plusSeconds(10), 1))
         .extracting(Silent::id)
         .containsExactly(waits.id());

@@ -239,7 +239,7 @@ public abstract class SchedulesContract {
 
     JsonNode chosen =
         one.declarations.withQueue("nightly", ScheduleFixture.json(definition), consumed);
-    one.declarations.declare("nightly", chosen, clock.instant(), false);
+    one.declarations.declare("nightly", chosen, null, clock.instant(), false);
 
     assertThat(one.reader.stored(one.schedules.find("nightly")).call().queue()).isEqualTo(expected);
     String fault = one.declarations.unreachable("nightly", chosen, consumed);
@@ -555,7 +555,7 @@ public abstract class SchedulesContract {
   @Test
   void codeMaySwitchAScheduleOffAndOnAgain() {
     declare("{" + HOURLY + ",'task':'t'}", clock.instant(), false);
-    one.declarations.declare("nightly", null, clock.instant().plusSeconds(1), false);
+    one.declarations.declare("nightly", null, null, clock.instant().plusSeconds(1), false);
     assertThat(one.schedules.find("nightly").status()).isEqualTo(Status.PAUSED);
 
     clock.tick(HOUR.multipliedBy(3));
@@ -636,7 +636,7 @@ public abstract class SchedulesContract {
   }
 
   private void declare(String definition, Instant build, boolean isBinding) {
-    one.declarations.declare("nightly", ScheduleFixture.json(definition), build, isBinding);
+    one.declarations.declare("nightly", ScheduleFixture.json(definition), null, build, isBinding);
   }
 
   /** Ends all unfinished tasks of a name. */

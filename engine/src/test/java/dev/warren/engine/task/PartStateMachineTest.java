@@ -97,7 +97,8 @@ class PartStateMachineTest {
     assertThat(retrying.attempts()).isEqualTo(1);
 
     StoredTask rest =
-        TaskStateMachine.after(retrying, update(1, TaskStatus.FAILURE, "[]", 2), NOW, () -> 0.5);
+        TaskStateMachine.after(
+            retrying, update(1, TaskStatus.FAILURE, "[]", 2), NOW, () -> 0.5, true);
     assertThat(rest.state()).isEqualTo(TaskState.QUEUED);
     assertThat(rest.retries()).isZero();
     assertThat(rest.part()).isEqualTo(new GroupPart(ID, 0, 3, 2, 1, 2, false));
@@ -174,7 +175,7 @@ class PartStateMachineTest {
         new TaskUpdate(
             ID, 0, TaskStatus.FAILURE, null, huge, "w", 1, null, null, TaskUpdate.Extras.NONE);
 
-    StoredTask failed = TaskStateMachine.after(part(1000, 0), update, NOW, () -> 0.5);
+    StoredTask failed = TaskStateMachine.after(part(1000, 0), update, NOW, () -> 0.5, true);
 
     assertThat(failed.result()).hasSizeLessThan(1_100_000);
   }
@@ -201,7 +202,7 @@ class PartStateMachineTest {
 
   private static StoredTask after(
       StoredTask task, int generation, TaskStatus status, @Nullable String result) {
-    return TaskStateMachine.after(task, update(generation, status, result), NOW, () -> 0.5);
+    return TaskStateMachine.after(task, update(generation, status, result), NOW, () -> 0.5, true);
   }
 
   private static TaskUpdate update(int generation, TaskStatus status, @Nullable String result) {

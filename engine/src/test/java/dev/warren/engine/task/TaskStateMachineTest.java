@@ -328,7 +328,7 @@ class TaskStateMachineTest {
   }
 
   private static StoredTask after(StoredTask task, TaskUpdate update) {
-    return TaskStateMachine.after(task, update, NOW, () -> 0.5);
+    return TaskStateMachine.after(task, update, NOW, () -> 0.5, true);
   }
 
   private static TaskUpdate update(
