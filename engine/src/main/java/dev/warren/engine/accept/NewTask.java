@@ -1,5 +1,6 @@
 package dev.warren.engine.accept;
 
+import dev.warren.engine.task.Content;
 import dev.warren.engine.task.TaskOptions;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A task that a caller asks for; checked, but not submitted.
@@ -26,8 +28,13 @@ public record NewTask(
     return Stream.concat(args.stream(), kwargs.values().stream());
   }
 
+  /** Writes the arguments as JSON. */
+  public Content content(JsonMapper json) {
+    return new Content(json.writeValueAsString(args), json.writeValueAsString(kwargs));
+  }
+
   /** This task with each argument changed. */
-  NewTask with(UnaryOperator<JsonNode> change) {
+  public NewTask with(UnaryOperator<JsonNode> change) {
     Map<String, JsonNode> named = new LinkedHashMap<>(kwargs);
     named.replaceAll((name, value) -> change.apply(value));
     return new NewTask(task, args.stream().map(change).toList(), named, queue, options);

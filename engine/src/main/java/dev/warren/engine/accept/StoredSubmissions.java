@@ -91,8 +91,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     try {
       FailPoint.S1_RECEIVED.hit();
       requireOpen();
-      Content content =
-          new Content(json.writeValueAsString(task.args()), json.writeValueAsString(task.kwargs()));
+      Content content = task.content(json);
       TaskOptions options = task.options().tracedBy(trace.get());
       return begin(new Call(task.task(), task.queue(), options, content), idempotency, created);
     } catch (RuntimeException e) {

@@ -7,7 +7,6 @@ import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.TaskOptions;
@@ -258,11 +257,7 @@ public final class TaskReader implements Destinations {
     UUID digest =
         task.values().noneMatch(Envelope::isIn) || task.values().anyMatch(cipher::spares)
             ? null
-            : UniqueKeys.ofArguments(
-                task.task(),
-                new Content(
-                    Json.forTrees().writeValueAsString(clear.args()),
-                    Json.forTrees().writeValueAsString(clear.kwargs())));
+            : UniqueKeys.ofArguments(task.task(), clear.content(Json.forTrees()));
     return task.withOptions(task.options().withFlow(flow.comparedBy(digest)));
   }
 

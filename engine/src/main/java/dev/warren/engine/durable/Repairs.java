@@ -115,24 +115,18 @@ public final class Repairs {
                   tables -> {
                     List<StoredTask> held = held(tables, tasks);
                     for (StoredTask task : undo ? List.<StoredTask>of() : held) {
-                      TaskBuilder draft = new TaskBuilder(task);
-                      draft.steps = task.steps().with(task.steps().durable().withoutUndo());
-                      tables.noted(draft.done());
+                      tables.noted(task.with(task.steps().durable().withoutUndo()));
                     }
                     return held.stream()
                         .map(
                             task ->
-                                new TaskUpdate(
+                                TaskUpdate.decided(
                                     task.id(),
-                                    0,
                                     TaskStatus.FAILURE,
                                     EndNote.FINAL.beside(null).toString(),
                                     task.error(),
-                                    null,
                                     task.attempts(),
-                                    null,
-                                    null,
-                                    new TaskUpdate.Extras(null, null, true)))
+                                    null))
                         .toList();
                   });
           if (!ends.isEmpty()) {

@@ -19,7 +19,6 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskReads;
@@ -168,7 +167,7 @@ public final class StepTables {
       new TaskInserts(database, after, relatives).addMissing(newTasks);
     }
     if (!tasks.isEmpty()) {
-      after.changed(tasks.stream().map(StepTables::shown).toList());
+      after.changed(tasks.stream().map(StoredTask::shown).toList());
     }
     if (tasks.stream().anyMatch(task -> task.dueAt() != null && !task.dueAt().isAfter(now))) {
       after.wakeRelay();
@@ -189,23 +188,17 @@ public final class StepTables {
             .filter(task -> task.dueAt() != null)
             .map(
                 task ->
-                    TurnRequests.Request.of(task.id(), TurnRequests.Kind.TURN, shown(task).dueAt()))
+                    TurnRequests.Request.of(
+                        task.id(), TurnRequests.Kind.TURN, task.shown().dueAt()))
             .toList());
     if (!inTurn.isEmpty()) {
       after.wakeAdmission(inTurn.stream().allMatch(task -> task.state() == TaskState.STARTED));
     }
   }
 
-  /** A task that is woken is due at once, which is no eta. */
-  private static StoredTask shown(StoredTask task) {
-    TaskBuilder draft = new TaskBuilder(task);
-    draft.dueAt = task.state() == TaskState.QUEUED ? null : task.dueAt();
-    return draft.done();
-  }
-
   private void bindMove(ParameterBinder to, StoredTask task) throws SQLException {
     to.text(task.state().name()).count(task.attempts());
-    to.timestamp(shown(task).dueAt()).timestamp(task.takesTurns() ? null : task.dueAt());
+    to.timestamp(task.shown().dueAt()).timestamp(task.takesTurns() ? null : task.dueAt());
     to.timestamp(task.state() == TaskState.STARTED ? now : null);
     to.text(task.worker()).timestamp(task.startedAt());
     to.count(task.steps().dispatch()).text(task.steps().run().text());

@@ -119,8 +119,7 @@ final class OfferRules implements StepMachine.CallRules {
       queuesOf(body, discovery);
       NewTask task = reader.readEntry(body, now);
 
-      Content content =
-          new Content(json.writeValueAsString(task.args()), json.writeValueAsString(task.kwargs()));
+      Content content = task.content(json);
       requireSmall(content);
 
       StoredTask stored =

@@ -156,7 +156,7 @@ public final class ResultUpdates {
     addFollowUps(
         changed.stream().filter(task -> !batch.cancelled.contains(task.id())).toList(), now);
     keepPythonErrors(updates.stream().filter(update -> failures.containsKey(update.id())).toList());
-    List<StoredTask> shown = changed.stream().map(ResultUpdates::shown).toList();
+    List<StoredTask> shown = changed.stream().map(StoredTask::shown).toList();
     after.count(batch.counted);
     after.changed(shown);
     relatives.changed(changed, now);
@@ -221,20 +221,10 @@ public final class ResultUpdates {
     boolean isParked = task.isHeld() || (task.takesTurns() && task.dueAt() != null);
     TaskRows.bindUpdate(
         to,
-        shown(task),
+        task.shown(),
         isParked ? null : task.dueAt(),
         isParked || task.state().isFinished() ? null : heardAt,
         failure);
-  }
-
-  /** The remaining items of a part are due at once, which is no eta. */
-  private static StoredTask shown(StoredTask task) {
-    if (task.state() != TaskState.QUEUED) {
-      return task;
-    }
-    TaskBuilder draft = new TaskBuilder(task);
-    draft.dueAt = null;
-    return draft.done();
   }
 
   private static void bind(ParameterBinder to, EndedAttempt ended) throws SQLException {
@@ -253,18 +243,7 @@ public final class ResultUpdates {
 
   private record EndedAttempt(UUID task, int generation, Attempt attempt) {
     static EndedAttempt of(StoredTask task, @Nullable Instant endedAt, @Nullable TaskError error) {
-      return new EndedAttempt(
-          task.id(),
-          task.generation(),
-          new Attempt(
-              task.attempts(),
-              task.worker(),
-              task.startedAt(),
-              endedAt,
-              error == null ? null : error.type(),
-              error == null ? null : error.message(),
-              task.steps().durable().application(),
-              task.steps().durable().version()));
+      return new EndedAttempt(task.id(), task.generation(), Attempt.of(task, endedAt, error));
     }
   }
 

@@ -2,17 +2,15 @@ package dev.warren.engine.schedule;
 
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOrigin;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Creates the tasks of ticks. The outbox publishes them. Thread-safe. */
@@ -39,15 +37,14 @@ public final class TickTasks {
       @Nullable Idempotency idempotency) {
     NewTask call = schedule.call();
     Placeholders values = new Placeholders(schedule.id(), tick, previous);
-    Map<String, JsonNode> kwargs = new LinkedHashMap<>();
-    call.kwargs().forEach((name, value) -> kwargs.put(name, values.fill(value)));
+    Content content = call.with(values::fill).content(json);
     Instant submitted = DatabaseTime.micros(now);
     TaskOrigin origin = new TaskOrigin(null, new ScheduledTick(schedule.id(), tick), null);
     return new NewRow(
         StoredTask.submitted(
             id, call.task(), call.queue(), call.options().withOrigin(origin), submitted, null),
-        json.writeValueAsString(call.args().stream().map(values::fill).toList()),
-        json.writeValueAsString(kwargs),
+        content.args(),
+        content.kwargs(),
         submitted,
         true,
         idempotency);

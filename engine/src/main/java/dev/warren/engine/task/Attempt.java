@@ -1,5 +1,6 @@
 package dev.warren.engine.task;
 
+import dev.warren.wire.TaskError;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -23,4 +24,18 @@ public record Attempt(
     @Nullable String errorType,
     @Nullable String errorMessage,
     @Nullable String application,
-    @Nullable String version) {}
+    @Nullable String version) {
+
+  /** Describes the latest attempt of a task. */
+  public static Attempt of(StoredTask task, @Nullable Instant endedAt, @Nullable TaskError error) {
+    return new Attempt(
+        task.attempts(),
+        task.worker(),
+        task.startedAt(),
+        endedAt,
+        error == null ? null : error.type(),
+        error == null ? null : error.message(),
+        task.steps().durable().application(),
+        task.steps().durable().version());
+  }
+}

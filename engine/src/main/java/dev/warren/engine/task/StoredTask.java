@@ -170,6 +170,19 @@ public record StoredTask(
     return with(steps.with(other));
   }
 
+  /**
+   * Returns the task as its row and its callers see it. A woken task and the remaining items of a
+   * part are due at once, which is no eta.
+   */
+  public StoredTask shown() {
+    if (state != TaskState.QUEUED) {
+      return this;
+    }
+    TaskBuilder draft = new TaskBuilder(this);
+    draft.dueAt = null;
+    return draft.done();
+  }
+
   /** A new task: SCHEDULED if its eta is in the future, QUEUED otherwise. */
   public static StoredTask submitted(
       UUID id,

@@ -79,16 +79,7 @@ public final class TaskReads {
     int last = attempts.isEmpty() ? 0 : attempts.get(attempts.size() - 1).number();
     if (task.attempts() > last) {
       TaskError error = task.state() == TaskState.REVOKED ? null : task.error();
-      attempts.add(
-          new Attempt(
-              task.attempts(),
-              task.worker(),
-              task.startedAt(),
-              task.finishedAt(),
-              error == null ? null : error.type(),
-              error == null ? null : error.message(),
-              task.steps().durable().application(),
-              task.steps().durable().version()));
+      attempts.add(Attempt.of(task, task.finishedAt(), error));
     }
     return attempts;
   }
