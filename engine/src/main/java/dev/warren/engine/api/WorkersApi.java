@@ -93,7 +93,7 @@ public record WorkersApi(WorkerRegistry registry, ObserveProperties observe) {
   public List<Worker> newestOfEachKind() {
     Set<JsonNode> kinds = new HashSet<>();
     return registry.all().stream()
-        .filter(worker -> worker.status() == KnownWorker.Status.ONLINE)
+        .filter(KnownWorker::isOnline)
         .filter(worker -> worker.event().warren("tasks").isString())
         .sorted(Comparator.comparing(worker -> worker.event().warren("uptime").asLong(0)))
         .filter(worker -> kinds.add(worker.event().warren("tasks")))

@@ -18,7 +18,7 @@ record WorkerBuild(String build, Set<String> queues, Set<String> tasks) {
     Set<WorkerBuild> online = new HashSet<>();
     for (KnownWorker worker : workers.all()) {
       JsonNode durable = worker.event().warren(CodeVersion.ANNOUNCED);
-      if (worker.status() == KnownWorker.Status.ONLINE
+      if (worker.isOnline()
           && durable.isObject()
           && !worker.event().warren("draining").asBoolean(false)) {
         online.add(

@@ -83,7 +83,7 @@ public final class Limits implements FlowRules {
     if (rules.isOlderThan(KNOWN_FOR)) {
       Map<String, TurnRule> all = new HashMap<>();
       workers.all().stream()
-          .filter(worker -> worker.status() == KnownWorker.Status.ONLINE)
+          .filter(KnownWorker::isOnline)
           .sorted(Comparator.comparingLong(worker -> -worker.event().warren("uptime").asLong(0)))
           .forEach(
               worker ->

@@ -197,8 +197,7 @@ public final class QueueLoads implements AutoCloseable {
     String queue = status.name();
     Backlog outbox = database.outbox().getOrDefault(queue, Backlog.NONE);
     boolean isVague =
-        workers.live().stream()
-            .anyMatch(one -> one.event().isVague() && one.event().queues().containsKey(queue));
+        workers.live().stream().anyMatch(one -> one.event().isVague() && one.consumes(queue));
     return new Reading(
         queue,
         new Waiting(
@@ -221,18 +220,14 @@ public final class QueueLoads implements AutoCloseable {
 
   private Work work(String queue) {
     List<KnownWorker> consuming =
-        workers.live().stream().filter(one -> one.event().queues().containsKey(queue)).toList();
+        workers.live().stream().filter(one -> one.consumes(queue)).toList();
     List<QueueShare> shares = shares(queue);
     double out = throughput.perSecond(queue);
     double grows = Optional.ofNullable(growth.get(queue)).map(Growth::perSecond).orElse(0.0);
     return new Work(
         shares.stream().mapToInt(QueueShare::running).sum(),
         shares.stream().mapToInt(QueueShare::renewed).sum(),
-        new Work.Slots(
-            consuming.stream().mapToInt(one -> one.event().active()).sum(),
-            consuming.stream()
-                .mapToInt(one -> one.event().slots() == null ? 0 : one.event().slots())
-                .sum()),
+        Work.Slots.of(consuming),
         new Work.Rate(Math.max(0, out + grows), out),
         meanSeconds(queue, shares));
   }

@@ -1,5 +1,8 @@
 package dev.warren.engine.load;
 
+import dev.warren.engine.worker.KnownWorker;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +17,17 @@ import org.jspecify.annotations.Nullable;
 public record Work(int running, int renewed, Slots slots, Rate rate, @Nullable Double meanSeconds) {
 
   /** The slots of several workers. */
-  public record Slots(int busy, int all) {}
+  public record Slots(int busy, int all) {
+
+    /** Sums up the slots that these workers report. */
+    public static Slots of(List<KnownWorker> workers) {
+      return new Slots(
+          workers.stream().mapToInt(one -> one.event().active()).sum(),
+          workers.stream()
+              .mapToInt(one -> Objects.requireNonNullElse(one.event().slots(), 0))
+              .sum());
+    }
+  }
 
   /**
    * Attempts per second.

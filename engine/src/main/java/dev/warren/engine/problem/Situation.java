@@ -51,7 +51,7 @@ public record Situation(
 
     /** Those that report. */
     public List<KnownWorker> online() {
-      return all.stream().filter(one -> one.status() == KnownWorker.Status.ONLINE).toList();
+      return all.stream().filter(KnownWorker::isOnline).toList();
     }
 
     /**
@@ -59,7 +59,7 @@ public record Situation(
      * consumers while it is busy.
      */
     public List<KnownWorker> of(String queue) {
-      return online().stream().filter(one -> one.event().queues().containsKey(queue)).toList();
+      return online().stream().filter(one -> one.consumes(queue)).toList();
     }
   }
 

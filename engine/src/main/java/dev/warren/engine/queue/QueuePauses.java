@@ -198,8 +198,7 @@ public final class QueuePauses implements AutoCloseable {
       List<String> stopped = store.celeryWorkers(pause.queue());
       return names(worker -> stopped.contains(worker.name()));
     }
-    List<String> listening =
-        names(worker -> !worker.isWarren() && worker.event().queues().containsKey(pause.queue()));
+    List<String> listening = names(worker -> !worker.isWarren() && worker.consumes(pause.queue()));
     store.addCeleryWorkers(pause.queue(), listening);
     return listening;
   }

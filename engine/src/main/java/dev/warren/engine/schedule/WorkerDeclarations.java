@@ -108,8 +108,7 @@ public final class WorkerDeclarations implements AutoCloseable {
    */
   public void requireUndeclared(String id) {
     for (KnownWorker worker : workers.all()) {
-      Declared declared =
-          worker.status() == KnownWorker.Status.ONLINE ? answers.get(hash(worker)) : null;
+      Declared declared = worker.isOnline() ? answers.get(hash(worker)) : null;
       if (declared != null && declared.schedules.has(id) && !isOff(declared.schedules.path(id))) {
         throw new RefusalException(
             Refusal.MANAGED_BY_CODE,
@@ -145,7 +144,7 @@ public final class WorkerDeclarations implements AutoCloseable {
     Map<String, Set<String>> live = new HashMap<>(); // the queues of the workers with each hash
     for (KnownWorker worker : workers.all()) {
       String hash = hash(worker);
-      if (worker.status() == KnownWorker.Status.ONLINE && !hash.isEmpty()) {
+      if (worker.isOnline() && !hash.isEmpty()) {
         live.computeIfAbsent(hash, any -> new TreeSet<>()).addAll(worker.event().queues().keySet());
         if (!answers.containsKey(hash)) {
           ask(worker.name(), hash);

@@ -5,6 +5,7 @@ import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.load.Backlogs;
 import dev.warren.engine.load.TaskPlace;
+import dev.warren.engine.load.Work;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.why.Facts.BrokerFacts;
@@ -109,21 +110,15 @@ public final class FactFinder {
 
   private WorkerFacts workers(StoredTask task, @Nullable String messageId, boolean isAsking) {
     List<KnownWorker> ofQueue =
-        workers.live().stream()
-            .filter(one -> one.event().queues().containsKey(task.queue()))
-            .toList();
-    int busy = ofQueue.stream().mapToInt(one -> one.event().active()).sum();
-    int slots =
-        ofQueue.stream()
-            .mapToInt(one -> one.event().slots() == null ? 0 : one.event().slots())
-            .sum();
+        workers.live().stream().filter(one -> one.consumes(task.queue())).toList();
+    Work.Slots slots = Work.Slots.of(ofQueue);
     List<String> names = isAsking ? ofQueue.stream().map(KnownWorker::name).toList() : List.of();
     String id = messageId != null ? messageId : task.idInMessage().toString();
     CompletableFuture<Map<String, JsonNode>> held =
         ask(names, "query_task", Map.of("ids", List.of(id)));
     CompletableFuture<Map<String, JsonNode>> registered = ask(names, "registered", Map.of());
     CompletableFuture<Map<String, JsonNode>> active =
-        ask(slots > 0 && busy >= slots ? names : List.of(), "active", Map.of());
+        ask(slots.all() > 0 && slots.busy() >= slots.all() ? names : List.of(), "active", Map.of());
     Map<String, JsonNode> known = registered.join();
     return new WorkerFacts(
         known.size(),
@@ -132,8 +127,8 @@ public final class FactFinder {
         task.worker() == null
             ? null
             : workers.find(task.worker()).map(KnownWorker::silence).orElse(null),
-        busy,
-        slots,
+        slots.busy(),
+        slots.all(),
         longest(active.join()),
         throughput.perSecond(task.queue()));
   }

@@ -36,6 +36,14 @@ public record KnownWorker(WorkerEvent event, Status status, Duration silence) {
     return event.isWarren();
   }
 
+  public boolean isOnline() {
+    return status == Status.ONLINE;
+  }
+
+  public boolean consumes(String queue) {
+    return event.queues().containsKey(queue);
+  }
+
   /** Whether the worker may still run tasks. */
   public boolean isLive() {
     return status != Status.OFFLINE;

@@ -48,12 +48,7 @@ public final class WorkerTasks {
   public static boolean isUnknown(
       String task, String queue, List<KnownWorker> workers, Map<String, Set<String>> names) {
     List<KnownWorker> ofQueue =
-        workers.stream()
-            .filter(
-                one ->
-                    one.status() == KnownWorker.Status.ONLINE
-                        && one.event().queues().containsKey(queue))
-            .toList();
+        workers.stream().filter(one -> one.isOnline() && one.consumes(queue)).toList();
     return !ofQueue.isEmpty()
         && !task.startsWith("warren.")
         && !task.startsWith("celery.")
@@ -65,7 +60,7 @@ public final class WorkerTasks {
   public synchronized void refresh(List<KnownWorker> workers) {
     Map<String, WorkerEvent> online =
         workers.stream()
-            .filter(one -> one.status() == KnownWorker.Status.ONLINE)
+            .filter(KnownWorker::isOnline)
             .collect(Collectors.toMap(KnownWorker::name, KnownWorker::event));
     asked
         .entrySet()
