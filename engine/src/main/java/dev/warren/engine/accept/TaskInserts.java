@@ -136,12 +136,7 @@ public final class TaskInserts {
    */
   public List<NewRow> addMissing(List<NewRow> rows) {
     Set<UUID> known =
-        new HashSet<>(
-            database
-                .sql("select id from task where id = any(:ids)")
-                .param("ids", SqlValues.ids(rows.stream().map(row -> row.task().id()).toList()))
-                .query(UUID.class)
-                .list());
+        new HashSet<>(reads.existing(rows.stream().map(row -> row.task().id()).toList()));
     List<NewRow> added = rows.stream().filter(row -> !known.contains(row.task().id())).toList();
     Map<UUID, UUID> duplicates = insert(added);
     return added.stream().filter(row -> !duplicates.containsKey(row.task().id())).toList();
@@ -253,14 +248,12 @@ public final class TaskInserts {
 
   /** Whether an earlier request had this key. */
   public boolean knows(Idempotency request) {
-    return database.read(
-        () ->
-            !database
-                .sql(EARLIER)
-                .param("keys", SqlValues.texts(List.of(request.key())))
-                .query(Known::of)
-                .list()
-                .isEmpty());
+    return !database
+        .standalone(EARLIER)
+        .param("keys", SqlValues.texts(List.of(request.key())))
+        .query(Known::of)
+        .list()
+        .isEmpty();
   }
 
   private Map<String, Earlier> known(Collection<NewRow> repeated) {

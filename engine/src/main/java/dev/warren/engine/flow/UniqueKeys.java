@@ -303,14 +303,11 @@ public final class UniqueKeys {
         "insert into task_key (hash, task_id) values (?, ?) on conflict do nothing",
         List.copyOf(keys),
         (to, key) -> to.id(key).id(key));
-    Map<UUID, Holder> holders = new HashMap<>();
-    database
-        .sql("select * from task_key where hash = any(:keys) order by hash for update")
-        .param("keys", SqlValues.ids(keys))
-        .query(
-            row -> {
-              holders.put(TaskRows.uuid(row, "hash"), holder(row));
-            });
+    Map<UUID, Holder> holders =
+        database
+            .sql("select * from task_key where hash = any(:keys) order by hash for update")
+            .param("keys", SqlValues.ids(keys))
+            .query(TaskRows.mapBy("hash", UUID.class, (row, index) -> holder(row)));
     if (holders.size() < keys.size()) {
       throw Database.lostRace("a key was deleted with its task meanwhile");
     }

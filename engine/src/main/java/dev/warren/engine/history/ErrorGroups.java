@@ -92,12 +92,11 @@ public final class ErrorGroups {
     failures.forEach(failure -> distinct.put(failure.id(), failure));
     List<ErrorFingerprint> all = List.copyOf(distinct.values());
     Set<String> known =
-        Set.copyOf(
-            database
-                .sql("select fingerprint from error_group where fingerprint = any(:ids)")
-                .param("ids", SqlValues.texts(distinct.keySet()))
-                .query(String.class)
-                .list());
+        database
+            .sql("select fingerprint from error_group where fingerprint = any(:ids)")
+            .param("ids", SqlValues.texts(distinct.keySet()))
+            .query(String.class)
+            .set();
     List<String> outdated =
         database
             .sql(OUTDATED)

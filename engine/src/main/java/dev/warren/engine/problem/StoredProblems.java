@@ -80,16 +80,13 @@ record StoredProblems(
    */
   private List<TaskSeries.Ends> withoutExcused(List<TaskSeries.Ends> ends, Instant now) {
     Map<String, Long> excused =
-        database.read(
-            () ->
-                database
-                    .sql(EXCUSED)
-                    .param("since", SqlValues.time(now.minus(FAILED_WITHIN).minusSeconds(30)))
-                    .query(
-                        (row, index) -> Map.entry(TaskRows.text(row, "task"), row.getLong("tasks")))
-                    .list()
-                    .stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum)));
+        database
+            .standalone(EXCUSED)
+            .param("since", SqlValues.time(now.minus(FAILED_WITHIN).minusSeconds(30)))
+            .query((row, index) -> Map.entry(TaskRows.text(row, "task"), row.getLong("tasks")))
+            .list()
+            .stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum));
     return ends.stream()
         .map(
             one -> {

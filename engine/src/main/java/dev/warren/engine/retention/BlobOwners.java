@@ -110,13 +110,12 @@ public final class BlobOwners {
   }
 
   private Set<UUID> stored(Collection<UUID> ids) {
-    return new HashSet<>(
-        database
-            .sql(
-                "select id from task where id = any(:ids) union all select id from task_group where id = any(:ids)")
-            .param("ids", SqlValues.ids(ids))
-            .query(UUID.class)
-            .list());
+    return database
+        .sql(
+            "select id from task where id = any(:ids) union all select id from task_group where id = any(:ids)")
+        .param("ids", SqlValues.ids(ids))
+        .query(UUID.class)
+        .set();
   }
 
   /** Reads one slice, and returns its end. */

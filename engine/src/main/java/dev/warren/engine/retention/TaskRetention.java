@@ -101,16 +101,14 @@ public final class TaskRetention {
   }
 
   private boolean hasAnyBefore(Instant time) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select exists (select 1 from task where finished_at <= :time)"
-                        + " or exists (select 1 from task_group where stage in ('OPEN', 'DROPPED'))"
-                        + " or exists (select 1 from task_group where stage = 'RELEASED' and submitted_at <= :time)")
-                .param("time", SqlValues.time(time))
-                .query(Boolean.class)
-                .single());
+    return database
+        .standalone(
+            "select exists (select 1 from task where finished_at <= :time)"
+                + " or exists (select 1 from task_group where stage in ('OPEN', 'DROPPED'))"
+                + " or exists (select 1 from task_group where stage = 'RELEASED' and submitted_at <= :time)")
+        .param("time", SqlValues.time(time))
+        .query(Boolean.class)
+        .single();
   }
 
   private boolean walk(Duration time, Instant now, int limit) {

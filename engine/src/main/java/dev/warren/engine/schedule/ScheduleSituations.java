@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,14 +19,13 @@ record ScheduleSituations(Database database) {
   List<LockedSchedule> of(List<StoredSchedule> schedules) {
     Collection<String> ids = schedules.stream().map(StoredSchedule::id).toList();
     Set<String> running =
-        new HashSet<>(
-            database
-                .sql(
-                    "select distinct schedule_id from task where schedule_id = any(:ids)"
-                        + " and finished_at is null")
-                .param("ids", SqlValues.texts(ids))
-                .query(String.class)
-                .list());
+        database
+            .sql(
+                "select distinct schedule_id from task where schedule_id = any(:ids)"
+                    + " and finished_at is null")
+            .param("ids", SqlValues.texts(ids))
+            .query(String.class)
+            .set();
     Map<String, List<Instant>> buffered =
         schedules.stream().anyMatch(schedule -> schedule.progress().buffered() > 0)
             ? buffered(ids)

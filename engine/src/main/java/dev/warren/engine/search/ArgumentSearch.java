@@ -75,8 +75,7 @@ public final class ArgumentSearch {
           .query(
               row -> {
                 StoredTask task = Objects.requireNonNull(byId.get(TaskRows.uuid(row, "task_id")));
-                Content content =
-                    new Content(TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"));
+                Content content = TaskRows.content(row, 0);
                 Content visible = KnownSecrets.hide(secrets, task, content);
                 if (matches(visible, 0)) {
                   found.add(task.id());
