@@ -88,10 +88,7 @@ public final class DeadLetterCommands {
         throw new CliException(
             ExitCode.FAILED, "another program reads the dead letters of " + queue + "; try again");
       }
-      List<tools.jackson.databind.JsonNode> letters =
-          List.copyOf(answer.json().path("messages").values());
-      output().list(letters, answer.text(), COLUMNS, "key");
-      return ExitCode.DONE;
+      return showList(answer, "messages", COLUMNS);
     }
   }
 

@@ -10,7 +10,6 @@ import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.TaskCapacity;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -94,8 +93,7 @@ public final class AsyncSubmissionStore implements AutoCloseable {
   }
 
   private List<Optional<Earlier>> addAll(List<NewRow> rows) {
-    List<Optional<Earlier>> outcomes = new ArrayList<>(rows.size());
-    store.add(rows).forEach(earlier -> outcomes.add(Optional.ofNullable(earlier)));
+    List<Optional<Earlier>> outcomes = store.add(rows).stream().map(Optional::ofNullable).toList();
     FailPoint.S2_COMMITTED.hit();
 
     return outcomes;

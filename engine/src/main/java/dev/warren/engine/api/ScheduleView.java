@@ -98,14 +98,12 @@ final class ScheduleView {
       return JsonNodeFactory.instance.arrayNode(); // the code switches it off
     }
     ArrayNode names = JsonNodeFactory.instance.arrayNode();
-    fields
-        .properties()
-        .forEach(
-            field -> {
-              if (!field.getValue().equals(declared.path(field.getKey()))) {
-                names.add(field.getKey());
-              }
-            });
+    fields.forEachEntry(
+        (name, value) -> {
+          if (!value.equals(declared.path(name))) {
+            names.add(name);
+          }
+        });
     if (declared.has("dialect") && !fields.has("dialect")) {
       names.add("dialect");
     }

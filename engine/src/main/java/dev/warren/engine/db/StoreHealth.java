@@ -102,9 +102,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
     FutureTask<Boolean> asked =
         asking.updateAndGet(known -> known == null || known.isDone() ? mine : known);
     if (asked == mine) {
-      Thread thread = new Thread(mine, "warren-store-health");
-      thread.setDaemon(true);
-      thread.start();
+      Threads.named("warren-store-health").newThread(mine).start();
     }
     return asked == null ? mine : asked;
   }

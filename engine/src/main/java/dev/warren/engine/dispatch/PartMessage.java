@@ -7,7 +7,6 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -34,16 +33,8 @@ public final class PartMessage {
   public static TaskMessage of(Claim claim, GroupPart part, JsonMapper mapper) {
     StoredTask task = claim.task();
     String id = StoreIds.inMessage(task.id(), part.generation()).toString();
-    List<JsonNode> left = left(mapper.readTree(claim.args()), part);
+    List<JsonNode> left = mapper.readTree(claim.args()).valueStream().skip(part.done()).toList();
     TaskMessage message = ChunkMessage.of(id, task.task(), left, part.star());
     return left.size() == 1 ? message : message.wantingPartial();
-  }
-
-  private static List<JsonNode> left(JsonNode items, GroupPart part) {
-    List<JsonNode> left = new ArrayList<>(part.left());
-    for (int i = part.done(); i < items.size(); i++) {
-      left.add(items.get(i));
-    }
-    return left;
   }
 }

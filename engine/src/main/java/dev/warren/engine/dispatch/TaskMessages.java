@@ -24,7 +24,6 @@ import dev.warren.wire.step.Ticket;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -207,13 +206,9 @@ public final class TaskMessages {
   }
 
   private TaskMessage plain(Claim claim) {
-    List<JsonNode> args = new ArrayList<>();
-    wire.mapper().readTree(claim.args()).forEach(args::add);
+    List<JsonNode> args = List.copyOf(wire.mapper().readTree(claim.args()).values());
     Map<String, JsonNode> kwargs = new LinkedHashMap<>();
-    wire.mapper()
-        .readTree(claim.kwargs())
-        .properties()
-        .forEach(field -> kwargs.put(field.getKey(), field.getValue()));
+    wire.mapper().readTree(claim.kwargs()).forEachEntry(kwargs::put);
     return TaskMessage.of(claim.task().id().toString(), claim.task().task(), args, kwargs);
   }
 }

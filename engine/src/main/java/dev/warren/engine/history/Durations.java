@@ -1,6 +1,7 @@
 package dev.warren.engine.history;
 
 import java.time.Duration;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,10 +61,7 @@ public final class Durations {
 
   /** The seconds within which so many percent have ended; null without any duration. */
   public @Nullable Double percentile(int percent) {
-    long all = 0;
-    for (long count : counts) {
-      all += count;
-    }
+    long all = Arrays.stream(counts).sum();
     long rank = Math.max(1, (long) Math.ceil(all * percent / PERCENT));
     long seen = 0;
     for (int i = 0; i < BUCKETS; i++) {

@@ -69,14 +69,9 @@ public final class Placeholders {
         check(value.get(i), pointer + "/" + i, errors);
       }
     } else {
-      value
-          .properties()
-          .forEach(
-              field ->
-                  check(
-                      field.getValue(),
-                      pointer + "/" + field.getKey().replace("~", "~0").replace("/", "~1"),
-                      errors));
+      value.forEachEntry(
+          (name, member) ->
+              check(member, pointer + "/" + name.replace("~", "~0").replace("/", "~1"), errors));
     }
   }
 
@@ -103,9 +98,7 @@ public final class Placeholders {
     }
     if (value.isObject()) {
       ObjectNode object = NODES.objectNode();
-      value
-          .properties()
-          .forEach(field -> object.set(field.getKey(), inStrings(field.getValue(), change)));
+      value.forEachEntry((name, member) -> object.set(name, inStrings(member, change)));
       return object;
     }
     return value;

@@ -155,13 +155,11 @@ final class ScheduleChanges {
   }
 
   private List<UUID> cancelledBy(Map<String, ScheduleChange> changes) {
-    Set<String> cancelling = new HashSet<>();
-    changes.forEach(
-        (id, change) -> {
-          if (change.cancelsRunning()) {
-            cancelling.add(id);
-          }
-        });
+    List<String> cancelling =
+        changes.entrySet().stream()
+            .filter(one -> one.getValue().cancelsRunning())
+            .map(Map.Entry::getKey)
+            .toList();
     return cancelling.isEmpty()
         ? List.of()
         : database

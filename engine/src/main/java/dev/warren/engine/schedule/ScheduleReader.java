@@ -12,8 +12,6 @@ import dev.warren.schedule.ScheduleId;
 import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
-import dev.warren.wire.StrictJson;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -72,8 +70,7 @@ public final class ScheduleReader {
    * that is not configured here, keeps its value.
    */
   public ScheduleDefinition stored(StoredSchedule stored) {
-    JsonNode body = StrictJson.read(stored.definition().json().getBytes(StandardCharsets.UTF_8));
-    return read(stored.id(), body, new FieldErrors());
+    return read(stored.id(), Schedules.json(stored.definition().json()), new FieldErrors());
   }
 
   private ScheduleDefinition read(String id, JsonNode body, FieldErrors errors) {

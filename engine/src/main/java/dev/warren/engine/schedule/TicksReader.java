@@ -20,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -131,7 +132,7 @@ final class TicksReader {
       List<Instant> timestamps = each(body.at(), pointer + "/at", this::timestamp);
       ArrayNode texts = normal.putArray("at");
       timestamps.forEach(timestamp -> texts.add(timestamp.toString()));
-      return new ListedTicks(timestamps);
+      return new TreeSet<>(timestamps)::higher;
     }
     normal.put("cron", body.cron());
     CronFields cron = body.cron() == null ? null : cron(body.cron(), pointer + "/cron");

@@ -2,6 +2,7 @@ package dev.warren.engine.schema;
 
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.codec.Causes;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -89,9 +90,7 @@ final class Migration implements DisposableBean {
     }
     if (cause != null) {
       log.warn("Database not available yet ({}); retrying", cause.getMessage());
-      Thread thread = new Thread(() -> retry(flyway), "warren-migration");
-      thread.setDaemon(true);
-      thread.start();
+      Threads.named("warren-migration").newThread(() -> retry(flyway)).start();
     }
   }
 

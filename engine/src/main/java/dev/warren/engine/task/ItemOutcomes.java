@@ -32,9 +32,7 @@ public final class ItemOutcomes {
 
   /** Appends a value for each JSON text; null is an empty list. */
   public static @Nullable String withValues(@Nullable String outcomes, List<String> values) {
-    List<String> elements = new ArrayList<>(values.size());
-    values.forEach(value -> elements.add("{\"v\":" + value + "}"));
-    return with(outcomes, elements);
+    return with(outcomes, values.stream().map(value -> "{\"v\":" + value + "}").toList());
   }
 
   /** Appends the same failure for a number of items; null is an empty list. */

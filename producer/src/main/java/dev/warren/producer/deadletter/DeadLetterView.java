@@ -13,7 +13,6 @@ import dev.warren.wire.codec.WireMessage;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.util.Base64;
@@ -145,11 +144,7 @@ public record DeadLetterView(
    * missing.
    */
   private static @Nullable String text(byte[] body, boolean isCut) {
-    CharsetDecoder decoder =
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT);
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder(); // reports what it cannot decode
     CharBuffer text = CharBuffer.allocate(body.length);
     boolean isText = !decoder.decode(ByteBuffer.wrap(body), text, !isCut).isError();
     return isText ? text.flip().toString() : null;
