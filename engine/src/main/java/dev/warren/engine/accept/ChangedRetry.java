@@ -61,9 +61,7 @@ public record ChangedRetry(
     String unknown =
         earlier.wasRefused() ? reader.unknown(task.queue(), options.flow().limits()) : null;
     if (unknown != null) {
-      FieldErrors errors = new FieldErrors();
-      errors.add("/options", "must be given anew, because " + unknown);
-      errors.raise();
+      throw FieldErrors.invalid("/options", "must be given anew, because " + unknown);
     }
     return reader.withOptions(
         earlier.steps().isDurable() ? asBefore(task, earlier) : task, options);

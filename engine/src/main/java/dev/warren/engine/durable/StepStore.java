@@ -182,9 +182,7 @@ public final class StepStore implements Relatives {
     try {
       new StepEnds(rows, now).inheritBefore(earlier, retry, from);
     } catch (IllegalArgumentException e) {
-      FieldErrors errors = new FieldErrors();
-      errors.add("/from", String.valueOf(e.getMessage()));
-      throw errors.problem();
+      throw FieldErrors.invalid("/from", String.valueOf(e.getMessage()));
     }
     rows.flush();
   }

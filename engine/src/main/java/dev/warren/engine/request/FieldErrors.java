@@ -20,6 +20,13 @@ public final class FieldErrors {
 
   private final Map<String, List<FieldError>> byPointer = new LinkedHashMap<>();
 
+  /** Returns the refusal of a task that has this one error. */
+  public static RefusalException invalid(String pointer, String detail) {
+    FieldErrors errors = new FieldErrors();
+    errors.add(pointer, detail);
+    return errors.problem();
+  }
+
   public void add(String pointer, String detail) {
     at(pointer).add(new FieldError(pointer, detail));
   }

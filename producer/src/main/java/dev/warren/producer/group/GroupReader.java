@@ -117,18 +117,19 @@ public final class GroupReader {
       }
       FieldErrors errors = new FieldErrors();
       groups.check(fields, errors);
-      throw raised(errors, "/items", "is required");
+      errors.add("/items", "is required");
+      throw errors.problem();
     }
 
     private GroupUpload items(GroupUpload begun, JsonToken value) {
       if (value != JsonToken.START_ARRAY) {
-        throw raised(new FieldErrors(), "/items", "must be an array");
+        throw FieldErrors.invalid("/items", "must be an array");
       }
       while (parser.nextToken() != JsonToken.END_ARRAY) {
         add(begun, json.next());
       }
       if (parser.nextName() != null) {
-        throw raised(new FieldErrors(), "/items", "must be the last field: others follow it");
+        throw FieldErrors.invalid("/items", "must be the last field: others follow it");
       }
       if (parser.nextToken() != null) {
         throw StrictJson.malformed("unexpected content after the value", json.here());
@@ -143,8 +144,7 @@ public final class GroupReader {
       ObjectNode fields = (ObjectNode) json.next();
       fields.propertyNames().forEach(this::requireField);
       if (fields.has(ITEMS)) {
-        throw raised(
-            new FieldErrors(), "/items", "are the lines that follow the first one, one in each");
+        throw FieldErrors.invalid("/items", "are the lines that follow the first one, one in each");
       }
       int line = parser.currentTokenLocation().getLineNr();
       GroupUpload begun = begin(fields);
@@ -170,19 +170,18 @@ public final class GroupReader {
         throw StrictJson.malformed("empty", parser.currentLocation());
       }
       if (first != JsonToken.START_OBJECT) {
-        throw raised(new FieldErrors(), "", "must begin with an object");
+        throw FieldErrors.invalid("", "must begin with an object");
       }
     }
 
     private void requireField(String name) {
-      FieldErrors errors = new FieldErrors();
       if (name.equals("kwargs") || name.equals("args")) {
-        throw raised(
-            errors,
+        throw FieldErrors.invalid(
             "/" + name,
             "is not possible: a group calls its task with one item, or with 'star' with a list of"
                 + " arguments; put what all calls share into each item");
       }
+      FieldErrors errors = new FieldErrors();
       errors.requireKnown(JsonNodeFactory.instance.objectNode().putNull(name), "", FIELDS);
       errors.raise();
     }
@@ -202,10 +201,8 @@ public final class GroupReader {
             .with("maxItems", GroupsApi.MAX_ITEMS);
       }
       if (star && !item.isArray()) {
-        throw raised(
-            new FieldErrors(),
-            "/items/" + begun.items(),
-            "must be an array of arguments, because 'star' is true");
+        throw FieldErrors.invalid(
+            "/items/" + begun.items(), "must be an array of arguments, because 'star' is true");
       }
       try {
         begun.add(item);
@@ -247,11 +244,6 @@ public final class GroupReader {
       GroupUpload begun = upload;
       return (begun == null ? problem : problem.with("itemsRead", begun.items()))
           .closingConnection();
-    }
-
-    private static RefusalException raised(FieldErrors errors, String pointer, String detail) {
-      errors.add(pointer, detail);
-      return errors.problem();
     }
 
     @Override

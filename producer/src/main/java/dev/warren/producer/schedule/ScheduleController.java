@@ -6,6 +6,7 @@ import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.SchedulesApi;
 import dev.warren.engine.api.SchedulesApi.ScheduleBody;
 import dev.warren.engine.request.ErrorDetail;
+import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.security.Scope;
@@ -100,7 +101,7 @@ public record ScheduleController(SchedulesApi schedules, ReadLimiter readLimiter
   @Operation(summary = "Ask for a schedule")
   @DescribesSchedule
   ResponseEntity<JsonNode> get(@PathVariable String id, HttpServletRequest request) {
-    return answer(request, by -> schedules.show(schedules.get(id), Scope.READ_ARGS.isGranted()));
+    return answer(request, by -> schedules.get(id));
   }
 
   /** Creates a schedule (201), or replaces it (200). */
@@ -141,8 +142,7 @@ public record ScheduleController(SchedulesApi schedules, ReadLimiter readLimiter
   @DescribesSchedule
   ResponseEntity<JsonNode> pause(@PathVariable String id, HttpServletRequest request) {
     String note = body.bind(request, NoteBody.class).note();
-    return answer(
-        request, by -> schedules.show(schedules.pause(by, id, note), Scope.READ_ARGS.isGranted()));
+    return answer(request, by -> schedules.pause(by, id, note));
   }
 
   @PostMapping("/{id}/resume")
@@ -152,9 +152,7 @@ public record ScheduleController(SchedulesApi schedules, ReadLimiter readLimiter
   @DescribesSchedule
   ResponseEntity<JsonNode> resume(@PathVariable String id, HttpServletRequest request) {
     boolean catchUp = body.bind(request, ResumeBody.class).catchUp();
-    return answer(
-        request,
-        by -> schedules.show(schedules.resume(by, id, catchUp), Scope.READ_ARGS.isGranted()));
+    return answer(request, by -> schedules.resume(by, id, catchUp));
   }
 
   /** Undoes the changes to a schedule that the code of workers declares. */
@@ -163,13 +161,13 @@ public record ScheduleController(SchedulesApi schedules, ReadLimiter readLimiter
   @Operation(summary = "Return to the definition in the code")
   @DescribesSchedule
   ResponseEntity<JsonNode> reset(@PathVariable String id, HttpServletRequest request) {
-    return answer(
-        request, by -> schedules.show(schedules.reset(by, id), Scope.READ_ARGS.isGranted()));
+    return answer(request, by -> schedules.reset(by, id));
   }
 
   private ResponseEntity<JsonNode> answer(
-      HttpServletRequest request, Function<ApiCaller, SchedulesApi.Shown> operation) {
-    SchedulesApi.Shown shown = change(request, operation);
+      HttpServletRequest request, Function<ApiCaller, StoredSchedule> operation) {
+    SchedulesApi.Shown shown =
+        change(request, by -> schedules.show(operation.apply(by), Scope.READ_ARGS.isGranted()));
     return ResponseEntity.ok().header(HttpHeaders.ETAG, shown.tag()).body(shown.view());
   }
 
