@@ -47,8 +47,7 @@ final class DurableLoad implements Load {
               Callers.run(
                   size, time, () -> resume(Integer.parseInt(way.substring(RESUME.length()))));
         };
-    return RemoteClient.Round.of(
-        nanos.length, Latencies.of(nanos, (System.nanoTime() - began) / 1e9));
+    return RemoteClient.Round.of(nanos.length, nanos, (System.nanoTime() - began) / 1e9);
   }
 
   private long call(TaskCall<?> call) throws Exception {

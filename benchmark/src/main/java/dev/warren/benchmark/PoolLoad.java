@@ -51,8 +51,8 @@ final class PoolLoad implements Load {
       nanos.add(then - now);
       now = then;
     }
-    Latencies all = Latencies.of(nanos.build().toArray(), (System.nanoTime() - began) / 1e9);
-    return RemoteClient.Round.of(maps * items, all);
+    return RemoteClient.Round.of(
+        maps * items, nanos.build().toArray(), (System.nanoTime() - began) / 1e9);
   }
 
   /** One stream over a generator, with chunks of so many items. It has no latency. */

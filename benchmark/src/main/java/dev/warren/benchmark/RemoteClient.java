@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +43,14 @@ final class RemoteClient implements AutoCloseable {
       return new Round(tasks, seconds, p50, p99, unanswered, medians);
     }
 
-    static Round of(long tasks, Latencies latencies) {
-      return new Round(
-          tasks,
-          latencies.seconds(),
-          (long) (latencies.percentile(0.5) * 1e3),
-          (long) (latencies.percentile(0.99) * 1e3),
-          0);
+    /** Sums up a round from the latency of each request. */
+    static Round of(long tasks, long[] nanos, double seconds) {
+      long[] sorted = LongStream.of(nanos).sorted().toArray();
+      return new Round(tasks, seconds, micros(sorted, 0.5), micros(sorted, 0.99), 0);
+    }
+
+    private static long micros(long[] sorted, double quantile) {
+      return sorted.length == 0 ? 0 : sorted[(int) (quantile * sorted.length)] / 1000;
     }
 
     /** As the process tells it. */

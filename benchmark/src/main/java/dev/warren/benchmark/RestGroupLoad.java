@@ -22,7 +22,7 @@ final class RestGroupLoad implements Load {
       nanos.add((long) (read * 1e9));
       seconds += read;
     }
-    return RemoteClient.Round.of(all, Latencies.of(nanos.build().toArray(), seconds));
+    return RemoteClient.Round.of(all, nanos.build().toArray(), seconds);
   }
 
   @Override

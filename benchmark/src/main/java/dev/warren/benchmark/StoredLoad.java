@@ -160,8 +160,7 @@ final class StoredLoad implements Load {
     long began = System.nanoTime();
     long[] nanos =
         way.contains(Way.PACED) ? Callers.paced(size, time, call) : Callers.run(size, time, call);
-    return RemoteClient.Round.of(
-            nanos.length, Latencies.of(nanos, (System.nanoTime() - began) / 1e9))
+    return RemoteClient.Round.of(nanos.length, nanos, (System.nanoTime() - began) / 1e9)
         .with(
             IntStream.range(0, nanos.length == 0 ? 0 : 4)
                 .mapToObj(i -> timeLines.stream().mapToDouble(line -> line[i] / 1e3).toArray())
@@ -177,8 +176,7 @@ final class StoredLoad implements Load {
     List<long[]> spans = jobs.runLimited((int) (LIMIT * time.toMillis() / LIMITED_MILLIS), millis);
     LongSummaryStatistics times = spans.stream().flatMapToLong(LongStream::of).summaryStatistics();
     long[] lengths = spans.stream().mapToLong(span -> span[1] - span[0]).toArray();
-    return RemoteClient.Round.of(
-        lengths.length, Latencies.of(lengths, (times.getMax() - times.getMin()) / 1e9));
+    return RemoteClient.Round.of(lengths.length, lengths, (times.getMax() - times.getMin()) / 1e9);
   }
 
   private Callable<long[]> submit(Set<Way> way) {
