@@ -14,12 +14,14 @@ import dev.warren.engine.problem.FoundProblem;
 import dev.warren.engine.problem.ProblemList;
 import dev.warren.engine.problem.Situation;
 import dev.warren.engine.problem.Situation.QueueSituation;
+import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -180,9 +182,13 @@ public final class OverviewApi implements AutoCloseable {
     return views;
   }
 
+  /** Leaves out silent workers, whose last report is out of date. */
+  static Work.Slots slots(Collection<KnownWorker> workers) {
+    return Work.Slots.of(workers.stream().filter(KnownWorker::isOnline).toList());
+  }
+
   private static OverviewView.TilesView tiles(Situation is, long failed) {
-    // The last report of a silent worker is out of date.
-    Work.Slots slots = Work.Slots.of(is.workers().online());
+    Work.Slots slots = slots(is.workers().all());
     Backlog outbox = is.store().outbox();
     Long inQueues = sum(is, status -> status.size() + status.due());
     return new OverviewView.TilesView(
