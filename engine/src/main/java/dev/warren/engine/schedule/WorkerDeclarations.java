@@ -86,8 +86,9 @@ public final class WorkerDeclarations implements AutoCloseable {
   @PostConstruct
   public void start() {
     if (isEnabled) {
-      thread.scheduleWithFixedDelay(
-          this::check, LOOK_EVERY.toMillis(), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+      var unused =
+          thread.scheduleWithFixedDelay(
+              this::check, LOOK_EVERY.toMillis(), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
@@ -167,7 +168,7 @@ public final class WorkerDeclarations implements AutoCloseable {
 
   private static Declared newer(Declared one, Declared other) {
     int order = one.build.compareTo(other.build);
-    return order > 0 || order == 0 && one.hash.compareTo(other.hash) > 0 ? one : other;
+    return order > 0 || (order == 0 && one.hash.compareTo(other.hash) > 0) ? one : other;
   }
 
   private void ask(String worker, String hash) {
