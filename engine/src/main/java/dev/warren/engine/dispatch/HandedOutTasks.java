@@ -31,7 +31,7 @@ public final class HandedOutTasks {
       """;
 
   private static final TaskError ENDED =
-      new TaskError("WorkerLostError", "the process that ran it has ended", null);
+      new TaskError(TaskError.WORKER_LOST, "the process that ran it has ended", null);
 
   private final Database database;
   private final OutboxClaims claims;

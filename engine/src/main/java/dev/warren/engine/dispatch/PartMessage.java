@@ -17,7 +17,10 @@ public final class PartMessage {
 
   private static final Set<String> SUSPICIOUS =
       Set.of(
-          TaskError.SUSPECT_ITEM, "WorkerLostError", "TimeLimitExceeded", "SoftTimeLimitExceeded");
+          TaskError.SUSPECT_ITEM,
+          TaskError.WORKER_LOST,
+          TaskError.TIME_LIMIT_EXCEEDED,
+          TaskError.SOFT_TIME_LIMIT_EXCEEDED);
 
   private PartMessage() {}
 

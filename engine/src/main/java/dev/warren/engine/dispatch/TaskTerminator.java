@@ -21,7 +21,7 @@ public final class TaskTerminator {
 
   /** The task has expired. */
   public void expired(StoredTask task) {
-    end(task, TaskStatus.REVOKED, 0, new TaskError("TaskRevokedError", "expired", null));
+    end(task, TaskStatus.REVOKED, 0, new TaskError(TaskError.REVOKED, "expired", null));
   }
 
   /** The task cannot be published. */

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class TaskStateMachine {
 
   /** The error of a cancelled task, with Celery's name. */
-  public static final TaskError CANCELLED = new TaskError("TaskRevokedError", "cancelled", null);
+  public static final TaskError CANCELLED = new TaskError(TaskError.REVOKED, "cancelled", null);
 
   private static final String EXPIRED = "expired";
   static final int GENERATIONS = 0xFFFF;
