@@ -7,12 +7,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a child has reached a limit of tasks, age or memory, and ends children. Thread-safe.
  */
 final class ChildRetirement {
 
+  private static final Logger log = LoggerFactory.getLogger(ChildRetirement.class);
   private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
   private final ChildSettings settings;
@@ -51,7 +54,7 @@ final class ChildRetirement {
   /** Ends an idle child gracefully, and kills it after a timeout. */
   void retire(Child child) {
     child.end();
-    Threads.later(timer, END_LIMIT.toMillis(), () -> child.kill("it did not end in time"));
+    Threads.later(timer, END_LIMIT.toMillis(), () -> killLate(child));
   }
 
   /**
@@ -64,9 +67,19 @@ final class ChildRetirement {
     Deadline deadline = Deadline.in(END_LIMIT);
     for (Child child : free) {
       if (!child.awaitOver(deadline.left())) {
-        child.kill("it did not end in time");
+        killLate(child);
       }
     }
     busy.forEach(child -> child.awaitOver(END_LIMIT));
+  }
+
+  private static void killLate(Child child) {
+    if (!child.isOver()) {
+      log.warn(
+          "{} has not ended within {} s, and is killed. If it has sent tasks that the broker has not accepted, they may not run",
+          child,
+          END_LIMIT.toSeconds());
+    }
+    child.kill("it did not end in time");
   }
 }

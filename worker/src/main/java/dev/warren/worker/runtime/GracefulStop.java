@@ -85,7 +85,9 @@ final class GracefulStop {
       }
       slot.runner().interrupt(Duration.ZERO);
     }
-    log.info("stopping 4/4: done; the broker redelivers {} tasks", left);
+    log.info(
+        "stopping 4/4: done; the broker redelivers {} tasks besides those that it has back already",
+        left);
   }
 
   private int interrupt() throws InterruptedException {

@@ -109,10 +109,17 @@ final class RetryingRepublish extends RetryingPublish {
     Deadline end = lost == null ? Deadline.in(afterLoss) : lost;
     lost = end;
     if (end.hasPassed()) {
-      log.warn(
-          "Gave up publishing a message of task {} for queue '{}': its delivery's channel has closed, so the broker has taken the task back",
-          OneLine.of(String.valueOf(WireFormat.taskId(delivery.message()))),
-          OneLine.of(queue));
+      String id = OneLine.of(String.valueOf(WireFormat.taskId(delivery.message())));
+      if (afterLoss.isZero()) {
+        log.info(
+            "A message of task {} needs no requeue: the broker has taken it back, because its channel has closed",
+            id);
+      } else {
+        log.warn(
+            "Gave up publishing a message of task {} for queue '{}', because its delivery's channel has closed; the broker redelivers the task",
+            id,
+            OneLine.of(queue));
+      }
       delivery.abandon();
       return false;
     }

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** With processes that only sleep; this test says in their place that they are ready. */
 @Timeout(60)
@@ -129,6 +132,19 @@ class ChildPoolTest {
 
     await().atMost(Duration.ofSeconds(30)).until(() -> pool.size() == 0);
     assertThat(timer.submit(starts::get).get()).isEqualTo(1);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void anIdleChildThatDoesNotEndIsKilledWithAWarning(CapturedOutput log) throws Exception {
+    ChildPool pool = pool(this::ready);
+    Child child = pool.take("task");
+    pool.release(child);
+
+    pool.close();
+
+    assertThat(child.awaitOver(Duration.ofSeconds(20))).isTrue();
+    assertThat(log).contains(child + " has not ended", "the broker has not accepted");
   }
 
   @Test

@@ -96,7 +96,9 @@ class RetryingRepublishTest {
 
     assertThat(end).isNotDone();
     assertThat(delivery.done()).isCompleted();
-    assertThat(log.getAll()).contains("task t-1", "channel has closed").doesNotContain("PT0S");
+    assertThat(log.getAll())
+        .contains("task t-1", "channel has closed")
+        .doesNotContain("WARN", "Gave up");
   }
 
   @Test
