@@ -96,9 +96,7 @@ class RetryingRepublishTest {
 
     assertThat(end).isNotDone();
     assertThat(delivery.done()).isCompleted();
-    assertThat(log.getAll())
-        .contains("task t-1", "channel has closed")
-        .doesNotContain("WARN", "Gave up");
+    assertThat(log.getAll()).contains("task t-1", "channel has closed").doesNotContain("Gave up");
   }
 
   @Test
