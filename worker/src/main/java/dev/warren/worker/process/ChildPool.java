@@ -261,7 +261,9 @@ final class ChildPool implements AutoCloseable {
 
   private void notReady(ChildStartException failure) {
     String why = String.valueOf(failure.getMessage());
-    if (failure.isKilled() && isOneMoreKill()) {
+    if (locked(() -> closed)) {
+      log.debug("a child was still starting at the stop: {}", why);
+    } else if (failure.isKilled() && isOneMoreKill()) {
       log.warn("a child was killed while it started, and is replaced: {}", why);
     } else {
       startFailed(why);

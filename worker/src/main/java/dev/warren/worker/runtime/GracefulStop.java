@@ -73,7 +73,8 @@ final class GracefulStop {
     int left =
         unsettled.awaitSettled(
             drainTimeout, publishTimeout, slot.threads()::running, () -> nanosLeft() == 0);
-    if (left > 0 && slot.threads().running() > 0) { // a slot outlasts the ack of its task
+    int interrupted = left > 0 ? slot.threads().running() : 0; // a slot outlasts its ack
+    if (interrupted > 0) {
       left = interrupt();
     } else {
       if (left > 0) {
@@ -86,8 +87,9 @@ final class GracefulStop {
       slot.runner().interrupt(Duration.ZERO);
     }
     log.info(
-        "stopping 4/4: done; the broker redelivers {} tasks besides those that it has back already",
-        left);
+        "stopping 4/4: done; the broker redelivers {} tasks that are unsettled; {} were interrupted, to run again",
+        left,
+        interrupted);
   }
 
   private int interrupt() throws InterruptedException {

@@ -148,6 +148,25 @@ class ChildPoolTest {
   }
 
   @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aStartThatTheStopKillsGivesNoWarning(CapturedOutput log) throws Exception {
+    AtomicReference<ChildPool> pool = new AtomicReference<>();
+    pool.set(
+        pool(
+            () -> {
+              pool.get().close();
+              Child child = killed();
+              child.ready().exceptionally(killed -> null).join();
+              return child;
+            }));
+
+    assertThatThrownBy(() -> pool.get().take("task")).hasMessage("the worker stops");
+
+    assertThat(timer.submit(starts::get).get()).isEqualTo(1);
+    assertThat(log).doesNotContain("killed while it started", "did not start");
+  }
+
+  @Test
   void thereAreAsManyAsWasSaidLastAndNoneWithATaskIsEnded() throws Exception {
     ChildPool pool = pool(this::ready);
     pool.resize(3);
