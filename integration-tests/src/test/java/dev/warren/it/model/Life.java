@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
  * One task, from its first call until the program has deleted it or has ended.
  *
  * @param view its last view in the REST API
- * @param calls all that lead to it, oldest first
+ * @param calls all that lead to it: the one that has made it, then the others by their age
  * @param said its stream, read by the id of its newest call
  */
 record Life(JsonNode view, List<Call> calls, List<Run> runs, List<Long> said) {

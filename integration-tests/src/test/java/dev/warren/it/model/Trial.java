@@ -319,7 +319,12 @@ final class Trial {
 
   /** Writes down all that is known of a finished task. The program no longer uses its ids. */
   Life endLife(TaskId<Long> id) {
-    List<Call> calls = living().stream().filter(call -> id(get(call.path())).equals(id)).toList();
+    List<Call> calls =
+        living().stream()
+            .filter(call -> id(get(call.path())).equals(id))
+            // A retry always makes its task, and may pass a duplicate that is still in the outbox.
+            .sorted(Comparator.comparing(call -> call.retryOf == null))
+            .toList();
     Call oldest = calls.get(0);
     Life life =
         new Life(
