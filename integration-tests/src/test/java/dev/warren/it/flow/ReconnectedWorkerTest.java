@@ -16,6 +16,8 @@ import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,5 +75,53 @@ class ReconnectedWorkerTest {
       assertThat(journal.mostAtOnce).hasValue(1);
       assertThat(journal.order).isSorted();
     }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the engine and the worker only have to run
+  void aTaskThatSucceedsAfterItsLastLossIsNoDeadLetter() throws Exception {
+    String uri = TestBroker.shared().newVirtualHost();
+    String tag = UUID.randomUUID().toString();
+    FlowWork.Journal journal = FlowWork.of(tag);
+
+    try (AmqpProxy proxy = new AmqpProxy(TestBroker.shared());
+        EmbeddedProducer engine = ProducerProcess.on(uri).queue("tasks").startEmbedded();
+        EmbeddedWorker worker =
+            WorkerProcess.on(proxy.before(uri))
+                .queue("tasks")
+                .concurrency(2)
+                .set("warren.worker.max-lost-attempts", 2)
+                .set("warren.worker.renew-after", "1s")
+                .running(FlowWork.class)
+                .startEmbedded();
+        Warren warren = Warren.connect(uri);
+        LogLines log = new LogLines("dev.warren.worker")) {
+      TaskId<Integer> task = warren.stored().enqueue(DEAF.with(tag, 1).key(tag).inOrder());
+      Deadline.await("it runs", Deadline.TASK, () -> journal.running.get() == 1);
+      for (int loss = 0; loss < 2; loss++) {
+        log.all.clear();
+        proxy.disconnect();
+        awaitLine(log, task + " still runs.*Renewed the delivery"); // so the next loss counts
+      }
+      var result = warren.stored().result(task);
+      proxy.toBroker(
+          (frame, onward) -> {
+            if (frame.text().contains("tasks.delay")) {
+              Deadline.await("the store has the result", Deadline.TASK, result::isReady);
+            }
+            onward.send(frame);
+          });
+
+      journal.gate.countDown();
+
+      assertThat(result.get(Deadline.TASK)).isEqualTo(1);
+      awaitLine(log, task + " has succeeded|dead-lettering");
+      assertThat(log.all).noneMatch(line -> line.contains("dead-lettering"));
+    }
+  }
+
+  private static void awaitLine(LogLines log, String regex) {
+    Pattern line = Pattern.compile(regex, Pattern.DOTALL);
+    Deadline.await(regex, Deadline.TASK, () -> line.matcher(log.all.toString()).find());
   }
 }

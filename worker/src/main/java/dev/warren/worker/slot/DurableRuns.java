@@ -143,7 +143,9 @@ public final class DurableRuns implements AutoCloseable {
 
   /** Whether the task is known to have succeeded in its store. Never blocks, and never fails. */
   CompletableFuture<Boolean> hasSucceeded(Delivery delivery) {
-    return hasSucceeded(delivery, atRedelivery);
+    return isClaimed(delivery)
+        ? CompletableFuture.completedFuture(false)
+        : hasSucceeded(delivery, atRedelivery);
   }
 
   /**
@@ -153,17 +155,25 @@ public final class DurableRuns implements AutoCloseable {
    */
   boolean isCopyOfSuccess(Delivery delivery) {
     return delivery.message().headers().containsKey(WireFormat.COUNTED_AT)
-        && hasSucceeded(delivery, beforeRun).join();
+        && !isClaimed(delivery)
+        && isKnownSuccess(delivery);
+  }
+
+  /** Asks the store whether the task has succeeded, and blocks for that. */
+  boolean isKnownSuccess(Delivery delivery) {
+    return hasSucceeded(delivery, beforeRun).join();
+  }
+
+  /** Whether a claim precedes the run, which asks the store anyway. */
+  private static boolean isClaimed(Delivery delivery) {
+    return delivery.message().headers().containsKey(Ticket.CLAIM);
   }
 
   private CompletableFuture<Boolean> hasSucceeded(Delivery delivery, SuccessLookup lookup) {
     Map<String, @Nullable Object> headers = delivery.message().headers();
     UUID id = TaskIds.parse(String.valueOf(WireFormat.taskId(delivery.message())));
-    // A claim asks anyway, and the store does not know the id in the message of a group's part.
-    return id == null
-            || Life.of(headers) == null
-            || headers.containsKey(Ticket.CLAIM)
-            || headers.containsKey(ItemPlace.HEADER)
+    // The store does not know the id in the message of a group's part.
+    return id == null || Life.of(headers) == null || headers.containsKey(ItemPlace.HEADER)
         ? CompletableFuture.completedFuture(false)
         : lookup.ask(intake(headers), id);
   }

@@ -177,6 +177,16 @@ public final class TaskRunner {
     }
   }
 
+  /** Fails a task that was lost too often, unless a run that was cut off has succeeded. Blocks. */
+  void endLost(Delivery delivery, TaskMessage task) {
+    if (durable.isKnownSuccess(delivery)) {
+      log.info("task {} {} has succeeded, so its redelivery is dropped", task.task(), task.id());
+      delivery.ack();
+    } else {
+      settlement.workerLost(delivery, task);
+    }
+  }
+
   /** Runs a task and settles its delivery. Blocks until the task has ended. */
   void run(Delivery delivery, TaskMessage task) {
     TaskMessage called = chords.resolve(delivery, task);
