@@ -136,12 +136,11 @@ public final class StepClient implements RehearsalSource {
     }
   }
 
-  /** Asks whether a task has succeeded. Never blocks. Fails if no engine answers. */
-  public CompletableFuture<Boolean> hasSucceeded(@Nullable String intake, UUID task) {
-
+  /** Asks for the name of a task's state. Never blocks. Fails if no engine answers. */
+  public CompletableFuture<String> stateOf(@Nullable String intake, UUID task) {
     return CompletableFuture.completedFuture(Map.of("id", task.toString()))
         .thenCompose(members -> lineOf(intake).ask(Operation.FIND, members))
-        .thenApply(status -> status.path("state").asString("").equals("SUCCEEDED"));
+        .thenApply(status -> status.path("state").asString(""));
   }
 
   private EngineLine lineOf(@Nullable String intake) {

@@ -63,6 +63,12 @@ public class FlowWork {
     }
   }
 
+  /** As {@link #deaf}, and then fails. */
+  @Task("f.doomed")
+  public int doomed(String tag, int number) {
+    throw new DoNotRetry("after " + deaf(tag, number));
+  }
+
   /** Fails in its first two attempts. */
   @Task(value = "f.flaky", maxRetries = 2, backoff = "50ms")
   public int flaky(String tag, int number) {

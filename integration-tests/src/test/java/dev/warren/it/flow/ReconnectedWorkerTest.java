@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -77,9 +76,10 @@ class ReconnectedWorkerTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
   @SuppressWarnings("try") // the engine and the worker only have to run
-  void aTaskThatSucceedsAfterItsLastLossIsNoDeadLetter() throws Exception {
+  void aTaskThatEndsAfterItsLastLossIsNoDeadLetter(boolean succeeds) throws Exception {
     String uri = TestBroker.shared().newVirtualHost();
     String tag = UUID.randomUUID().toString();
     FlowWork.Journal journal = FlowWork.of(tag);
@@ -96,7 +96,8 @@ class ReconnectedWorkerTest {
                 .startEmbedded();
         Warren warren = Warren.connect(uri);
         LogLines log = new LogLines("dev.warren.worker")) {
-      TaskId<Integer> task = warren.stored().enqueue(DEAF.with(tag, 1).key(tag).inOrder());
+      TaskRef<Integer> ref = succeeds ? DEAF : TaskRef.of("f.doomed", Integer.class);
+      TaskId<Integer> task = warren.stored().enqueue(ref.with(tag, 1).key(tag).inOrder());
       Deadline.await("it runs", Deadline.TASK, () -> journal.running.get() == 1);
       for (int loss = 0; loss < 2; loss++) {
         log.all.clear();
@@ -114,8 +115,9 @@ class ReconnectedWorkerTest {
 
       journal.gate.countDown();
 
-      assertThat(result.get(Deadline.TASK)).isEqualTo(1);
-      awaitLine(log, task + " has succeeded|dead-lettering");
+      assertThat(result.await(Deadline.TASK)).isTrue();
+      assertThat(result.isSuccessful()).isEqualTo(succeeds);
+      awaitLine(log, task + ".*redelivery is dropped|dead-lettering");
       assertThat(log.all).noneMatch(line -> line.contains("dead-lettering"));
     }
   }

@@ -48,8 +48,8 @@ public final class DurableRuns implements AutoCloseable {
 
   private final TaskRegistry registry;
   private final StepClient engine;
-  private final SuccessLookup atRedelivery;
-  private final SuccessLookup beforeRun;
+  private final StateLookup atRedelivery;
+  private final StateLookup beforeRun;
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
   private final Settlement settlement;
@@ -66,9 +66,9 @@ public final class DurableRuns implements AutoCloseable {
       Clock clock) {
     this.registry = registry;
     this.engine = engine;
-    this.atRedelivery = new SuccessLookup(engine, Duration.ofSeconds(2), Duration.ofSeconds(10));
+    this.atRedelivery = new StateLookup(engine, Duration.ofSeconds(2), Duration.ofSeconds(10));
     // This one holds a slot while it waits, so it pauses for longer.
-    this.beforeRun = new SuccessLookup(engine, Duration.ofSeconds(5), Duration.ofSeconds(30));
+    this.beforeRun = new StateLookup(engine, Duration.ofSeconds(5), Duration.ofSeconds(30));
     this.wire = wire;
     this.telemetry = telemetry;
     this.settlement = settlement;
@@ -143,9 +143,7 @@ public final class DurableRuns implements AutoCloseable {
 
   /** Whether the task is known to have succeeded in its store. Never blocks, and never fails. */
   CompletableFuture<Boolean> hasSucceeded(Delivery delivery) {
-    return isClaimed(delivery)
-        ? CompletableFuture.completedFuture(false)
-        : hasSucceeded(delivery, atRedelivery);
+    return hasSucceeded(delivery, atRedelivery);
   }
 
   /**
@@ -155,26 +153,27 @@ public final class DurableRuns implements AutoCloseable {
    */
   boolean isCopyOfSuccess(Delivery delivery) {
     return delivery.message().headers().containsKey(WireFormat.COUNTED_AT)
-        && !isClaimed(delivery)
-        && isKnownSuccess(delivery);
+        && hasSucceeded(delivery, beforeRun).join();
   }
 
-  /** Asks the store whether the task has succeeded, and blocks for that. */
-  boolean isKnownSuccess(Delivery delivery) {
-    return hasSucceeded(delivery, beforeRun).join();
+  /** Whether the store is known to have the task's result or failure. Blocks. */
+  boolean hasOutcome(Delivery delivery) {
+    String state = stateOf(delivery, beforeRun).join();
+    return state.equals("SUCCEEDED") || state.equals("FAILED");
   }
 
-  /** Whether a claim precedes the run, which asks the store anyway. */
-  private static boolean isClaimed(Delivery delivery) {
-    return delivery.message().headers().containsKey(Ticket.CLAIM);
+  private CompletableFuture<Boolean> hasSucceeded(Delivery delivery, StateLookup lookup) {
+    return delivery.message().headers().containsKey(Ticket.CLAIM) // a claim asks anyway
+        ? CompletableFuture.completedFuture(false)
+        : stateOf(delivery, lookup).thenApply("SUCCEEDED"::equals);
   }
 
-  private CompletableFuture<Boolean> hasSucceeded(Delivery delivery, SuccessLookup lookup) {
+  private CompletableFuture<String> stateOf(Delivery delivery, StateLookup lookup) {
     Map<String, @Nullable Object> headers = delivery.message().headers();
     UUID id = TaskIds.parse(String.valueOf(WireFormat.taskId(delivery.message())));
     // The store does not know the id in the message of a group's part.
     return id == null || Life.of(headers) == null || headers.containsKey(ItemPlace.HEADER)
-        ? CompletableFuture.completedFuture(false)
+        ? CompletableFuture.completedFuture("")
         : lookup.ask(intake(headers), id);
   }
 

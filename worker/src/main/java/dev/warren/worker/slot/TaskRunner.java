@@ -177,10 +177,10 @@ public final class TaskRunner {
     }
   }
 
-  /** Fails a task that was lost too often, unless a run that was cut off has succeeded. Blocks. */
+  /** Fails a task that was lost too often, unless a run that was cut off has ended it. Blocks. */
   void endLost(Delivery delivery, TaskMessage task) {
-    if (durable.isKnownSuccess(delivery)) {
-      log.info("task {} {} has succeeded, so its redelivery is dropped", task.task(), task.id());
+    if (durable.hasOutcome(delivery)) {
+      log.info("task {} {} has ended, so its redelivery is dropped", task.task(), task.id());
       delivery.ack();
     } else {
       settlement.workerLost(delivery, task);

@@ -9,36 +9,34 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks whether a redelivered task has succeeded. After a lookup has failed, it asks nothing for a
- * while, so that a backlog drains without an engine, too. Thread-safe.
+ * Asks for the state of a redelivered task. After a lookup has failed, it asks nothing for a while,
+ * so that a backlog drains without an engine, too. Thread-safe.
  */
-final class SuccessLookup {
+final class StateLookup {
 
   private final StepClient engine;
   private final Duration timeout;
   private final Duration pause;
   private volatile Deadline paused = Deadline.in(Duration.ZERO); // written when a lookup fails
 
-  SuccessLookup(StepClient engine, Duration timeout, Duration pause) {
+  StateLookup(StepClient engine, Duration timeout, Duration pause) {
     this.engine = engine;
     this.timeout = timeout;
     this.pause = pause;
   }
 
-  /**
-   * Never blocks. The future completes within the timeout, with false if no engine has answered.
-   */
-  CompletableFuture<Boolean> ask(@Nullable String intake, UUID task) {
+  /** Never blocks. The future completes within the timeout, with "" if no engine has answered. */
+  CompletableFuture<String> ask(@Nullable String intake, UUID task) {
     if (!paused.hasPassed()) {
-      return CompletableFuture.completedFuture(false);
+      return CompletableFuture.completedFuture("");
     }
     return engine
-        .hasSucceeded(intake, task)
+        .stateOf(intake, task)
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .exceptionally(
             failure -> {
               paused = Deadline.in(pause);
-              return false;
+              return "";
             });
   }
 }
