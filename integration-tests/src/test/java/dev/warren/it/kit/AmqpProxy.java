@@ -214,9 +214,9 @@ public final class AmqpProxy implements AutoCloseable {
     disconnect();
   }
 
-  /** Closes the connections that are open. */
+  /** Closes the connections that are open, and none that a client opens in their place. */
   public void disconnect() throws IOException {
-    for (Socket socket : sockets) {
+    for (Socket socket : Set.copyOf(sockets)) {
       socket.close();
     }
   }
