@@ -63,7 +63,10 @@ public final class IntakeFormat {
   public enum Operation {
     /** How many more tasks the store takes: {@code room}. */
     ROOM,
-    /** The task {@code id}. */
+    /**
+     * The task {@code id}. With the {@code attempt} and any {@code ticket} of a message, only
+     * whether that is {@code stale}; an earlier release does not say.
+     */
     FIND,
     /**
      * Each task of {@code ids} that has finished, now and for a while; and the {@code unknown} ids.

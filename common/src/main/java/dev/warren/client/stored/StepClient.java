@@ -7,12 +7,14 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.IntakeFormat.Operation;
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.RehearsalSource;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Unfinished;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -136,11 +138,25 @@ public final class StepClient implements RehearsalSource {
     }
   }
 
-  /** Asks for the name of a task's state. Never blocks. Fails if no engine answers. */
-  public CompletableFuture<String> stateOf(@Nullable String intake, UUID task) {
-    return CompletableFuture.completedFuture(Map.of("id", task.toString()))
-        .thenCompose(members -> lineOf(intake).ask(Operation.FIND, members))
-        .thenApply(status -> status.path("state").asString(""));
+  /** Asks whether a task has succeeded. Never blocks. Fails if no engine answers. */
+  public CompletableFuture<Boolean> hasSucceeded(@Nullable String intake, UUID task) {
+    return find(intake, Map.of("id", task.toString()))
+        .thenApply(status -> status.path("state").asString("").equals("SUCCEEDED"));
+  }
+
+  /** As {@link #hasSucceeded}, for whether the store would ignore a failure of this message. */
+  public CompletableFuture<Boolean> isStale(
+      @Nullable String intake, TaskMessage task, @Nullable Long ticket) {
+    Map<String, Object> members = new HashMap<>(Map.of("id", task.id(), "attempt", task.attempt()));
+    if (ticket != null) {
+      members.put("ticket", ticket);
+    }
+    return find(intake, members).thenApply(answer -> answer.path("stale").asBoolean(false));
+  }
+
+  private CompletableFuture<JsonNode> find(@Nullable String intake, Map<String, Object> request) {
+    return CompletableFuture.completedFuture(request)
+        .thenCompose(members -> lineOf(intake).ask(Operation.FIND, members));
   }
 
   private EngineLine lineOf(@Nullable String intake) {

@@ -69,8 +69,7 @@ public final class TaskStateMachine {
   public static StoredTask after(
       StoredTask task, TaskUpdate update, Instant now, DoubleSupplier jitter, boolean mayRunAgain) {
     GroupPart part = task.part();
-    if (task.state().isFinished()
-        || part != null && update.generation() != (part.generation() & GENERATIONS)) {
+    if (hasEnded(task, update.generation())) {
       return task;
     }
     if (update.worker() != null && !task.steps().accepts(update.extras().ticket())) { // I4
@@ -80,7 +79,9 @@ public final class TaskStateMachine {
       case STARTED, PROGRESS -> started(task, update, now);
       case RETRY -> delayed(task, update);
       case FAILURE ->
-          isOldFailure(task, update) ? task : failed(task, update, now, jitter, mayRunAgain);
+          isOldFailure(task, update.attempt())
+              ? task
+              : failed(task, update, now, jitter, mayRunAgain);
       case SUCCESS ->
           part == null
               ? finished(task, update, TaskState.SUCCEEDED, now)
@@ -96,6 +97,20 @@ public final class TaskStateMachine {
                       now),
                   update);
     };
+  }
+
+  /** Whether {@link #after} would ignore a worker's report that this attempt has failed. */
+  public static boolean isStale(
+      StoredTask task, int generation, int attempt, @Nullable Long ticket) {
+    return hasEnded(task, generation)
+        || !task.steps().accepts(ticket)
+        || isOldFailure(task, attempt);
+  }
+
+  private static boolean hasEnded(StoredTask task, int generation) {
+    GroupPart part = task.part();
+    return task.state().isFinished()
+        || (part != null && generation != (part.generation() & GENERATIONS));
   }
 
   /**
@@ -204,16 +219,16 @@ public final class TaskStateMachine {
   }
 
   /** Whether the failed attempt has already been followed by another one (I2). */
-  private static boolean isOldFailure(StoredTask task, TaskUpdate update) {
+  private static boolean isOldFailure(StoredTask task, int attempt) {
     if (!task.isRetriedByStore()) {
       return false;
     }
     boolean retrying =
         task.state() == TaskState.RETRYING && (task.retries() > 0 || task.isSnoozing());
-    if (update.attempt() == 0) {
+    if (attempt == 0) {
       return retrying && task.dueAt() != null;
     }
-    return retrying ? update.attempt() <= task.attempts() : update.attempt() < task.attempts();
+    return retrying ? attempt <= task.attempts() : attempt < task.attempts();
   }
 
   private static StoredTask failed(

@@ -69,6 +69,12 @@ public class FlowWork {
     throw new DoNotRetry("after " + deaf(tag, number));
   }
 
+  /** As {@link #deaf}, and then waits for a retry. */
+  @Task(value = "f.retried", maxRetries = 1, backoff = "5m")
+  public int retried(String tag, int number) {
+    throw new IllegalStateException("after " + deaf(tag, number));
+  }
+
   /** Fails in its first two attempts. */
   @Task(value = "f.flaky", maxRetries = 2, backoff = "50ms")
   public int flaky(String tag, int number) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
 import dev.warren.Warren;
 import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Deadline;
@@ -16,8 +17,10 @@ import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker loses its connection during a run, and gets that task again. */
@@ -77,9 +80,10 @@ class ReconnectedWorkerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @CsvSource({"f.deaf, SUCCEEDED", "f.doomed, FAILED", "f.retried, RETRYING"})
   @SuppressWarnings("try") // the engine and the worker only have to run
-  void aTaskThatEndsAfterItsLastLossIsNoDeadLetter(boolean succeeds) throws Exception {
+  void aTaskThatEndsAfterItsLastLossIsNoDeadLetter(String name, TaskStatus.State end)
+      throws Exception {
     String uri = TestBroker.shared().newVirtualHost();
     String tag = UUID.randomUUID().toString();
     FlowWork.Journal journal = FlowWork.of(tag);
@@ -96,7 +100,7 @@ class ReconnectedWorkerTest {
                 .startEmbedded();
         Warren warren = Warren.connect(uri);
         LogLines log = new LogLines("dev.warren.worker")) {
-      TaskRef<Integer> ref = succeeds ? DEAF : TaskRef.of("f.doomed", Integer.class);
+      TaskRef<Integer> ref = TaskRef.of(name, Integer.class);
       TaskId<Integer> task = warren.stored().enqueue(ref.with(tag, 1).key(tag).inOrder());
       Deadline.await("it runs", Deadline.TASK, () -> journal.running.get() == 1);
       for (int loss = 0; loss < 2; loss++) {
@@ -104,21 +108,20 @@ class ReconnectedWorkerTest {
         proxy.disconnect();
         awaitLine(log, task + " still runs.*Renewed the delivery"); // so the next loss counts
       }
-      var result = warren.stored().result(task);
+      Supplier<TaskStatus.State> state = () -> warren.stored().find(task).orElseThrow().state();
       proxy.toBroker(
           (frame, onward) -> {
             if (frame.text().contains("tasks.delay")) {
-              Deadline.await("the store has the result", Deadline.TASK, result::isReady);
+              Deadline.await("the store has the reply", Deadline.TASK, () -> state.get() == end);
             }
             onward.send(frame);
           });
 
       journal.gate.countDown();
 
-      assertThat(result.await(Deadline.TASK)).isTrue();
-      assertThat(result.isSuccessful()).isEqualTo(succeeds);
       awaitLine(log, task + ".*redelivery is dropped|dead-lettering");
       assertThat(log.all).noneMatch(line -> line.contains("dead-lettering"));
+      assertThat(state.get()).isEqualTo(end);
     }
   }
 

@@ -132,7 +132,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   }
 
   /** The number of the ticket that replies carry; null if the task is not known to be claimed. */
-  @Nullable Long ticket() {
+  public @Nullable Long ticket() {
     return hasClaimed
             || message.headers().containsKey(Ticket.DISPATCH)
             || message.headers().containsKey(Ticket.CLAIM)

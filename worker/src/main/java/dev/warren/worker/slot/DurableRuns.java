@@ -66,9 +66,9 @@ public final class DurableRuns implements AutoCloseable {
       Clock clock) {
     this.registry = registry;
     this.engine = engine;
-    this.atRedelivery = new StateLookup(engine, Duration.ofSeconds(2), Duration.ofSeconds(10));
+    this.atRedelivery = new StateLookup(Duration.ofSeconds(2), Duration.ofSeconds(10));
     // This one holds a slot while it waits, so it pauses for longer.
-    this.beforeRun = new StateLookup(engine, Duration.ofSeconds(5), Duration.ofSeconds(30));
+    this.beforeRun = new StateLookup(Duration.ofSeconds(5), Duration.ofSeconds(30));
     this.wire = wire;
     this.telemetry = telemetry;
     this.settlement = settlement;
@@ -156,25 +156,24 @@ public final class DurableRuns implements AutoCloseable {
         && hasSucceeded(delivery, beforeRun).join();
   }
 
-  /** Whether the store is known to have the task's result or failure. Blocks. */
-  boolean hasOutcome(Delivery delivery) {
-    String state = stateOf(delivery, beforeRun).join();
-    return state.equals("SUCCEEDED") || state.equals("FAILED");
+  /** Whether the store is known to ignore a failure of this message. Blocks. */
+  boolean isStale(Delivery delivery, TaskMessage task) {
+    Map<String, @Nullable Object> headers = delivery.message().headers();
+    return Life.of(headers) != null
+        && isStored(task)
+        && beforeRun.ask(() -> engine.isStale(intake(headers), task, delivery.ticket())).join();
   }
 
   private CompletableFuture<Boolean> hasSucceeded(Delivery delivery, StateLookup lookup) {
-    return delivery.message().headers().containsKey(Ticket.CLAIM) // a claim asks anyway
-        ? CompletableFuture.completedFuture(false)
-        : stateOf(delivery, lookup).thenApply("SUCCEEDED"::equals);
-  }
-
-  private CompletableFuture<String> stateOf(Delivery delivery, StateLookup lookup) {
     Map<String, @Nullable Object> headers = delivery.message().headers();
     UUID id = TaskIds.parse(String.valueOf(WireFormat.taskId(delivery.message())));
-    // The store does not know the id in the message of a group's part.
-    return id == null || Life.of(headers) == null || headers.containsKey(ItemPlace.HEADER)
-        ? CompletableFuture.completedFuture("")
-        : lookup.ask(intake(headers), id);
+    // A claim asks anyway. And the store does not know the id in the message of a group's part.
+    return id == null
+            || Life.of(headers) == null
+            || headers.containsKey(Ticket.CLAIM)
+            || headers.containsKey(ItemPlace.HEADER)
+        ? CompletableFuture.completedFuture(false)
+        : lookup.ask(() -> engine.hasSucceeded(intake(headers), id));
   }
 
   /** The message as it runs: only the store knows how often a durable task has waited. */

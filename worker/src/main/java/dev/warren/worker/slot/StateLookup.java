@@ -1,12 +1,10 @@
 package dev.warren.worker.slot;
 
-import dev.warren.client.stored.StepClient;
 import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * Asks for the state of a redelivered task. After a lookup has failed, it asks nothing for a while,
@@ -14,29 +12,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateLookup {
 
-  private final StepClient engine;
   private final Duration timeout;
   private final Duration pause;
   private volatile Deadline paused = Deadline.in(Duration.ZERO); // written when a lookup fails
 
-  StateLookup(StepClient engine, Duration timeout, Duration pause) {
-    this.engine = engine;
+  StateLookup(Duration timeout, Duration pause) {
     this.timeout = timeout;
     this.pause = pause;
   }
 
-  /** Never blocks. The future completes within the timeout, with "" if no engine has answered. */
-  CompletableFuture<String> ask(@Nullable String intake, UUID task) {
+  /**
+   * Never blocks. The future completes within the timeout, with false if no engine has answered.
+   */
+  CompletableFuture<Boolean> ask(Supplier<CompletableFuture<Boolean>> lookup) {
     if (!paused.hasPassed()) {
-      return CompletableFuture.completedFuture("");
+      return CompletableFuture.completedFuture(false);
     }
-    return engine
-        .stateOf(intake, task)
+    return lookup
+        .get()
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .exceptionally(
             failure -> {
               paused = Deadline.in(pause);
-              return "";
+              return false;
             });
   }
 }

@@ -177,10 +177,11 @@ public final class TaskRunner {
     }
   }
 
-  /** Fails a task that was lost too often, unless a run that was cut off has ended it. Blocks. */
+  /** Fails a task that was lost too often, unless a run that was cut off has replied. Blocks. */
   void endLost(Delivery delivery, TaskMessage task) {
-    if (durable.hasOutcome(delivery)) {
-      log.info("task {} {} has ended, so its redelivery is dropped", task.task(), task.id());
+    if (durable.isStale(delivery, task)) {
+      log.info(
+          "a run of task {} {} has ended, so its redelivery is dropped", task.task(), task.id());
       delivery.ack();
     } else {
       settlement.workerLost(delivery, task);
