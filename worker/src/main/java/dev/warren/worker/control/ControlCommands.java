@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The commands that need permission, with the same answers as Celery's. All but {@link
- * StackCommand} and {@link LogCommand} change something.
+ * The commands that need permission, with the same answers as Celery's. All but {@link RunCommands}
+ * change something.
  */
 public final class ControlCommands {
 
@@ -50,8 +50,7 @@ public final class ControlCommands {
   private final TaskEvents taskEvents;
   private final WorkerPauses pauses;
   private final DurableRuns durable;
-  private final StackCommand stacks;
-  private final LogCommand logs;
+  private final RunCommands runs;
   private final Runnable shutdown;
 
   /**
@@ -67,8 +66,7 @@ public final class ControlCommands {
     this.registry = subjects.registry();
     this.consumers = subjects.consumers();
     this.replies = subjects.replies();
-    this.stacks = new StackCommand(subjects.runner(), subjects.executor());
-    this.logs = new LogCommand(subjects.runner(), subjects.executor());
+    this.runs = new RunCommands(subjects.runner(), subjects.executor());
     this.events = events;
     this.taskEvents = taskEvents;
     this.pauses = pauses;
@@ -80,8 +78,8 @@ public final class ControlCommands {
     table.put("revoke", this::revoke);
     table.put(AllowedCommands.REVOKE_STAMPED, this::revokeStamped);
     table.put("terminate", arguments -> revoke(arguments.texts("task_id"), Map.of(), true));
-    table.put(StackCommand.NAME, stacks);
-    table.put(LogCommand.NAME, logs);
+    table.put("stack", runs::stack);
+    table.put("log", runs::log);
     table.put("enable_events", arguments -> enableEvents());
     table.put("disable_events", arguments -> disableEvents());
     table.put("rate_limit", this::rateLimit);
