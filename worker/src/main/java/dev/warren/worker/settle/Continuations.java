@@ -43,7 +43,6 @@ public final class Continuations {
   private final Replies replies;
   private final Clock clock;
   private final WarrenTelemetry telemetry;
-  private final ContinuationOverflow overflow;
   private final ContinuationPublisher publisher;
   private final CeleryChordQueues chordQueues;
   private final boolean inheritsPriority;
@@ -67,8 +66,7 @@ public final class Continuations {
     this.replies = replies;
     this.clock = broker.clock();
     this.telemetry = telemetry;
-    this.overflow = new ContinuationOverflow(broker, clock);
-    this.publisher = new ContinuationPublisher(broker, replies, ownQueues, shared, overflow, timer);
+    this.publisher = new ContinuationPublisher(broker, replies, ownQueues, shared, timer);
     this.chordQueues = new CeleryChordQueues(broker);
   }
 
@@ -209,9 +207,10 @@ public final class Continuations {
    * @param target the target queue
    */
   CompletableFuture<Void> forward(Delivery delivery, @Nullable TaskMessage task, String target) {
-    ContinuationOverflow.Message message =
-        new ContinuationOverflow.Message(target, delivery.properties(), delivery.message().body());
-    CompletableFuture<Void> sent = publisher.sendToOthers(delivery, task, message);
+    ContinuationPublisher.Message message =
+        new ContinuationPublisher.Message(
+            target, task, delivery.properties(), delivery.message().body());
+    CompletableFuture<Void> sent = publisher.sendToOthers(delivery, message);
     return task == null
         ? sent
         : sent.exceptionallyCompose(failure -> notSent(delivery, task, failure));
@@ -219,7 +218,7 @@ public final class Continuations {
 
   /** Whether a task whose queue was full may wait longer for room. */
   boolean mayWait(Delivery delivery) {
-    return overflow.mayWait(delivery.properties());
+    return publisher.mayWait(delivery.properties());
   }
 
   /** Ends a task whose queue was full for too long. */

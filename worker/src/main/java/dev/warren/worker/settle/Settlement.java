@@ -208,7 +208,7 @@ public final class Settlement {
    */
   public void forward(Delivery delivery) {
     signs.handled(delivery.queue());
-    String target = Objects.requireNonNull(ContinuationOverflow.target(delivery));
+    String target = Objects.requireNonNull(ContinuationPublisher.target(delivery));
     TaskMessage task = wire.readTask(delivery.message()).value();
     if (continuations.mayWait(delivery)) {
       delivery.willComeAgain();
@@ -217,12 +217,12 @@ public final class Settlement {
     }
     String detail =
         "its queue '%s' had no room for it in %s"
-            .formatted(OneLine.of(target), ContinuationOverflow.LONGEST);
+            .formatted(OneLine.of(target), ContinuationPublisher.LONGEST);
     log.warn("dead-lettering a task: {}", detail);
     delivery.ackAfter(
         // An operator who requeues the message restarts its timeout.
         deadLetters
-            .publish(delivery, "queue-full", detail, Map.of(ContinuationOverflow.UNTIL, ""))
+            .publish(delivery, "queue-full", detail, Map.of(ContinuationPublisher.UNTIL, ""))
             .thenCompose(
                 kept ->
                     task == null

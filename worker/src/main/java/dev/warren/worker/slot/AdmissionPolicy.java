@@ -4,7 +4,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.settle.ContinuationOverflow;
+import dev.warren.worker.settle.ContinuationPublisher;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.DeliveryHistory;
 import java.time.Clock;
@@ -59,7 +59,7 @@ public final class AdmissionPolicy {
     if (lostAttempts.mayRunAgain(delivery)) { // A3
       return AdmissionDecision.of(AdmissionDecision.Kind.REQUEUE_LOST);
     }
-    if (ContinuationOverflow.target(delivery) != null) { // A4
+    if (ContinuationPublisher.target(delivery) != null) { // A4
       return AdmissionDecision.of(AdmissionDecision.Kind.FORWARD);
     }
     Decoded<TaskMessage> decoded = wire.readTask(delivery.message());

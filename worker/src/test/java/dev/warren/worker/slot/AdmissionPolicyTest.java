@@ -9,7 +9,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.settle.ContinuationOverflow;
+import dev.warren.worker.settle.ContinuationPublisher;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
 import dev.warren.worker.settle.SharedQueues;
@@ -128,7 +128,7 @@ class AdmissionPolicyTest {
   private Delivery closing(Set<Gate> gates) {
     Map<String, Object> headers = gates.contains(Gate.A2_DEAD_LETTERED) ? dead("rejected") : task();
     if (gates.contains(Gate.A4_ON_ITS_WAY)) {
-      headers.put(ContinuationOverflow.TARGET, "other");
+      headers.put(ContinuationPublisher.TARGET, "other");
     }
     if (gates.contains(Gate.A6_EXPIRED)) {
       headers.put("expires", NOW.minusSeconds(1).toString());
