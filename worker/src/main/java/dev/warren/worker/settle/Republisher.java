@@ -55,12 +55,12 @@ public final class Republisher {
 
   /** As above, with these headers in the copy. */
   public void requeue(Delivery delivery, Map<String, Object> headers) {
-    requeue(delivery, Topology.due(delivery.queue()), headers);
+    requeue(delivery, () -> publishDelayed(delivery, Duration.ZERO, headers));
   }
 
   /** Requeues a task for any worker after {@link #PAUSE}. */
   public void requeueLater(Delivery delivery) {
-    requeue(delivery, Topology.delay(delivery.queue()), delivery.lossHeaders(0));
+    requeueAfter(PAUSE, delivery);
   }
 
   /** Requeues a task for any worker after a pause. */
@@ -86,21 +86,24 @@ public final class Republisher {
       delivery.abandon();
       return CompletableFuture.completedFuture(true);
     }
-    if (!canBeCopied(delivery)) {
+    if (!delivery.canBeCopied()) {
       return CompletableFuture.completedFuture(false);
     }
     Map<String, Object> headers = delivery.lossHeaders(0);
     headers.put(DeliveryHistory.OFFERS, delivery.history().offers() + 1);
-    return publish(delivery, delivery.source(), headers)
-        .handle(
-            (outcome, failure) -> {
-              boolean isTaken = outcome == PublishOutcome.ACCEPTED;
-              if (isTaken) {
-                delivery.willComeAgain();
-                delivery.ack();
-              }
-              return isTaken;
-            });
+    CompletableFuture<PublishOutcome> sent =
+        delivery.isDue()
+            ? publishDelayed(delivery, Duration.ZERO, headers)
+            : publishNow(delivery, delivery.queue(), headers);
+    return sent.handle(
+        (outcome, failure) -> {
+          boolean isTaken = outcome == PublishOutcome.ACCEPTED;
+          if (isTaken) {
+            delivery.willComeAgain();
+            delivery.ack();
+          }
+          return isTaken;
+        });
   }
 
   /**
@@ -109,22 +112,20 @@ public final class Republisher {
    * again.
    */
   CompletableFuture<Void> delay(Delivery delivery, Duration delay, Map<String, Object> headers) {
-    return hold(delivery, Deadline.in(delay), headers)
+    Deadline due = Deadline.in(delay);
+    return untilAccepted(delivery, () -> publishDelayed(delivery, due.left(), headers))
         .exceptionallyCompose(
             failure -> {
               log.error(
                   "Failed to delay a task; checking it again every 2 s: {}", ErrorText.of(failure));
-              return keep(delivery, Topology.delay(delivery.queue()), headers);
+              return untilAccepted(delivery, () -> publishLater(delivery, PAUSE, headers));
             });
   }
 
-  private CompletableFuture<Void> hold(
-      Delivery delivery, Deadline due, Map<String, Object> headers) {
+  private CompletableFuture<Void> untilAccepted(
+      Delivery delivery, Supplier<CompletableFuture<PublishOutcome>> publish) {
     return RetryingRepublish.keep(
-        delivery,
-        () -> publishDelayed(delivery, due.left(), headers),
-        () -> broker.redeclare(delivery.queue()),
-        timer);
+        delivery, publish, () -> broker.redeclare(delivery.queue()), timer);
   }
 
   /**
@@ -134,27 +135,12 @@ public final class Republisher {
    *     never if the worker stops first
    */
   CompletableFuture<Void> keep(Delivery delivery, String target, Map<String, Object> headers) {
-    return RetryingRepublish.keep(
-        delivery,
-        () -> publish(delivery, target, headers),
-        () -> broker.redeclare(delivery.queue()),
-        timer);
+    return untilAccepted(delivery, () -> publishNow(delivery, target, headers));
   }
 
-  /**
-   * Whether a copy would be complete. A message that cannot be copied is negative-acknowledged
-   * instead.
-   */
-  public boolean canBeCopied(Delivery delivery) {
-    return delivery.canBeCopied();
-  }
-
-  private void requeue(Delivery delivery, String target, Map<String, Object> headers) {
-    requeue(delivery, () -> publish(delivery, target, headers));
-  }
-
+  /** Negative-acknowledges a message whose copy would be incomplete. */
   private void requeue(Delivery delivery, Supplier<CompletableFuture<PublishOutcome>> publish) {
-    if (!canBeCopied(delivery)) {
+    if (!delivery.canBeCopied()) {
       delivery.requeue();
       return;
     }
@@ -169,13 +155,6 @@ public final class Republisher {
    * minutes after a node has started, messages that the broker dead-letters from {@code .delay} can
    * be stuck, see {@link dev.warren.rabbit.publish.DelayQueues}.
    */
-  private CompletableFuture<PublishOutcome> publish(
-      Delivery delivery, String target, Map<String, Object> headers) {
-    return target.equals(Topology.delay(delivery.queue()))
-        ? publishLater(delivery, PAUSE, headers)
-        : publishNow(delivery, target, headers);
-  }
-
   private CompletableFuture<PublishOutcome> publishLater(
       Delivery delivery, Duration pause, Map<String, Object> headers) {
     return publishDelayed(delivery, pause, headers)
@@ -202,9 +181,6 @@ public final class Republisher {
 
   private CompletableFuture<PublishOutcome> publishNow(
       Delivery delivery, String target, Map<String, Object> headers) {
-    if (target.equals(Topology.due(delivery.queue()))) {
-      return publishDelayed(delivery, Duration.ZERO, headers);
-    }
     return broker
         .publisher()
         .publish(target, delivery.successor(headers), delivery.message().body());

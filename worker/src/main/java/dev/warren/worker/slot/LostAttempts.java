@@ -162,7 +162,7 @@ public final class LostAttempts {
   private boolean isUncountable(Delivery delivery) {
     return delivery.isRedelivered()
         && delivery.history().deliveryCount() == null
-        && !republisher.canBeCopied(delivery);
+        && !delivery.canBeCopied();
   }
 
   /**
@@ -170,6 +170,6 @@ public final class LostAttempts {
    * without being requeued, unless it was lost too often.
    */
   private boolean isLost(Delivery delivery) {
-    return delivery.needsRecount() && republisher.canBeCopied(delivery);
+    return delivery.needsRecount() && delivery.canBeCopied();
   }
 }

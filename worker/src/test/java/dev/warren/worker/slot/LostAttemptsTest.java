@@ -1,7 +1,6 @@
 package dev.warren.worker.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
@@ -35,7 +34,6 @@ class LostAttemptsTest {
   @BeforeEach
   void create() {
     when(broker.consuming()).thenReturn(link);
-    when(republisher.canBeCopied(any())).thenReturn(true);
     attempts = new LostAttempts(MOST, republisher, broker, delivery -> canRecord);
   }
 
