@@ -32,7 +32,7 @@ record ConsumeParts(
     Broker broker = context.broker();
     WorkerProperties properties = context.properties();
     WorkerQueues queues = new WorkerQueues(context.queues(), settle.shared()::isShared);
-    UnsettledDeliveries unsettled = new UnsettledDeliveries(settle.replies()::deferredOf);
+    UnsettledDeliveries unsettled = new UnsettledDeliveries();
     DelayMover mover =
         new DelayMover(
             broker,

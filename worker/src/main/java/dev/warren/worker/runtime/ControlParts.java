@@ -65,7 +65,7 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
     return new ControlSubjects(
         slot.runner(),
         slot.revocations(),
-        new HeldTasks(consume.mover(), consume.unsettled(), settle.shared()),
+        new HeldTasks(consume.mover(), consume.unsettled(), settle.shared(), settle.replies()),
         consume.consumers(),
         settle.replies(),
         slot.registry(),

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,8 +29,7 @@ import org.slf4j.LoggerFactory;
  *   <li>H2: A task that was released without a reply, because it was requeued or deferred, counts
  *       as held for another {@link #AFTERWARDS}. On its way to the next worker no other worker
  *       would hold it.
- *   <li>H3: A task whose reply waits for an unavailable queue is held, too.
- *   <li>H4: Memory is bounded: by the prefetch, and by {@value #MOST_RELEASED} released tasks.
+ *   <li>H3: Memory is bounded: by the prefetch, and by {@value #MOST_RELEASED} released tasks.
  * </ul>
  */
 public final class UnsettledDeliveries {
@@ -48,16 +46,6 @@ public final class UnsettledDeliveries {
 
   /** When each task was released, by {@link System#nanoTime()}; guarded by itself. */
   private final Map<String, Long> released = BoundedMaps.fifo(MOST_RELEASED);
-
-  /** Finds tasks that are held elsewhere in this worker. */
-  private final UnaryOperator<Set<String>> others;
-
-  /**
-   * @param others returns the ids among its argument that are held elsewhere in this worker
-   */
-  public UnsettledDeliveries(UnaryOperator<Set<String>> others) {
-    this.others = others;
-  }
 
   public void add(Delivery delivery) {
     unsettled.add(delivery);
@@ -137,7 +125,7 @@ public final class UnsettledDeliveries {
 
   /** The ids among these of tasks that are held. */
   public Set<String> heldOf(Set<String> ids) {
-    Set<String> held = new LinkedHashSet<>(others.apply(ids));
+    Set<String> held = new LinkedHashSet<>();
     for (Delivery delivery : unsettled) {
       String id = WireFormat.taskId(delivery.message());
       if (id != null && ids.contains(id)) {
