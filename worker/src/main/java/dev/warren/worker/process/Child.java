@@ -2,6 +2,7 @@ package dev.warren.worker.process;
 
 import dev.warren.Progress;
 import dev.warren.worker.process.Frame.Type;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -36,10 +37,12 @@ final class Child {
   private static final Duration LAST_FRAMES = Duration.ofSeconds(10);
 
   private final ChildProcess process;
-  private final ChildSocket connection;
+  private final ServerSocketChannel listener;
+  private final int mostBytes;
   private final long bornAt = System.nanoTime();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private volatile @Nullable ChildAttempt attempt; // set with the monitor held
+  private volatile @Nullable Frames frames; // written once, when the child has connected
   private volatile long lastHeard = System.nanoTime();
   private volatile boolean pinged;
   private volatile boolean isRelaying; // written by the slot's thread
@@ -53,7 +56,8 @@ final class Child {
    */
   Child(Process process, ServerSocketChannel listener, int mostBytes) {
     this.process = new ChildProcess(process, this::afterEnd);
-    this.connection = new ChildSocket(listener, mostBytes, this::toString);
+    this.listener = listener;
+    this.mostBytes = mostBytes;
   }
 
   /**
@@ -65,7 +69,7 @@ final class Child {
     process.daemon("warren-child-", () -> start(orders));
     process.onExit(
         () -> {
-          connection.closeListener(); // the child may end before it has connected
+          close(listener, "listening socket"); // the child may end before it has connected
           process.ended(null);
         });
   }
@@ -121,7 +125,7 @@ final class Child {
    * @throws InterruptedException if the thread is interrupted; the child cannot be used any more
    */
   Frame run(Frame task, ChildAttempt running) throws InterruptedException, ChildLostException {
-    Frames socket = connection.frames();
+    Frames socket = frames;
     try {
       if (socket != null) {
         socket.writeInterruptibly(task);
@@ -165,7 +169,7 @@ final class Child {
 
   /** The frame DONE, if it has already arrived; otherwise null. */
   @Nullable Frame doneAlready(ChildAttempt running) {
-    Frames socket = connection.frames();
+    Frames socket = frames;
     if (socket == null) {
       return null;
     }
@@ -193,9 +197,15 @@ final class Child {
     }
   }
 
-  /** Asks the child a question; {@link ChildAttempt#next} has the answer. */
-  void ask(Frame question) {
-    connection.offer(question);
+  /** Sends a frame unless another thread is writing. Blocks no longer than the system call does. */
+  boolean offer(Frame frame) {
+    Frames socket = frames;
+    try {
+      return socket != null && socket.offer(frame);
+    } catch (IOException e) {
+      log.debug("Failed to send {} to {}", frame.type(), this, e);
+      return false;
+    }
   }
 
   // --- signs of life -----------------------------------------------------------------------------
@@ -216,7 +226,7 @@ final class Child {
       }
     } else if (!pinged) {
       pinged = true; // set first: the answer may arrive before the offer returns
-      if (!connection.offer(Frame.of(Type.PING))) {
+      if (!offer(Frame.of(Type.PING))) {
         pinged = false;
       }
     }
@@ -224,7 +234,7 @@ final class Child {
 
   /** Reads the frames of an idle child. No other thread would notice its end between two tasks. */
   private synchronized void checkIdle() {
-    Frames socket = connection.frames();
+    Frames socket = frames;
     if (socket == null || attempt != null) {
       return;
     }
@@ -241,7 +251,7 @@ final class Child {
 
   /** Asks the child to end gracefully. */
   void end() {
-    connection.offer(Frame.of(Type.END));
+    offer(Frame.of(Type.END));
   }
 
   /** As {@link ChildProcess#kill}. */
@@ -258,12 +268,22 @@ final class Child {
     ready.completeExceptionally(new ChildStartException(end.toString(), end.killedFromOutside()));
     ChildAttempt running = attempt;
     if (running == null) {
-      connection.close();
+      close(frames, "socket");
     } else {
       running
           .ended
           .completeOnTimeout(false, LAST_FRAMES.toMillis(), TimeUnit.MILLISECONDS)
-          .thenRun(connection::close);
+          .thenRun(() -> close(frames, "socket"));
+    }
+  }
+
+  private void close(@Nullable Closeable socket, String name) {
+    try {
+      if (socket != null) {
+        socket.close();
+      }
+    } catch (IOException e) {
+      log.debug("Failed to close the {} of {}", name, this, e);
     }
   }
 
@@ -271,7 +291,9 @@ final class Child {
 
   private void start(Frame orders) {
     try {
-      Frames socket = connection.accept();
+      Frames socket = new Frames(listener.accept(), mostBytes);
+      frames = socket;
+      close(listener, "listening socket"); // nobody else may connect
       socket.write(orders);
       Frame first = socket.read();
       switch (first.type()) {
@@ -284,7 +306,7 @@ final class Child {
     } catch (IOException | InterruptedException | RuntimeException e) { // also a closed listener
       process.ended(e);
     } finally {
-      connection.closeListener();
+      close(listener, "listening socket");
     }
   }
 

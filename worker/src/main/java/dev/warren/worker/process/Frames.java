@@ -1,6 +1,7 @@
 package dev.warren.worker.process;
 
 import dev.warren.worker.process.Frame.Type;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The socket is non-blocking, so an interrupt does not close it. Threads that run tasks, or wait
  * for tasks, can therefore read and write themselves, without a hand-off to another thread.
  */
-final class Frames implements AutoCloseable {
+final class Frames implements Closeable {
 
   private static final int HEAD_BYTES = 5;
   private static final int READ_BYTES = 64 * 1024;

@@ -67,7 +67,7 @@ public final class ProcessExecutor implements TaskExecutor {
 
     CompletableFuture<Frame> ask(Frame question, Type answer) {
       CompletableFuture<Frame> next = attempt.next(answer); // before the child can answer
-      child.ask(question);
+      child.offer(question);
       return next;
     }
   }
