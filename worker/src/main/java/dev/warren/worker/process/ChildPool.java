@@ -170,11 +170,6 @@ final class ChildPool implements AutoCloseable {
     return locked(failures::inARow);
   }
 
-  /** The number of children that run a task or can take one. */
-  int size() {
-    return locked(all::size);
-  }
-
   /**
    * Takes a child for a task. Blocks until a child is available. The caller must call {@link
    * #release}.

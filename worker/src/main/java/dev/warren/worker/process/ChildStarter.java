@@ -3,7 +3,6 @@ package dev.warren.worker.process;
 import dev.warren.rabbit.connection.Threads;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
@@ -61,15 +60,8 @@ final class ChildStarter {
               if (failure == null) {
                 onReady.accept(child);
               } else {
-                onFailure.accept(unwrap(failure));
+                onFailure.accept((ChildStartException) failure);
               }
             });
-  }
-
-  private static ChildStartException unwrap(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof ChildStartException start
-        ? start
-        : new ChildStartException(String.valueOf((cause == null ? failure : cause).getMessage()));
   }
 }

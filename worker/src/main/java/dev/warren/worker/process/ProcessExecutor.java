@@ -63,15 +63,6 @@ public final class ProcessExecutor implements TaskExecutor {
   private volatile Consumer<String> whenNoneStarts = why -> {};
   private volatile boolean isAlone;
 
-  private record Run(Child child, ChildAttempt attempt) {
-
-    CompletableFuture<Frame> ask(Frame question, Type answer) {
-      CompletableFuture<Frame> next = attempt.next(answer); // before the child can answer
-      child.offer(question);
-      return next;
-    }
-  }
-
   /**
    * Starts nothing yet.
    *
@@ -153,11 +144,6 @@ public final class ProcessExecutor implements TaskExecutor {
         : run.ask(TaskFrames.log(id), Type.LINES).thenApply(frames::lines);
   }
 
-  /** The number of children that run a task or can take one. */
-  public int children() {
-    return pool.size();
-  }
-
   @Override
   public Outcome run(
       TaskMessage task,
@@ -197,14 +183,14 @@ public final class ProcessExecutor implements TaskExecutor {
       Consumer<Progress> reports) {
     ChildAttempt attempt = child.begin(reports);
     OpenHandles.awaitsChild(() -> attempt.awaitedQueues);
-    Limit limit = new Limit(child, attempt, task);
-    runs.put(Thread.currentThread(), new Run(child, attempt));
+    Run running = new Run(child, attempt, task);
+    runs.put(Thread.currentThread(), running);
     try {
       return frames.outcome(task, child.run(run, attempt));
     } catch (InterruptedException e) {
       return interrupted(child, task, attempt, revoked);
     } catch (ChildLostException e) {
-      Duration exceeded = limit.passed();
+      Duration exceeded = running.passed();
       return exceeded == null
           ? Outcome.lost(String.valueOf(e.getMessage()), e.lastLines(), exposesOutput)
           : Outcome.timeLimitExceeded(exceeded);
@@ -213,7 +199,7 @@ public final class ProcessExecutor implements TaskExecutor {
       return Outcome.lost(child + " sent an invalid outcome: " + e, "", false);
     } finally {
       runs.remove(Thread.currentThread());
-      limit.end();
+      running.end();
       attempt.ended.complete(true);
     }
   }
@@ -266,19 +252,25 @@ public final class ProcessExecutor implements TaskExecutor {
     launcher.close();
   }
 
-  /** The hard time limit of one attempt. Thread-safe. */
-  private final class Limit {
+  /** A task in a child. Kills the child at the hard time limit. Thread-safe. */
+  private final class Run {
     private final Child child;
     private final ChildAttempt attempt;
     private final TaskMessage task;
     private final @Nullable Future<?> timeout;
     private volatile boolean passed;
 
-    Limit(Child child, ChildAttempt attempt, TaskMessage task) {
+    Run(Child child, ChildAttempt attempt, TaskMessage task) {
       this.child = child;
       this.attempt = attempt;
       this.task = task;
       this.timeout = schedule(task.timeLimit());
+    }
+
+    CompletableFuture<Frame> ask(Frame question, Type answer) {
+      CompletableFuture<Frame> next = attempt.next(answer); // before the child can answer
+      child.offer(question);
+      return next;
     }
 
     private @Nullable Future<?> schedule(@Nullable Duration limit) {

@@ -130,7 +130,7 @@ class ChildPoolTest {
     pool.stopping();
     processes.get(0).destroyForcibly();
 
-    await().atMost(Duration.ofSeconds(30)).until(() -> pool.size() == 0);
+    await().atMost(Duration.ofSeconds(30)).until(() -> pool.pids().size() == 0);
     assertThat(timer.submit(starts::get).get()).isEqualTo(1);
   }
 
