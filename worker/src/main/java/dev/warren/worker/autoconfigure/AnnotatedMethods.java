@@ -14,21 +14,16 @@ import org.springframework.stereotype.Component;
 /** Finds the methods of an application's beans that have an annotation, without creating beans. */
 final class AnnotatedMethods {
 
-  /** Receives the methods that were found. */
-  @FunctionalInterface
-  interface Found<A extends Annotation> {
-    void take(String beanName, Method method, A annotation);
-  }
-
   private AnnotatedMethods() {}
 
   /** Finds the methods in the order of the beans. */
-  static <A extends Annotation> void forEach(
-      ListableBeanFactory beans, Class<A> annotation, Found<A> found) {
+  static void forEach(
+      ListableBeanFactory beans,
+      Class<? extends Annotation> annotation,
+      BiConsumer<String, Method> found) {
     forEachClass(
         beans,
-        (name, type) ->
-            of(type, annotation).forEach((method, its) -> found.take(name, method, its)));
+        (name, type) -> of(type, annotation).forEach((method, its) -> found.accept(name, method)));
   }
 
   /** Finds the classes of the application's own beans, with the name of each bean. */

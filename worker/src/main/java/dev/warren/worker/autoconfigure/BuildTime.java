@@ -4,7 +4,6 @@ import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.system.ApplicationHome;
 
@@ -14,10 +13,6 @@ import org.springframework.boot.system.ApplicationHome;
  * @param info Spring Boot's build information, or null
  */
 record BuildTime(@Nullable BuildProperties info) {
-
-  static BuildTime of(ObjectProvider<BuildProperties> info) {
-    return new BuildTime(info.getIfAvailable());
-  }
 
   /**
    * The time in the build information, else that of the application's jar. Classes that are in no

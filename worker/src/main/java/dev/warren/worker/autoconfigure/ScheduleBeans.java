@@ -105,7 +105,7 @@ final class ScheduleBeans {
       AnnotatedMethods.forEach(
           beans,
           annotation,
-          (bean, method, schedule) -> {
+          (bean, method) -> {
             if (!tasks.contains(method)) {
               throw wrong(method, "only a task can have a schedule; add @Task(\"name\")", null);
             }

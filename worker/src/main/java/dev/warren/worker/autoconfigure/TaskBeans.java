@@ -10,6 +10,7 @@ import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.DeclaredTask;
+import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.execute.OnceTransactions;
 import dev.warren.worker.execute.TaskRegistry;
 import java.lang.reflect.AnnotatedElement;
@@ -80,8 +81,22 @@ final class TaskBeans {
   String names() {
     Set<String> names = new LinkedHashSet<>();
     forEach(beans, (name, task) -> names.add(name));
-    AnnotatedMethods.forEach(beans, PoolInitializer.class, (name, method, its) -> names.add(name));
+    AnnotatedMethods.forEach(beans, PoolInitializer.class, (name, method) -> names.add(name));
     return String.join("\n", names);
+  }
+
+  /**
+   * Runs the {@link PoolInitializer} methods one after the other on the calling thread.
+   *
+   * @throws ConfigurationException if a method has parameters, is not public, or throws
+   */
+  static void initialize(ListableBeanFactory beans) {
+    AnnotatedMethods.forEach(
+        beans,
+        PoolInitializer.class,
+        (name, method) ->
+            Initializer.call(
+                method, () -> ProxiedMethods.of(beans.getBean(name), method, Object.class)));
   }
 
   private void registerKnown() {

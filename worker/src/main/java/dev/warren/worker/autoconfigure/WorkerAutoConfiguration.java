@@ -35,8 +35,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -86,7 +88,7 @@ public class WorkerAutoConfiguration {
     return new Initializer(
         registry,
         wire.mapper(),
-        new PoolInitializers(beans),
+        () -> TaskBeans.initialize(beans),
         properties.initializer(),
         properties.initializerArgs());
   }
@@ -250,7 +252,8 @@ public class WorkerAutoConfiguration {
         Environment environment,
         ObjectProvider<BuildProperties> build,
         WireFormat wire) {
-      return new ScheduleBeans(beans, environment, BuildTime.of(build), wire.mapper());
+      return new ScheduleBeans(
+          beans, environment, new BuildTime(build.getIfAvailable()), wire.mapper());
     }
 
     @Bean
@@ -303,10 +306,15 @@ public class WorkerAutoConfiguration {
       }
     }
 
+    /**
+     * Ends the process with exit code 0 after {@code warren.worker.max-tasks} tasks. Other
+     * activities of the application must not keep a worker alive that takes no tasks.
+     */
     @Bean
-    EndAfterMaxTasks warrenEndAfterMaxTasks(
+    InitializingBean warrenEndAfterMaxTasks(
         WorkerRuntime runtime, ConfigurableApplicationContext context) {
-      return new EndAfterMaxTasks(runtime, context);
+      Runnable exit = () -> System.exit(SpringApplication.exit(context));
+      return () -> runtime.spent().thenRun(() -> new Thread(exit, "warren-end").start());
     }
   }
 

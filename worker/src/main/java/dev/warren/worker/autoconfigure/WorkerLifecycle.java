@@ -4,6 +4,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.process.ProcessOrders;
 import dev.warren.worker.execute.Initializer;
+import dev.warren.worker.process.Signals;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,8 @@ final class WorkerLifecycle
     boolean hasTasks = !runtime.registry().names().isEmpty();
     if (hasTasks) {
       idle.rethrow();
-      SigtermExitCode.install();
+      // By default a JVM ends with 143 after SIGTERM, which supervisors take for a crash.
+      Signals.on("TERM", () -> new Thread(() -> System.exit(0), "warren-sigterm").start());
     } else if (Boolean.getBoolean(ProcessOrders.STARTING)) { // the process has no other purpose
       throw new ConfigurationException(
           "this worker knows no task: annotate a public method of the pool's classes with @Task(\"name\")",

@@ -34,7 +34,7 @@ class PoolInitializersTest {
   @Test
   void eachMethodRunsOnce() {
     try (var context = new AnnotationConfigApplicationContext(Model.class)) {
-      new PoolInitializers(context).run();
+      TaskBeans.initialize(context);
 
       assertThat(context.getBean(Model.class).loaded).isEqualTo(1);
     }
@@ -52,7 +52,7 @@ class PoolInitializersTest {
 
   private static void assertRefused(Class<?> bean, String... told) {
     try (var context = new AnnotationConfigApplicationContext(bean)) {
-      assertThatThrownBy(() -> new PoolInitializers(context).run())
+      assertThatThrownBy(() -> TaskBeans.initialize(context))
           .isInstanceOf(ConfigurationException.class)
           .hasMessageContainingAll(told);
     }
