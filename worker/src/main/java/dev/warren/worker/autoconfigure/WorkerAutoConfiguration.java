@@ -16,7 +16,6 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.execute.IsolationRouter;
-import dev.warren.worker.execute.RetryPolicy;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
@@ -119,7 +118,6 @@ public class WorkerAutoConfiguration {
         TaskRegistry registry,
         WorkerProperties properties,
         ApplicationContext application,
-        ObjectProvider<ApplicationOrigin> origin,
         ObjectProvider<WorkerTelemetry> telemetry,
         ObjectProvider<WarrenTelemetry> spans) {
       WorkerRuntime runtime =
@@ -129,15 +127,7 @@ public class WorkerAutoConfiguration {
               registry,
               TaskBeans.withQueues(properties, application, broker.settings().defaultQueue()),
               slotThreads(properties, application.getEnvironment()),
-              timer ->
-                  executor(
-                      broker,
-                      wire,
-                      registry,
-                      properties,
-                      origin,
-                      new TaskBeans(application, registry),
-                      timer),
+              timer -> executor(broker, wire, registry, properties, application, timer),
               telemetry.getIfAvailable(() -> WorkerTelemetry.NONE),
               spans.getIfAvailable(() -> WarrenTelemetry.NONE));
       Map<String, String> identity = identity(application);
@@ -194,28 +184,20 @@ public class WorkerAutoConfiguration {
         WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
-        ObjectProvider<ApplicationOrigin> origin,
-        TaskBeans tasks,
+        ApplicationContext beans,
         ScheduledExecutorService timer) {
-      TaskRules rules =
-          new TaskRules(
-              properties.isolation(),
-              properties.softTimeLimit(),
-              properties.timeLimit(),
-              RetryPolicy.NONE,
-              null);
       ThreadExecutor threads =
           new ThreadExecutor(
               registry, timer, TaskLogs.orWarning(properties.captureLogs()), properties.stackAt());
       // A child would have neither the time nor the mocks of a test.
       return new IsolationRouter(
           registry,
-          rules,
+          TaskRules.of(properties),
           threads,
           () ->
               broker.isStepped()
                   ? threads
-                  : processes(broker.settings(), wire, registry, properties, origin, tasks)
+                  : processes(broker.settings(), wire, registry, properties, beans)
                       .alone(broker.inProcess() != null));
     }
 
@@ -224,9 +206,9 @@ public class WorkerAutoConfiguration {
         WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
-        ObjectProvider<ApplicationOrigin> origin,
-        TaskBeans tasks) {
-      ApplicationOrigin application = origin.getIfAvailable();
+        ApplicationContext beans) {
+      ApplicationOrigin application =
+          beans.getBeanProvider(ApplicationOrigin.class).getIfAvailable();
       if (application == null) {
         throw new ConfigurationException(
             "tasks run in processes only in an application that SpringApplication has started;"
@@ -242,7 +224,7 @@ public class WorkerAutoConfiguration {
               settings.maxMessageBytes()),
           () ->
               application
-                  .with(TaskBeans.NAMES, tasks.names())
+                  .with(TaskBeans.NAMES, new TaskBeans(beans, registry).names())
                   .orders(properties, settings.maxMessageBytes()));
     }
 

@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
+import dev.warren.worker.WorkerProperties;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,12 @@ public record TaskRules(
   /** No rules. */
   public static final TaskRules NONE =
       new TaskRules(Isolation.DEFAULT, null, null, RetryPolicy.NONE, null);
+
+  /** Returns the rules of a worker, for tasks without their own. */
+  public static TaskRules of(WorkerProperties worker) {
+    return new TaskRules(
+        worker.isolation(), worker.softTimeLimit(), worker.timeLimit(), RetryPolicy.NONE, null);
+  }
 
   /** These rules, with the others as defaults. */
   TaskRules or(TaskRules others) {

@@ -21,7 +21,6 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.IsolationRouter;
 import dev.warren.worker.execute.PlainTasks;
-import dev.warren.worker.execute.RetryPolicy;
 import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
@@ -309,9 +308,6 @@ public final class Worker implements AutoCloseable {
       AtomicInteger slots = new AtomicInteger();
       boolean isDaemon = owner != null;
       int maxBytes = settings.maxMessageBytes();
-      TaskRules rules =
-          new TaskRules(
-              own.isolation(), own.softTimeLimit(), own.timeLimit(), RetryPolicy.NONE, null);
       return new WorkerRuntime(
           broker,
           wire,
@@ -325,7 +321,7 @@ public final class Worker implements AutoCloseable {
           timer ->
               new IsolationRouter(
                   registry,
-                  rules,
+                  TaskRules.of(own),
                   new ThreadExecutor(
                       registry, timer, TaskLogs.of(own.captureLogs()), own.stackAt()),
                   () ->
