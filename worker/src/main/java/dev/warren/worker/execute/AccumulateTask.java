@@ -1,6 +1,5 @@
 package dev.warren.worker.execute;
 
-import dev.warren.worker.TaskContext;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,7 @@ final class AccumulateTask implements TaskHandler {
 
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) {
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) {
     JsonNode index = kwargs.get("index");
     if (index == null || index.isNull()) {
       return args;

@@ -88,9 +88,8 @@ record BatchTask(
   }
 
   @Override
-  public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
-    RunningTask batch = (RunningTask) context;
+  public @Nullable Object call(List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask batch)
+      throws Throwable {
     List<TaskMessage> calls = BatchMessage.callsIn(args);
     if (calls == null) {
 

@@ -2,7 +2,6 @@ package dev.warren.worker.execute;
 
 import dev.warren.client.submit.SendGuard;
 import dev.warren.worker.DoNotRetry;
-import dev.warren.worker.TaskContext;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -15,24 +14,23 @@ record DurableMethod(TaskHandler method, DurableRules rules, Supplier<OnceTransa
     implements TaskHandler {
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
     StepLine line = StepLine.current();
-    RunningTask running = (RunningTask) context;
-    if (line == null || running.isPart()) {
+    if (line == null || context.isPart()) {
       throw new DoNotRetry(
           "task %s is durable, so it must be a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, and not to a pool; in a map or a group, use a chunk size of 1"
               .formatted(context.name()));
     }
     StepJournal journal =
-        new StepJournal(line, UUID.fromString(context.id()), rules, running::latestProgress);
-    RunningSteps steps = new RunningSteps(running, journal, rules, line, once);
-    running.hasSteps(steps, journal);
+        new StepJournal(line, UUID.fromString(context.id()), rules, context::latestProgress);
+    RunningSteps steps = new RunningSteps(context, journal, rules, line, once);
+    context.hasSteps(steps, journal);
     Object value = null;
     Throwable thrown = null;
     SendGuard.set(steps::sends);
     try {
       journal.load();
-      running.output().hasSteps(journal.scope(), journal::isMuted);
+      context.output().hasSteps(journal.scope(), journal::isMuted);
       value = method.call(args, kwargs, context);
       steps.returned();
     } catch (Throwable e) {

@@ -12,7 +12,6 @@ import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
-import dev.warren.worker.TaskContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,16 +34,14 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
 
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
     try {
       Object value =
           places.isEmpty() && kwargs.isEmpty() && areScalars(args)
               ? inner.call(args, kwargs, context)
               : callDecoded(args, kwargs, context);
       value = isTyped ? withZones(value, context) : value;
-      return payloads.hasCodecs() || value instanceof JsonNode
-          ? encoded(value, (RunningTask) context)
-          : value;
+      return payloads.hasCodecs() || value instanceof JsonNode ? encoded(value, context) : value;
     } catch (ReplacedException e) {
       throw e.isRolledBack() || !payloads.hasCodecs()
           ? e
@@ -53,10 +50,8 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
   }
 
   /** The result of a typed task, as it is to be written. Python cannot read a zone. */
-  static @Nullable Object withZones(@Nullable Object value, TaskContext context) {
-    return context instanceof RunningTask running
-            && running.hasCaller()
-            && !ThreadExecutor.hasCeleryCaller(running.message())
+  static @Nullable Object withZones(@Nullable Object value, RunningTask context) {
+    return context.hasCaller() && !ThreadExecutor.hasCeleryCaller(context.message())
         ? StyledValue.of(value, Style.ZONES)
         : value;
   }
@@ -71,7 +66,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
   }
 
   private @Nullable Object callDecoded(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
     List<JsonNode> secrets = new ArrayList<>();
     List<JsonNode> plainArgs = new ArrayList<>(args.size());
     Map<String, JsonNode> plainKwargs = new LinkedHashMap<>();

@@ -5,7 +5,6 @@ import dev.warren.wire.Payloads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.step.PlanFormat;
-import dev.warren.worker.TaskContext;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -25,12 +24,12 @@ record EraseTask(Payloads payloads, Supplier<@Nullable OnceTransactions> transac
     implements TaskHandler {
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context)
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context)
       throws IOException, SQLException {
     // Only a claimed run has a line, and an engine accepts this task from no caller.
     if (StepLine.current() == null
         || !context.name().equals(PlanFormat.ERASE)
-        || ((RunningTask) context).isPart()
+        || context.isPart()
         || args.size() < 3
         || args.size() > 4) {
       throw new TaskArgumentException("runs only for an erasure that an engine has begun");

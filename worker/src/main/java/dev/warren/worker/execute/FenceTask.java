@@ -1,7 +1,6 @@
 package dev.warren.worker.execute;
 
 import dev.warren.wire.Payloads;
-import dev.warren.worker.TaskContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,7 @@ record FenceTask(Map<String, Supplier<OnceTransactions.OfTask>> transactions, Pa
     implements TaskHandler {
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
     if (args.size() != 2) {
       throw new TaskArgumentException("takes the name of a task and the id of a marker");
     }

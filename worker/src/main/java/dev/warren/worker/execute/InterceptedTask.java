@@ -1,6 +1,5 @@
 package dev.warren.worker.execute;
 
-import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.List;
@@ -14,7 +13,7 @@ record InterceptedTask(TaskInterceptor interceptor, TaskHandler inner) implement
 
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Exception {
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Exception {
     AtomicBoolean wasCalled = new AtomicBoolean();
     Object result =
         interceptor.around(
@@ -33,7 +32,7 @@ record InterceptedTask(TaskInterceptor interceptor, TaskHandler inner) implement
 
   /** Calls a handler where only exceptions may be thrown. */
   static @Nullable Object call(
-      TaskHandler handler, List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context)
+      TaskHandler handler, List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context)
       throws Exception {
     try {
       return handler.call(args, kwargs, context);

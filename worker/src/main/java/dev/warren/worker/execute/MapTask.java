@@ -4,7 +4,6 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.CustomHeaders;
-import dev.warren.worker.TaskContext;
 import dev.warren.worker.current.CurrentTask;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +71,7 @@ final class MapTask implements TaskHandler {
 
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
     JsonNode signature = argument("task", 0, args, kwargs);
     JsonNode items = argument("it", 1, args, kwargs);
     String task = signature.path("task").asString("");
@@ -89,7 +88,7 @@ final class MapTask implements TaskHandler {
   }
 
   private List<@Nullable Object> results(
-      String task, JsonNode items, RunningTask itemsContext, TaskContext context)
+      String task, JsonNode items, RunningTask itemsContext, RunningTask context)
       throws ChunkFailedException {
     if (ChunkMessage.is(task)) { // the rules of the innermost task would not apply
       throw new TaskArgumentException(

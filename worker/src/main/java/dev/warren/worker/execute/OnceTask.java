@@ -6,7 +6,6 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRequest.Verb;
-import dev.warren.worker.TaskContext;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -28,22 +27,21 @@ record OnceTask(
 
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Exception {
-    RunningTask running = (RunningTask) context;
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Exception {
     // An initializer has no id of its own, and runs in each process.
-    String id = running.hasCaller() ? running.id() : UUID.randomUUID().toString();
-    ItemPlace place = ItemPlace.of(running.headers());
-    StepLine line = running.isPart() ? null : StepLine.current();
+    String id = context.hasCaller() ? context.id() : UUID.randomUUID().toString();
+    ItemPlace place = ItemPlace.of(context.headers());
+    StepLine line = context.isPart() ? null : StepLine.current();
     StepAnswer.Grant grant = line == null ? null : line.ask(Verb.PAGE).grant();
     String scope = grant == null ? null : Objects.toString(grant.scope(), null);
     Callable<byte[]> work =
         () -> {
           byte[] result = written(args, kwargs, context, scope);
-          running.output().succeeded(); // a refusal must come before the commit
+          context.output().succeeded(); // a refusal must come before the commit
           if (line != null && line.ask(Verb.COMMIT).verdict() != Verdict.GO_ON) {
             throw RunningTask.givenUp();
           }
-          running.requireCounting(!running.isPart());
+          context.requireCounting(!context.isPart());
           return result;
         };
     Predicate<byte[]> isStale =
@@ -51,8 +49,8 @@ record OnceTask(
             scope != null && !wire.mapper().readTree(stored).path(1).asString(scope).equals(scope);
     byte[] result =
         place == null
-            ? transactions.run(id, running.item(), work, isStale)
-            : transactions.run(place.part(), place.first() + running.item(), work, isStale);
+            ? transactions.run(id, context.item(), work, isStale)
+            : transactions.run(place.part(), place.first() + context.item(), work, isStale);
     JsonNode value = stored(wire.mapper().readTree(result).get(0));
     return value.isNull() ? null : value;
   }
@@ -69,14 +67,13 @@ record OnceTask(
   private byte[] written(
       List<JsonNode> args,
       Map<String, JsonNode> kwargs,
-      TaskContext context,
+      RunningTask context,
       @Nullable String scope)
       throws Exception {
     try {
       Object value = InterceptedTask.call(method, args, kwargs, context);
       value = isTyped ? EncodedTask.withZones(value, context) : value;
-      Object encoded =
-          wire.payloads().encode(value, EncodedTask.owner(((RunningTask) context).message()));
+      Object encoded = wire.payloads().encode(value, EncodedTask.owner(context.message()));
       return wire.writeItem(
               scope == null ? Collections.singletonList(encoded) : Arrays.asList(encoded, scope))
           .body();

@@ -97,10 +97,7 @@ final class RunningTask implements TaskContext {
   /**
    * Creates the context for a chunk's items. Only the chunk reports its progress, not its items.
    */
-  static RunningTask items(TaskContext chunk) {
-    if (!(chunk instanceof RunningTask running)) {
-      return uncalled(chunk.id());
-    }
+  static RunningTask items(RunningTask running) {
     RunningTask items =
         new RunningTask(running.task, running.deadline, progress -> {}, running.askedToEnd, true);
     items.counts = running.counts;

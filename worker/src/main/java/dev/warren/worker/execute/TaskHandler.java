@@ -1,6 +1,5 @@
 package dev.warren.worker.execute;
 
-import dev.warren.worker.TaskContext;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +15,6 @@ interface TaskHandler {
    * @throws UnknownTaskException if the handler needs a task that is not registered
    * @throws Throwable whatever the task throws
    */
-  @Nullable Object call(List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context)
+  @Nullable Object call(List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context)
       throws Throwable;
 }

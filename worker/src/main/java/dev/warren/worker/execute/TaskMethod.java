@@ -297,7 +297,7 @@ final class TaskMethod implements TaskHandler {
 
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context) throws Throwable {
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
     return call(bind(args, kwargs), context);
   }
 

@@ -14,7 +14,6 @@ import dev.warren.wire.codec.DroppedFields;
 import dev.warren.wire.step.CodeVersion;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.worker.CeleryProperties;
-import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.Method;
 import java.time.Clock;
@@ -420,7 +419,7 @@ public final class TaskRegistry {
   }
 
   @Nullable Object call(
-      String name, List<JsonNode> args, Map<String, JsonNode> kwargs, TaskContext context)
+      String name, List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context)
       throws Throwable {
     return handler(name).call(args, kwargs, context);
   }

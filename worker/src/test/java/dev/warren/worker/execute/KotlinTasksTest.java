@@ -2,14 +2,12 @@ package dev.warren.worker.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.mockito.Mockito.mock;
 
 import dev.warren.TaskCall;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.TaskContext;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
@@ -234,7 +232,7 @@ class KotlinTasksTest {
     TaskRegistry registry = new TaskRegistry(MAPPER);
     PlainTasks.register(create("ShopTasks"), registry);
     List<JsonNode> args = List.of(MAPPER.readTree("\"tea\""));
-    TaskContext context = mock(TaskContext.class);
+    RunningTask context = RunningTask.uncalled("test");
 
     assertThat(registry.call("Shop.order", args, Map.of(), context))
         .hasToString("Order(item=tea, count=2)");
@@ -256,6 +254,6 @@ class KotlinTasksTest {
             BeanMethod.of(tasks, method),
             MAPPER,
             new SharedValues(Payloads.none(), MAPPER, secrets -> {}))
-        .call(values, Map.of(), mock(TaskContext.class));
+        .call(values, Map.of(), RunningTask.uncalled("test"));
   }
 }
