@@ -62,7 +62,6 @@ public final class ReplacementAdvice {
   /** Marks a replacement if the transaction in which it is asked for does not commit. */
   static void watchTransaction(ReplacedException replacement) {
     if (TransactionSynchronizationManager.isSynchronizationActive()
-        && TransactionSynchronizationManager.isActualTransactionActive()
         && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
       TransactionSynchronizationManager.registerSynchronization(
           new TransactionSynchronization() {

@@ -37,12 +37,26 @@ import tools.jackson.core.type.TypeReference;
 /** A task's context, created in the thread that runs the task. Thread-safe. */
 final class RunningTask implements TaskContext {
 
-  private static final boolean HAS_TRANSACTIONS =
-      RunningTask.class.getResource(
-              "/org/springframework/transaction/support/TransactionSynchronization.class")
-          != null;
-
   private static final Steps NO_STEPS = new Steps() {};
+
+  /**
+   * Tells a run why it should end.
+   *
+   * @param askedToEnd whether an interrupt of the thread is meant for the task: it was cancelled, a
+   *     time limit has passed, or the worker stops
+   * @param counts whether this run still counts. It is told whether the run ends with the commit
+   * @param isStopped whether a stopping worker has interrupted this run
+   */
+  record Watch(
+      BooleanSupplier askedToEnd,
+      Predicate<Boolean> counts,
+      BooleanSupplier isStopped,
+      BooleanSupplier isTimedOut) {
+
+    private Watch(BooleanSupplier askedToEnd) {
+      this(askedToEnd, isLast -> true, () -> false, () -> false);
+    }
+  }
 
   private final TaskMessage task;
   private volatile boolean hasSeenCancel; // written by any thread of the task
@@ -50,7 +64,7 @@ final class RunningTask implements TaskContext {
 
   private final @Nullable Instant deadline;
   private final Consumer<Progress> reports;
-  private final BooleanSupplier askedToEnd;
+  private final Watch watch;
   private final boolean isPart;
   private final int slot = SlotNumber.current();
   private volatile boolean isInBatch; // set before the task is called
@@ -58,27 +72,20 @@ final class RunningTask implements TaskContext {
   private volatile @Nullable Progress progress; // written by any thread of the task
   private volatile Steps steps = NO_STEPS; // set before a durable method is called
   private volatile @Nullable StepJournal journal; // as steps
-  private volatile Predicate<Boolean> counts = isLast -> true; // set before the task is called
-  private volatile BooleanSupplier isStopped = () -> false;
-  private volatile BooleanSupplier isTimedOut = () -> false;
   private volatile int item; // written by the task's thread, before each item of a chunk
   private volatile @Nullable Thread thread = Thread.currentThread(); // null once the task has ended
 
-  /**
-   * @param askedToEnd whether an interrupt of the thread is meant for the task: it was cancelled, a
-   *     time limit has passed, or the worker stops
-   */
-  RunningTask(TaskMessage task, Consumer<Progress> reports, BooleanSupplier askedToEnd) {
-    this(task, deadline(task), reports, askedToEnd, false);
+  RunningTask(TaskMessage task, Consumer<Progress> reports, Watch watch) {
+    this(task, deadline(task), reports, watch, false);
   }
 
   private RunningTask(
       TaskMessage task,
       @Nullable Instant deadline,
       Consumer<Progress> reports,
-      BooleanSupplier askedToEnd,
+      Watch watch,
       boolean isPart) {
-    this.askedToEnd = askedToEnd;
+    this.watch = watch;
     this.isPart = isPart;
     this.output = new TaskOutput(task.id(), isPart ? null : StepLine.current());
     this.task = task;
@@ -98,58 +105,38 @@ final class RunningTask implements TaskContext {
    * Creates the context for a chunk's items. Only the chunk reports its progress, not its items.
    */
   static RunningTask items(RunningTask running) {
-    RunningTask items =
-        new RunningTask(running.task, running.deadline, progress -> {}, running.askedToEnd, true);
-    items.counts = running.counts;
-    items.isStopped = running.isStopped;
-    items.isTimedOut = running.isTimedOut;
-    return items;
+    return new RunningTask(running.task, running.deadline, progress -> {}, running.watch, true);
   }
 
   /** Creates the context of one call of this batch. */
   RunningTask ofCall(TaskMessage call) {
-    RunningTask its = new RunningTask(call, deadline, progress -> {}, askedToEnd, true);
+    RunningTask its =
+        new RunningTask(call, deadline, progress -> {}, new Watch(watch.askedToEnd), true);
     its.isInBatch = hasCaller();
     return its;
   }
 
   /** Clears the thread's interrupt, and returns whether it was meant for the task. */
   boolean takeInterrupt() {
-    return Thread.interrupted() && askedToEnd.getAsBoolean();
+    return Thread.interrupted() && watch.askedToEnd.getAsBoolean();
   }
 
   /** Creates the context for a task without a caller, with the task's name as its id. */
   static RunningTask uncalled(String task) {
     TaskMessage message = TaskMessage.of(task, task, List.of(), Map.of());
-    return new RunningTask(message, null, progress -> {}, () -> false, true);
-  }
-
-  /**
-   * Sets what knows whether this run still counts. It is told whether the run ends with the commit.
-   */
-  void commitsIf(Predicate<Boolean> stillCounts) {
-    counts = stillCounts;
+    return new RunningTask(message, null, progress -> {}, new Watch(() -> false), true);
   }
 
   /** Returns whether the run is cancelled, stopped, or past its hard time limit. */
   boolean isGivenUp() {
-    return !counts.test(false);
+    return !watch.counts.test(false);
   }
 
   /** Throws unless this worker still wants the run. */
   void requireCounting(boolean isLastCommit) throws InterruptedException {
-    if (!counts.test(isLastCommit)) {
+    if (!watch.counts.test(isLastCommit)) {
       throw givenUp();
     }
-  }
-
-  /** Sets what tells whether a stopping worker has interrupted this run. */
-  void stopsIf(BooleanSupplier isInterruptedByStop) {
-    isStopped = isInterruptedByStop;
-  }
-
-  void timesOutIf(BooleanSupplier isPastHardLimit) {
-    isTimedOut = isPastHardLimit;
   }
 
   /**
@@ -157,7 +144,7 @@ final class RunningTask implements TaskContext {
    * count.
    */
   void requireNotStopped() throws InterruptedException {
-    if (isStopped.getAsBoolean()) {
+    if (watch.isStopped.getAsBoolean()) {
       throw new InterruptedException("the worker stops, and the task runs again");
     }
   }
@@ -168,7 +155,7 @@ final class RunningTask implements TaskContext {
    */
   void requireCompleted(@Nullable Object value) throws InterruptedException {
     requireNotStopped();
-    if (isTimedOut.getAsBoolean() || (value == null && hasSeenCancel && isGivenUp())) {
+    if (watch.isTimedOut.getAsBoolean() || (value == null && hasSeenCancel && isGivenUp())) {
       throw new InterruptedException("the item was asked to end");
     }
   }
@@ -333,7 +320,7 @@ final class RunningTask implements TaskContext {
               "a durable task cannot be replaced; return the result of apply or continueAs instead");
     }
     ReplacedException replacement = new ReplacedException(steps);
-    if (HAS_TRANSACTIONS) {
+    if (OpenTransaction.exists()) {
       ReplacementAdvice.watchTransaction(replacement);
     }
     return replacement;
@@ -402,7 +389,7 @@ final class RunningTask implements TaskContext {
 
   /** Whether the task was cancelled, has passed a time limit, or its worker stops. */
   boolean isAskedToEnd() {
-    return askedToEnd.getAsBoolean();
+    return watch.askedToEnd.getAsBoolean();
   }
 
   @Override

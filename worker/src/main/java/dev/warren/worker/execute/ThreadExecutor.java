@@ -108,17 +108,17 @@ public final class ThreadExecutor implements TaskExecutor {
       Consumer<Outcome> stuck) {
     ThreadState before = ThreadState.now();
     TimeLimits limits = TimeLimits.begin(task, timer, stackAt, stuck);
-    RunningTask context =
-        new RunningTask(
-            task, reports, () -> stopping || limits.havePassed() || revoked.getAsBoolean());
-    context.commitsIf(
-        isLast ->
-            !stopping
-                && !revoked.getAsBoolean()
-                && (isLast ? limits.mayCommit() : limits.hard() == null));
+    RunningTask.Watch watch =
+        new RunningTask.Watch(
+            () -> stopping || limits.havePassed() || revoked.getAsBoolean(),
+            isLast ->
+                !stopping
+                    && !revoked.getAsBoolean()
+                    && (isLast ? limits.mayCommit() : limits.hard() == null),
+            () -> stopping,
+            () -> limits.hard() != null);
+    RunningTask context = new RunningTask(task, reports, watch);
     context.callsAt(registry.clock());
-    context.stopsIf(() -> stopping);
-    context.timesOutIf(() -> limits.hard() != null);
     CurrentTask.set(context);
     try {
       Object value = callOrReplay(task, context);
@@ -178,11 +178,8 @@ public final class ThreadExecutor implements TaskExecutor {
     }
     Outcome ended =
         ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
-    return e.failure() instanceof Snooze snooze
-            && MapTask.isRetriedByItem(task)
-            && ended.kind() == Outcome.Kind.FAILED
-            && !ended.isTimeLimitExceeded()
-        ? ended.snoozed(snooze)
+    return MapTask.isRetriedByItem(task)
+        ? snoozedOrRetried(ended, e.failure(), task)
         : ended.retried(registry.rules(task).retries(), e.failure(), task);
   }
 
@@ -204,22 +201,9 @@ public final class ThreadExecutor implements TaskExecutor {
     StepJournal steps = context.journal();
     try {
       Outcome ended = ended(task, thrown, null, limits, revoked);
-      Outcome decided =
-          steps == null || ended.kind() != Outcome.Kind.FAILED || ended.isTimeLimitExceeded()
-              ? null
-              : steps.outcome(ended);
-      if (decided == null
-          && thrown instanceof Snooze snooze
-          && ended.kind() == Outcome.Kind.FAILED
-          && !ended.isTimeLimitExceeded()) {
-        return ended.snoozed(snooze);
-      }
-      return decided != null
-          ? decided
-          : ended.retried(
-              registry.rules(task).retries(),
-              thrown,
-              steps != null && steps.hasAdvanced() ? RetryBudget.renewed(task) : task);
+      Outcome decided = steps != null && isOwnFailure(ended) ? steps.outcome(ended) : null;
+      TaskMessage counted = steps != null && steps.hasAdvanced() ? RetryBudget.renewed(task) : task;
+      return decided != null ? decided : snoozedOrRetried(ended, thrown, counted);
     } catch (Throwable broken) {
       return Outcome.failed(thrown, null);
     }
@@ -255,6 +239,16 @@ public final class ThreadExecutor implements TaskExecutor {
     return hasJavaCaller(task) ? failed : failed.inPython(thrown, registry.pythonNames());
   }
 
+  private Outcome snoozedOrRetried(Outcome ended, Throwable thrown, TaskMessage task) {
+    return thrown instanceof Snooze snooze && isOwnFailure(ended)
+        ? ended.snoozed(snooze)
+        : ended.retried(registry.rules(task).retries(), thrown, task);
+  }
+
+  private static boolean isOwnFailure(Outcome ended) {
+    return ended.kind() == Outcome.Kind.FAILED && !ended.isTimeLimitExceeded();
+  }
+
   /** The outcome of one call of a batch, by that call's own retries. */
   private Outcome outcome(BatchTask.Item item) {
     TaskMessage call = item.context.message();
@@ -265,10 +259,7 @@ public final class ThreadExecutor implements TaskExecutor {
     if (thrown instanceof UndecodableException undecodable) {
       return undecodable.outcome();
     }
-    Outcome failed = failure(call, thrown, null);
-    return thrown instanceof Snooze snooze
-        ? failed.snoozed(snooze)
-        : failed.retried(registry.rules(call).retries(), thrown, call);
+    return snoozedOrRetried(failure(call, thrown, null), thrown, call);
   }
 
   private @Nullable Object forCaller(TaskMessage task, @Nullable Object value) {
