@@ -10,7 +10,6 @@ import dev.warren.wire.step.CheckpointFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
-import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Verb;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -194,8 +192,7 @@ public final class ChunkCheckpoint {
 
   private static StepAnswer ask(
       StepLine line, Verb verb, List<String> names, List<StepRecord> steps) {
-    UUID any = new UUID(0, 0);
-    StepAnswer answer = line.ask(new StepRequest(verb, any, any, null, names, steps, null));
+    StepAnswer answer = line.ask(verb, names, steps);
     if (answer.verdict() != Verdict.GO_ON && answer.verdict() != Verdict.CANCELLED) {
       throw new StepJournal.Unwinding(); // StepRun decides the outcome
     }

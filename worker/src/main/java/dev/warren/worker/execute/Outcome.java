@@ -201,6 +201,11 @@ public record Outcome(
     return new Outcome(Kind.FAILED, partial, ThrownError.of(thrown));
   }
 
+  /** Returns a failure that no exception of the task has caused. */
+  public static Outcome failedAs(String type, String message) {
+    return new Outcome(Kind.FAILED, null, new TaskError(type, message, null));
+  }
+
   /**
    * The child process was lost while it ran the task.
    *
@@ -244,8 +249,7 @@ public record Outcome(
   /** Children do not start, and no other worker can take the task. */
   public static Outcome noChildStarts(String why) {
     String remedy = "mend the start of child processes, or run the task in a thread: ";
-    return new Outcome(
-        Kind.FAILED, null, new TaskError("ChildDoesNotStart", remedy + bounded(why), null));
+    return failedAs("ChildDoesNotStart", remedy + bounded(why));
   }
 
   /** This failure, with the exception that Python callers get. */
@@ -284,7 +288,7 @@ public record Outcome(
     Outcome exceeded = timeLimitExceeded(limit);
     TaskError error = Objects.requireNonNull(exceeded.error());
     String message = error.message() + "; it ignores its interrupt, and goes on in its worker";
-    return new Outcome(Kind.FAILED, null, new TaskError(error.type(), message, null));
+    return failedAs(error.type(), message);
   }
 
   /** The failure for a lost child process after the last allowed attempt. */
@@ -302,7 +306,7 @@ public record Outcome(
     String message =
         "its worker was lost while it had the task, %s: killed, cut off, or past the broker's consumer_timeout; it ends here so that it takes no more workers with it"
             .formatted(times == 1 ? "once" : times + " times");
-    return new Outcome(Kind.FAILED, null, new TaskError(TaskError.WORKER_LOST, message, null));
+    return failedAs(TaskError.WORKER_LOST, message);
   }
 
   /**
@@ -340,7 +344,7 @@ public record Outcome(
 
   /** Not all tasks before a chord's callback have succeeded, so the callback does not run. */
   public static Outcome chordFailed(String why) {
-    return new Outcome(Kind.FAILED, null, new TaskError("ChordError", bounded(why), null));
+    return failedAs("ChordError", bounded(why));
   }
 
   /** The task's {@code expires} has passed. */

@@ -159,18 +159,7 @@ public final class Rehearser {
     String text =
         !call.arguments().isEmpty()
             ? call.arguments()
-            : StepLine.sliced(
-                "",
-                names ->
-                    line.ask(
-                        new StepRequest(
-                            StepRequest.Verb.SLICE,
-                            call.id(),
-                            call.id(),
-                            null,
-                            names,
-                            List.of(),
-                            null)));
+            : StepLine.sliced("", names -> line.ask(StepRequest.Verb.SLICE, names, List.of()));
     if (line.verdict() != null || line.hasReachedItsEnd()) {
       return line.verdict();
     }

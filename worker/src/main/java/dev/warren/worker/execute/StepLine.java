@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Writing;
 import java.util.List;
@@ -19,8 +20,13 @@ public interface StepLine {
 
   /** Asks something that needs no more than its verb. */
   default StepAnswer ask(StepRequest.Verb verb) {
+    return ask(verb, List.of(), List.of());
+  }
+
+  /** Asks about steps, without a condition or remarks. */
+  default StepAnswer ask(StepRequest.Verb verb, List<String> names, List<StepRecord> steps) {
     UUID any = new UUID(0, 0);
-    return ask(new StepRequest(verb, any, any, null, List.of(), List.of(), null));
+    return ask(new StepRequest(verb, any, any, null, names, steps, null));
   }
 
   /** Stores values and chunks. */

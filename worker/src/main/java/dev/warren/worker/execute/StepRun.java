@@ -2,7 +2,6 @@ package dev.warren.worker.execute;
 
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.RetryBudget;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
@@ -207,13 +206,8 @@ public final class StepRun implements StepLine {
     }
     return switch (end.verdict()) {
       case SILENT -> Outcome.notStarted("its store cannot be asked: " + end.detail());
-      case UNFIT -> notStored(String.valueOf(end.detail()));
+      case UNFIT -> Outcome.failedAs("NotAStoredTask", String.valueOf(end.detail()));
       default -> new Outcome(Outcome.Kind.SUSPENDED, null, null);
     };
-  }
-
-  /** The outcome of a durable task that no store keeps. */
-  public static Outcome notStored(String why) {
-    return new Outcome(Outcome.Kind.FAILED, null, new TaskError("NotAStoredTask", why, null));
   }
 }

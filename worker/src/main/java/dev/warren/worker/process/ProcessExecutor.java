@@ -9,7 +9,6 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.LogLine;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.Outcome;
@@ -160,9 +159,7 @@ public final class ProcessExecutor implements TaskExecutor {
       OpenHandles.awaitsChild(() -> pool.awaitedQueues(task.task()));
       child = pool.take(task.task());
     } catch (EncodingException e) { // a chord's callback nests the results deeper
-      TaskError error =
-          new TaskError("ArgumentsNotEncodable", String.valueOf(e.getMessage()), null);
-      return new Outcome(Outcome.Kind.FAILED, null, error);
+      return Outcome.failedAs("ArgumentsNotEncodable", String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
       return revoked.getAsBoolean() ? Outcome.revoked() : Outcome.abandoned();
     } catch (ChildStartException e) {

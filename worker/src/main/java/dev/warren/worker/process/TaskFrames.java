@@ -154,10 +154,9 @@ final class TaskFrames {
               IntStream.range(0, calls.size())
                   .mapToObj(i -> done(calls.get(i), each.ofCalls().get(i)))
                   .toList());
-      TaskError tooLarge = new TaskError("ResultNotEncodable", "the results fit no frame", null);
       return all.length <= wire.maxMessageBytes()
           ? done(outcome, all)
-          : done(task, new Outcome(Outcome.Kind.FAILED, null, tooLarge));
+          : done(task, Outcome.failedAs("ResultNotEncodable", "the results fit no frame"));
     }
     if (outcome.kind() == Outcome.Kind.SUCCEEDED) {
       try {

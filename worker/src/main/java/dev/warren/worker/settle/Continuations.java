@@ -5,7 +5,6 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.telemetry.WarrenTelemetry;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.UnsentTask;
@@ -88,9 +87,10 @@ public final class Continuations {
           sendAll(
               delivery, task, encode(continuation(delivery, task).afterSuccess(report.result())));
     } catch (EncodingException e) {
-      TaskError error = new TaskError("ResultNotEncodable", String.valueOf(e.getMessage()), null);
       return failed(
-          delivery, task, new TaskReport(TaskStatus.FAILURE, null, error, report.startedAt()));
+          delivery,
+          task,
+          TaskReport.failed("ResultNotEncodable", e.getMessage(), report.startedAt()));
     }
     return sent.thenCompose(done -> endItself(delivery, task, report));
   }
@@ -136,9 +136,7 @@ public final class Continuations {
       delivery.willComeAgain();
       return sendAll(delivery, task, all);
     } catch (EncodingException e) {
-      TaskError error =
-          new TaskError("ArgumentsNotEncodable", String.valueOf(e.getMessage()), null);
-      return end(delivery, task, new TaskReport(TaskStatus.FAILURE, null, error, null));
+      return end(delivery, task, TaskReport.failed("ArgumentsNotEncodable", e.getMessage(), null));
     }
   }
 
@@ -223,8 +221,7 @@ public final class Continuations {
 
   /** Ends a task whose queue was full for too long. */
   CompletableFuture<Void> foundNoRoom(Delivery delivery, TaskMessage task, String detail) {
-    TaskError error = new TaskError("OperationalError", detail, null);
-    return failed(delivery, task, new TaskReport(TaskStatus.FAILURE, null, error, null));
+    return failed(delivery, task, TaskReport.failed("OperationalError", detail, null));
   }
 
   /**

@@ -12,7 +12,6 @@ import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.wire.ReplyExtras;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.RetryBudget;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.UnsentTask;
@@ -155,10 +154,8 @@ public final class Replies {
             delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers), parts)
         .exceptionallyCompose(
             failure -> {
-              TaskError error =
-                  new TaskError("ResultNotEncodable", String.valueOf(failure.getMessage()), null);
               TaskReport failed =
-                  new TaskReport(TaskStatus.FAILURE, null, error, report.startedAt());
+                  TaskReport.failed("ResultNotEncodable", failure.getMessage(), report.startedAt());
               return send(
                   delivery, replyTo, task.id(), message(delivery, task, failed, clock.instant()));
             });
@@ -281,8 +278,7 @@ public final class Replies {
    */
   CompletableFuture<Void> refuse(Delivery delivery, String detail) {
     WireMessage refused = delivery.message();
-    TaskError error = new TaskError("InvalidTaskError", detail, null);
-    TaskReport report = new TaskReport(TaskStatus.FAILURE, null, error, null);
+    TaskReport report = TaskReport.failed("InvalidTaskError", detail, null);
     List<CompletableFuture<Void>> sent = new ArrayList<>();
     sent.add(refuse(delivery, refused, report));
     wire.awaited(refused).forEach(task -> sent.add(neverRun(delivery, task, report)));

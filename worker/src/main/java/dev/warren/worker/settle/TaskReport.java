@@ -29,6 +29,12 @@ public record TaskReport(
     return new TaskReport(status, outcome.value(), outcome.error(), startedAt, extras);
   }
 
+  /** Returns the report of a failure that the worker itself has found. */
+  static TaskReport failed(String type, @Nullable String why, @Nullable Instant startedAt) {
+    TaskError error = new TaskError(type, String.valueOf(why), null);
+    return new TaskReport(TaskStatus.FAILURE, null, error, startedAt);
+  }
+
   /** A copy for a task that runs again at the given time. */
   TaskReport dueAt(Instant timestamp) {
     return new TaskReport(
