@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
@@ -338,7 +337,7 @@ final class OutboxSender implements AutoCloseable {
       }
       Throwable failure = answer.failure();
       isFailing = failure != null;
-      watch.sent(answer.row(), failure == null ? null : ErrorText.of(cause(failure)));
+      watch.sent(answer.row(), failure == null ? null : ErrorText.of(failure));
       if (failure == null) {
         confirmed.add(answer.row());
       } else {
@@ -360,11 +359,6 @@ final class OutboxSender implements AutoCloseable {
         log.warn("Tasks from the outbox are not confirmed after {}; they stay there", lease);
       }
     }
-  }
-
-  private static Throwable cause(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   private void warn(String line, Throwable failure) {

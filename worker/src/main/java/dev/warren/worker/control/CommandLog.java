@@ -51,16 +51,10 @@ public final class CommandLog {
   /** How much the clocks of broker and worker may differ. */
   private static final Duration OVERLAP = Duration.ofMinutes(5);
 
-  /** Declares a stream. An existing one keeps its arguments. */
-  @FunctionalInterface
-  public interface Declaration {
-    void on(Connection connection) throws IOException, TimeoutException;
-  }
-
   private final Broker broker;
   private final WireFormat wire;
   private final String stream;
-  private final Declaration declaration;
+  private final BrokerLink.Opener declaration;
   private final Consumer<ControlRequest> command;
   private final Runnable read;
   private final BrokerLink.Opener opener = this::read;
@@ -75,7 +69,7 @@ public final class CommandLog {
       Broker broker,
       WireFormat wire,
       String stream,
-      Declaration declaration,
+      BrokerLink.Opener declaration,
       Consumer<ControlRequest> command,
       Runnable read) {
     this.broker = broker;
@@ -98,7 +92,7 @@ public final class CommandLog {
   private void read(Connection connection) throws IOException, TimeoutException {
     Date begin = new Date(System.currentTimeMillis() - OVERLAP.toMillis());
     try {
-      declaration.on(connection);
+      declaration.open(connection);
       Channel channel = Channels.open(connection, fresh -> fresh.basicQos(PREFETCH));
       try {
         awaitPublisher();

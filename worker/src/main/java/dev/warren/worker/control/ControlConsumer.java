@@ -50,12 +50,8 @@ public final class ControlConsumer {
    * @param commands receives each command for this worker, on the channel's own thread
    */
   public ControlConsumer(
-      Broker broker,
-      WireFormat wire,
-      String worker,
-      Consumer<ControlRequest> commands,
-      Clock clock) {
-    this.clock = clock;
+      Broker broker, WireFormat wire, String worker, Consumer<ControlRequest> commands) {
+    this.clock = broker.clock();
     this.link = broker.consuming();
     this.lifecycle = new ConsumerLifecycle(broker.consuming(), "the control queue", this::open);
     this.wire = wire;

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,8 @@ final class PythonNames {
    */
   @Nullable PythonError of(Throwable thrown, String message) {
     if (thrown instanceof PythonException own) {
-      return error(own.type(), plain(own.arguments()));
+      return error(
+          own.type(), own.arguments().stream().<@Nullable Object>map(PythonNames::plain).toList());
     }
     for (Class<?> type = thrown.getClass(); type != null; type = type.getSuperclass()) {
       String name = names.get(type.getName());
@@ -67,12 +67,6 @@ final class PythonNames {
     int dot = name.lastIndexOf('.');
     return new PythonError(
         dot < 0 ? "builtins" : name.substring(0, dot), name.substring(dot + 1), arguments);
-  }
-
-  private static List<@Nullable Object> plain(List<@Nullable Object> arguments) {
-    List<@Nullable Object> plain = new ArrayList<>(arguments.size());
-    arguments.forEach(argument -> plain.add(plain(argument)));
-    return plain;
   }
 
   /** Converts an argument so that the failure can always be written as JSON. */

@@ -3,6 +3,7 @@ package dev.warren.worker.process;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.LocalShares;
 import dev.warren.worker.execute.SlotNumber;
 import java.io.IOException;
@@ -79,12 +80,7 @@ final class ChildLauncher implements AutoCloseable {
    * the parent.
    */
   private final ExecutorService starter =
-      Executors.newSingleThreadExecutor(
-          work -> {
-            Thread thread = new Thread(work, "warren-child-starter");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadExecutor(Threads.named("warren-child-starter"));
 
   /**
    * @param orders the application that a child runs, and its settings

@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import dev.warren.rabbit.connection.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -69,9 +70,7 @@ final class ChildProcess {
 
   /** Starts a daemon thread whose name ends with the process id. */
   void daemon(String name, Runnable work) {
-    Thread thread = new Thread(work, name + process.pid());
-    thread.setDaemon(true);
-    thread.start();
+    Threads.named(name + process.pid()).newThread(work).start();
   }
 
   /** Runs an action when the process has exited. */

@@ -55,8 +55,7 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
     CommandDispatcher commands =
         new CommandDispatcher(lamport, inspect, control, allowed, answers, background);
     return new ControlParts(
-        new ControlConsumer(
-            context.broker(), context.wire(), context.worker(), commands::execute, context.clock()),
+        new ControlConsumer(context.broker(), context.wire(), context.worker(), commands::execute),
         logs(context, control, pauses, allowed),
         answers);
   }

@@ -32,7 +32,6 @@ record SettlementParts(
             context.wire(),
             context.queueNames(),
             context.worker(),
-            context.clock(),
             context.timer());
     SharedQueues shared =
         new SharedQueues(context.broker(), context.properties().celery().sharedQueues());
@@ -56,9 +55,7 @@ record SettlementParts(
             context.properties(),
             context.clock(),
             events);
-    Chords chords =
-        new Chords(
-            context.broker(), context.wire(), settlement, republisher, replies, context.clock());
+    Chords chords = new Chords(context.broker(), context.wire(), settlement, republisher, replies);
     return new SettlementParts(
         replies,
         republisher,

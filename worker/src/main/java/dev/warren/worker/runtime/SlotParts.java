@@ -91,8 +91,7 @@ record SlotParts(
             context.wire().payloads(),
             settle.replies(),
             settle.republisher(),
-            settle.settlement(),
-            context.clock());
+            settle.settlement());
     runner.guard((delivery, task) -> limits.areHeld(delivery, task, registry.turnRule(task)));
     SlotPool slots =
         new SlotPool(

@@ -16,7 +16,6 @@ import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.worker.execute.Outcome;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -66,21 +65,18 @@ public final class Chords {
   private final Settlement settlement;
   private final Republisher republisher;
   private final Replies replies;
-  private final Clock clock;
 
   public Chords(
       Broker broker,
       WireFormat wire,
       Settlement settlement,
       Republisher republisher,
-      Replies replies,
-      Clock clock) {
+      Replies replies) {
     this.broker = broker;
     this.wire = wire;
     this.settlement = settlement;
     this.republisher = republisher;
     this.replies = replies;
-    this.clock = clock;
   }
 
   /**
@@ -181,7 +177,7 @@ public final class Chords {
 
   private @Nullable TaskMessage await(
       Delivery delivery, TaskMessage task, ChordMessage chord, ChordReplies found) {
-    Instant now = clock.instant();
+    Instant now = broker.clock().instant();
     if (found.state() == ChordReplies.State.WAITING && !now.isBefore(chord.until())) {
       return fail(
           delivery,

@@ -15,7 +15,6 @@ import dev.warren.wire.TurnNote;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.Outcome;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,21 +41,18 @@ public final class DeclaredLimits {
   private final Replies replies;
   private final Republisher republisher;
   private final Settlement settlement;
-  private final Clock clock;
 
   public DeclaredLimits(
       Broker broker,
       Payloads payloads,
       Replies replies,
       Republisher republisher,
-      Settlement settlement,
-      Clock clock) {
+      Settlement settlement) {
     this.broker = broker;
     this.payloads = payloads;
     this.replies = replies;
     this.republisher = republisher;
     this.settlement = settlement;
-    this.clock = clock;
   }
 
   /**
@@ -134,7 +130,7 @@ public final class DeclaredLimits {
                 null,
                 new TaskError(Turn.NEEDED, "it waits in the store for " + needed.limits(), null),
                 null)
-            .dueAt(clock.instant().plus(LONGEST_WAIT));
+            .dueAt(broker.clock().instant().plus(LONGEST_WAIT));
     String intake = broker.settings().intake();
     var unused =
         replies

@@ -16,7 +16,6 @@ import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -71,7 +70,6 @@ final class DeferredReplies {
   private static final Logger log = LoggerFactory.getLogger(DeferredReplies.class);
 
   private final Broker broker;
-  private final Clock clock;
   private final ConsumerLifecycle lifecycle;
   private final AtomicLong dropped = new AtomicLong();
 
@@ -82,9 +80,8 @@ final class DeferredReplies {
   private @Nullable BiFunction<ReplySending.Holder, ReplySending.Reply, CompletableFuture<Void>>
       sender;
 
-  DeferredReplies(Broker broker, Clock clock) {
+  DeferredReplies(Broker broker) {
     this.broker = broker;
-    this.clock = clock;
     this.lifecycle =
         new ConsumerLifecycle(broker.consuming(), Topology.RETRIED_REPLIES, this::open);
   }
@@ -108,7 +105,7 @@ final class DeferredReplies {
   }
 
   Instant now() {
-    return clock.instant();
+    return broker.clock().instant();
   }
 
   /** Defers a reply, to be retried until a timestamp. */
@@ -117,22 +114,12 @@ final class DeferredReplies {
     headers.put(REPLY_TO, reply.queue());
     headers.put(UNTIL, until.toEpochMilli());
     headers.put(TASK, reply.taskId());
-    return publishTo(QUEUE, with(reply.message(), headers));
+    return publishTo(QUEUE, reply.message().withHeaders(headers));
   }
 
   /** Publishes a message to a queue, by itself. */
   CompletableFuture<PublishOutcome> publishTo(String queue, WireMessage message) {
     return broker.publisher().publish(queue, AmqpMessages.properties(message), message.body());
-  }
-
-  private static WireMessage with(WireMessage message, Map<String, @Nullable Object> headers) {
-    return new WireMessage(
-        message.contentType(),
-        message.contentEncoding(),
-        message.correlationId(),
-        message.replyTo(),
-        headers,
-        message.body());
   }
 
   /** Redeclares the missing queues. */
@@ -256,7 +243,11 @@ final class DeferredReplies {
             && headers.remove(TASK) instanceof String task
             && AmqpMessages.fitsShortString(queue)
         ? new ReplySending.Reply(
-            queue, with(message, headers), task, Instant.ofEpochMilli(until.longValue()), false)
+            queue,
+            message.withHeaders(headers),
+            task,
+            Instant.ofEpochMilli(until.longValue()),
+            false)
         : null;
   }
 }

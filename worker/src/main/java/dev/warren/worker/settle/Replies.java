@@ -67,7 +67,6 @@ public final class Replies {
       WireFormat wire,
       Collection<String> queues,
       String worker,
-      Clock clock,
       ScheduledExecutorService timer) {
     this.broker = broker;
     UnavailableReplyQueues unavailable =
@@ -82,12 +81,12 @@ public final class Replies {
                 System::nanoTime),
             unavailable,
             new ReplyQueueChecks(broker::queueState, System::nanoTime),
-            new DeferredReplies(broker, clock),
+            new DeferredReplies(broker),
             timer);
     this.wire = wire;
     this.worker = worker;
     queues.forEach(this::forbid);
-    this.clock = clock;
+    this.clock = broker.clock();
     this.timer = timer;
     this.starts = new StartNotices(timer);
   }
