@@ -69,11 +69,13 @@ final class PoolMaps {
   }
 
   /** The chunk size of Python's {@code Pool.map}: four chunks for each slot. */
-  int defaultChunkSize(int items) throws InterruptedException {
-    OwnProcesses owned = tasks.processes();
-    int slots = owned == null ? listeningSlots() : owned.maximum();
-    long chunks = 4L * Math.max(1, slots);
-    return (int) Math.max(1, (items + chunks - 1) / chunks);
+  ChunkSize defaultChunkSize(int items) {
+    return () -> {
+      OwnProcesses owned = tasks.processes();
+      int slots = owned == null ? listeningSlots() : owned.maximum();
+      long chunks = 4L * Math.max(1, slots);
+      return (int) Math.max(1, (items + chunks - 1) / chunks);
+    };
   }
 
   /**

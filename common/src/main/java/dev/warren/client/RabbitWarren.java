@@ -197,7 +197,7 @@ public final class RabbitWarren implements Warren, ClientContext {
       listener.outliveNodes(); // no effect on a quorum reply queue
     }
     listener.awaitOpen();
-    return new RabbitWorkerPool(this, queue, listener::queue);
+    return new RabbitWorkerPool(this, queue, listener::queue, null);
   }
 
   @Override
@@ -316,7 +316,7 @@ public final class RabbitWarren implements Warren, ClientContext {
       pool.terminate();
       throw e instanceof RejectedExecutionException ? closed() : e;
     }
-    return new ProcessPool(pool, broker.settings().callTimeout());
+    return new ProcessPool(pool);
   }
 
   private static Class<?> demoTasks() {

@@ -14,6 +14,7 @@ import dev.warren.StreamOptions;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.CallTimeoutException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WorkerPool;
 import dev.warren.client.result.ChunkSize;
@@ -40,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +49,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A pool that submits tasks to one queue on the broker. The pool may own the processes that consume
  * from the queue.
+ *
+ * <p>A call must leave no reference to {@code this} behind, or a {@link ProcessPool} would stay
+ * reachable.
  */
-final class RabbitWorkerPool extends BlockingCalls {
+class RabbitWorkerPool implements WorkerPool {
 
   private final RabbitWarren warren;
   private final String queue;
@@ -60,10 +65,6 @@ final class RabbitWorkerPool extends BlockingCalls {
   private final PoolMaps maps;
   private final PoolStreams streams;
 
-  RabbitWorkerPool(RabbitWarren warren, String queue, Supplier<String> replyQueue) {
-    this(warren, queue, replyQueue, null);
-  }
-
   /**
    * @param processes the pool's own, or null
    * @throws WarrenException.ConfigurationException if processes cannot be started here
@@ -73,7 +74,6 @@ final class RabbitWorkerPool extends BlockingCalls {
       String queue,
       Supplier<String> replyQueue,
       @Nullable ProcessPoolSettings processes) {
-    super(warren.broker().settings().callTimeout());
     this.warren = warren;
     this.queue = queue;
     this.life = new PoolLifecycle(queue);
@@ -81,6 +81,17 @@ final class RabbitWorkerPool extends BlockingCalls {
     this.owned = tasks.processes();
     this.maps = new PoolMaps(warren, tasks);
     this.streams = new PoolStreams(warren, tasks, life);
+  }
+
+  /** Creates a second object for the same pool, which shares all its state. */
+  RabbitWorkerPool(RabbitWorkerPool pool) {
+    this.warren = pool.warren;
+    this.queue = pool.queue;
+    this.life = pool.life;
+    this.tasks = pool.tasks;
+    this.owned = pool.owned;
+    this.maps = pool.maps;
+    this.streams = pool.streams;
   }
 
   @Override
@@ -133,7 +144,7 @@ final class RabbitWorkerPool extends BlockingCalls {
   public <R> AsyncResult<List<@Nullable R>> mapAsync(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items) {
     Collection<? extends @Nullable Object> listed = listed(items);
-    return start(task, false, listed, () -> maps.defaultChunkSize(listed.size()), Callbacks.none());
+    return start(task, false, listed, maps.defaultChunkSize(listed.size()), Callbacks.none());
   }
 
   @Override
@@ -149,7 +160,7 @@ final class RabbitWorkerPool extends BlockingCalls {
   public <R> AsyncResult<List<@Nullable R>> starmapAsync(
       TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items) {
     Collection<? extends List<? extends @Nullable Object>> listed = listed(items);
-    return start(task, true, listed, () -> maps.defaultChunkSize(listed.size()), Callbacks.none());
+    return start(task, true, listed, maps.defaultChunkSize(listed.size()), Callbacks.none());
   }
 
   @Override
@@ -208,6 +219,79 @@ final class RabbitWorkerPool extends BlockingCalls {
     return toCaller(
         new ChordSender<>(tasks, new ChordQueues(warren, queue), warren.interceptors().apply(chord))
             .start());
+  }
+
+  // --- calls that wait, for up to warren.call-timeout --------------------------------------------
+
+  private <R> @Nullable R await(AsyncResult<R> handle) throws InterruptedException {
+    Duration timeout = warren.broker().settings().callTimeout();
+    if (timeout == null) {
+      return handle.get();
+    }
+    try {
+      return handle.get(timeout);
+    } catch (TimeoutException e) {
+      throw new CallTimeoutException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private <R> List<@Nullable R> awaitAll(AsyncResult<List<@Nullable R>> handle)
+      throws InterruptedException {
+    List<@Nullable R> results = await(handle);
+    return results == null ? List.of() : results;
+  }
+
+  @Override
+  public <R> @Nullable R apply(TaskRef<R> task, @Nullable Object... args)
+      throws InterruptedException {
+    return await(applyAsync(task, args));
+  }
+
+  @Override
+  public <R> @Nullable R apply(TaskCall<R> call) throws InterruptedException {
+    return await(applyAsync(call));
+  }
+
+  @Override
+  public <R> @Nullable R apply(Chain<R> chain) throws InterruptedException {
+    return await(applyAsync(chain));
+  }
+
+  @Override
+  public <R> List<@Nullable R> apply(Group<R> group) throws InterruptedException {
+    return awaitAll(applyAsync(group));
+  }
+
+  @Override
+  public <R> @Nullable R apply(Chord<R> chord) throws InterruptedException {
+    return await(applyAsync(chord));
+  }
+
+  @Override
+  public <R> List<@Nullable R> map(TaskRef<R> task, Iterable<? extends @Nullable Object> items)
+      throws InterruptedException {
+    return awaitAll(mapAsync(task, items));
+  }
+
+  @Override
+  public <R> List<@Nullable R> map(
+      TaskRef<R> task, Iterable<? extends @Nullable Object> items, int chunkSize)
+      throws InterruptedException {
+    return awaitAll(mapAsync(task, items, chunkSize, Callbacks.none()));
+  }
+
+  @Override
+  public <R> List<@Nullable R> starmap(
+      TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items)
+      throws InterruptedException {
+    return awaitAll(starmapAsync(task, items));
+  }
+
+  @Override
+  public <R> List<@Nullable R> starmap(
+      TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items, int chunkSize)
+      throws InterruptedException {
+    return awaitAll(starmapAsync(task, items, chunkSize, Callbacks.none()));
   }
 
   // --- streams -----------------------------------------------------------------------------------
