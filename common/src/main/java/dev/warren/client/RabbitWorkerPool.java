@@ -63,7 +63,6 @@ class RabbitWorkerPool implements WorkerPool {
 
   // The maps and streams that have not ended, for terminate().
   private final PoolMaps maps;
-  private final PoolStreams streams;
 
   /**
    * @param processes the pool's own, or null
@@ -79,8 +78,7 @@ class RabbitWorkerPool implements WorkerPool {
     this.life = new PoolLifecycle(queue);
     this.tasks = new PoolTasks(warren, queue, replyQueue, life, processes, new ProcessesListener());
     this.owned = tasks.processes();
-    this.maps = new PoolMaps(warren, tasks);
-    this.streams = new PoolStreams(warren, tasks, life);
+    this.maps = new PoolMaps(warren, tasks, life);
   }
 
   /** Creates a second object for the same pool, which shares all its state. */
@@ -91,7 +89,6 @@ class RabbitWorkerPool implements WorkerPool {
     this.tasks = pool.tasks;
     this.owned = pool.owned;
     this.maps = pool.maps;
-    this.streams = pool.streams;
   }
 
   @Override
@@ -299,13 +296,13 @@ class RabbitWorkerPool implements WorkerPool {
   @Override
   public <R> ResultStream<R> imap(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items, StreamOptions options) {
-    return streams.start(task, items, options, true);
+    return maps.stream(task, items, options, true);
   }
 
   @Override
   public <R> ResultStream<R> imapUnordered(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items, StreamOptions options) {
-    return streams.start(task, items, options, false);
+    return maps.stream(task, items, options, false);
   }
 
   // --- the end -----------------------------------------------------------------------------------
@@ -313,7 +310,7 @@ class RabbitWorkerPool implements WorkerPool {
   @Override
   public void close() {
     if (life.close()) {
-      streams.poolClosed();
+      maps.poolClosed();
       tasks.stopProcessesIfOver();
     }
   }
@@ -349,7 +346,6 @@ class RabbitWorkerPool implements WorkerPool {
   }
 
   private void giveUp(WarrenException why) {
-    streams.giveUp(why);
     maps.giveUp(why);
     tasks.giveUp(why);
   }
