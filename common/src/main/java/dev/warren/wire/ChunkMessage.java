@@ -66,9 +66,7 @@ public final class ChunkMessage {
       return arguments;
     }
     if (item instanceof JsonNode array && array.isArray()) {
-      List<JsonNode> arguments = new ArrayList<>(array.size());
-      array.forEach(arguments::add);
-      return arguments;
+      return new ArrayList<>(array.values());
     }
     return Arrays.asList(item); // needs an unchecked cast by the caller; the call will not fit
   }

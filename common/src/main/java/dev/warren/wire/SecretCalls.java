@@ -1,7 +1,7 @@
 package dev.warren.wire;
 
+import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
@@ -98,8 +98,7 @@ public record SecretCalls(Map<String, SecretPlaces> byTask) {
     ObjectNode kwargs = args.objectNode();
     task.kwargs().forEach((name, value) -> kwargs.set(name, (JsonNode) value));
     JsonNode marked = Secrets.hide(mark(call(task.task(), args, kwargs)));
-    Map<String, JsonNode> named = new LinkedHashMap<>();
-    marked.path(KWARGS).forEachEntry(named::put);
+    Map<String, JsonNode> named = Json.members(marked.path(KWARGS));
     return task.calling(task.task(), List.copyOf(marked.path(ARGS).values()), named);
   }
 }

@@ -10,8 +10,6 @@ import dev.warren.wire.codec.MalformedException;
 import dev.warren.wire.codec.WireMessage;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -65,94 +63,52 @@ public final class TaskFormat {
           Reason.UNREADABLE_PROPERTIES, "the message's properties cannot be read");
     }
     TaskBody plain = TaskBody.of(json, message);
-    return plain == null ? readAny(message) : readPlain(message, plain);
-  }
-
-  private Decoded<TaskMessage> readPlain(WireMessage message, TaskBody body) {
-    Map<String, @Nullable Object> headers = message.headers();
     try {
-      return Decoded.of(
-          task(message, headers, TaskHeaders.name(headers), TaskHeaders.id(headers), body));
+      return plain == null ? readAny(message) : read(message, Decoded.of(plain));
     } catch (MalformedException e) {
       return e.decoded();
     }
+  }
+
+  /** Reports a missing name or id before any fault of the body. */
+  private Decoded<TaskMessage> read(WireMessage message, Decoded<TaskBody> decoded) {
+    String name = TaskHeaders.name(message.headers());
+    String id = TaskHeaders.id(message.headers());
+    TaskBody body = decoded.value();
+    return body == null
+        ? decoded.cast()
+        : Decoded.of(ChordUnlock.resolve(task(message, name, id, body)));
   }
 
   private Decoded<TaskMessage> readAny(WireMessage message) {
-    Decoded<JsonNode> body = json.readTyped(message);
-    if (body.reason() == Reason.TOO_LARGE || body.reason() == Reason.UNSUPPORTED_CONTENT_TYPE) {
-      return body.cast();
-    }
-    try {
-      return body.value() != null && ProtocolOne.is(body.value())
-          ? readOne(message, body.value())
-          : readTwo(message, body);
-    } catch (MalformedException e) {
-      return e.decoded();
-    }
-  }
-
-  private Decoded<TaskMessage> readOne(WireMessage message, JsonNode body) {
-    ProtocolOne one = ProtocolOne.read(message.headers(), body);
-    Map<String, @Nullable Object> headers = one.headers();
-    return read(
-        message,
-        headers,
-        TaskHeaders.name(headers),
-        TaskHeaders.id(headers),
-        one.args(),
-        one.kwargs(),
-        one.embed());
-  }
-
-  private Decoded<TaskMessage> readTwo(WireMessage message, Decoded<JsonNode> decoded) {
-    Map<String, @Nullable Object> headers = message.headers();
-    String name = TaskHeaders.name(headers);
-    String id = TaskHeaders.id(headers);
-    JsonNode body = decoded.value();
-    if (body == null) {
+    Decoded<JsonNode> decoded = json.readTyped(message);
+    if (decoded.reason() == Reason.TOO_LARGE
+        || decoded.reason() == Reason.UNSUPPORTED_CONTENT_TYPE) {
       return decoded.cast();
     }
-    if (!body.isArray() || body.size() != 3) {
-      return Decoded.failed(Reason.BAD_SHAPE, "the body is not [args, kwargs, embed]");
+    JsonNode tree = decoded.value();
+    if (tree != null && ProtocolOne.is(tree)) {
+      ProtocolOne one = ProtocolOne.read(message.headers(), tree);
+      return read(message.withHeaders(one.headers()), body(one.args(), one.kwargs(), one.embed()));
     }
-    return read(message, headers, name, id, body.get(0), body.get(1), body.get(2));
+    return read(message, tree == null ? decoded.cast() : body(tree));
   }
 
-  private Decoded<TaskMessage> read(
-      WireMessage message,
-      Map<String, @Nullable Object> headers,
-      String name,
-      String id,
-      JsonNode args,
-      JsonNode kwargs,
-      JsonNode embed) {
+  private static Decoded<TaskBody> body(JsonNode tree) {
+    return tree.isArray() && tree.size() == 3
+        ? body(tree.get(0), tree.get(1), tree.get(2))
+        : Decoded.failed(Reason.BAD_SHAPE, "the body is not [args, kwargs, embed]");
+  }
+
+  private static Decoded<TaskBody> body(JsonNode args, JsonNode kwargs, JsonNode embed) {
     if (!args.isArray() || !(kwargs.isObject() || kwargs.isNull())) {
       return Decoded.failed(Reason.BAD_SHAPE, "args is not a list, or kwargs not an object");
     }
-    Map<String, JsonNode> named = new LinkedHashMap<>();
-    kwargs.properties().forEach(p -> named.put(p.getKey(), p.getValue()));
-    List<JsonNode> positional = new ArrayList<>(args.size());
-    args.forEach(positional::add);
-    TaskBody body = new TaskBody(positional, named, embed);
-    return Decoded.of(task(message, headers, name, id, body));
+    return Decoded.of(new TaskBody(new ArrayList<>(args.values()), Json.members(kwargs), embed));
   }
 
-  private TaskMessage task(
-      WireMessage message,
-      Map<String, @Nullable Object> headers,
-      String name,
-      String id,
-      TaskBody body) {
-    return ChordUnlock.resolve(plainTask(message, headers, name, id, body));
-  }
-
-  private TaskMessage plainTask(
-      WireMessage message,
-      Map<String, @Nullable Object> headers,
-      String name,
-      String id,
-      TaskBody body) {
+  private TaskMessage task(WireMessage message, String name, String id, TaskBody body) {
+    Map<String, @Nullable Object> headers = message.headers();
     return new TaskMessage(
         id,
         name,

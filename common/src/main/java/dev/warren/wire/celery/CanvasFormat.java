@@ -8,7 +8,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -154,9 +153,9 @@ public final class CanvasFormat {
       Signature read =
           new Signature(
               task,
-              elements(args),
-              properties(kwargs),
-              properties(options),
+              new ArrayList<>(args.values()),
+              Json.members(kwargs),
+              Json.members(options),
               node.path("subtask_type").asString(null),
               node.path("immutable").asBoolean(false));
       check(read, kwargs, options, depth);
@@ -199,18 +198,6 @@ public final class CanvasFormat {
 
     private static boolean isNoneOr(boolean isFit, JsonNode node) {
       return isFit || node.isMissingNode() || node.isNull();
-    }
-
-    private static List<JsonNode> elements(JsonNode array) {
-      List<JsonNode> elements = new ArrayList<>(array.size());
-      array.forEach(elements::add);
-      return elements;
-    }
-
-    private static Map<String, JsonNode> properties(JsonNode object) {
-      Map<String, JsonNode> properties = new LinkedHashMap<>();
-      object.properties().forEach(p -> properties.put(p.getKey(), p.getValue()));
-      return properties;
     }
   }
 }

@@ -6,8 +6,6 @@ import dev.warren.wire.codec.Decoded.Reason;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -73,8 +71,6 @@ public final class ControlFormat {
     if (!Json.isName(method) || !(arguments.isObject() || isNone(arguments))) {
       return Decoded.failed(Reason.BAD_SHAPE, "there is no 'method', or no object 'arguments'");
     }
-    Map<String, JsonNode> named = new LinkedHashMap<>();
-    arguments.properties().forEach(p -> named.put(p.getKey(), p.getValue()));
     JsonNode destination = body.path("destination");
     if (!destination.isArray() && !isNone(destination)) {
       return Decoded.failed(Reason.BAD_SHAPE, "'destination' is not a list of names");
@@ -82,7 +78,7 @@ public final class ControlFormat {
     return Decoded.of(
         new ControlRequest(
             method,
-            named,
+            Json.members(arguments),
             names(destination),
             pattern(body),
             replyTo(body),
@@ -151,17 +147,9 @@ public final class ControlFormat {
 
   /** Returns the strings in an array, or a single string. Skips all other values. */
   public static List<String> names(@Nullable JsonNode node) {
-    List<String> names = new ArrayList<>();
-    if (node != null && node.isString()) {
-      names.add(node.asString());
-    } else if (node != null && node.isArray()) {
-      node.forEach(
-          element -> {
-            if (element.isString()) {
-              names.add(element.asString());
-            }
-          });
+    if (node != null && node.isArray()) {
+      return node.valueStream().filter(JsonNode::isString).map(JsonNode::asString).toList();
     }
-    return names;
+    return node != null && node.isString() ? List.of(node.asString()) : List.of();
   }
 }

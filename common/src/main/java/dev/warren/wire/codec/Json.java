@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -321,5 +323,12 @@ public final class Json {
 
   public int maxBytes() {
     return maxBytes;
+  }
+
+  /** Returns the members of an object in their order, or none for any other node. */
+  public static Map<String, JsonNode> members(JsonNode object) {
+    Map<String, JsonNode> members = new LinkedHashMap<>();
+    object.forEachEntry(members::put);
+    return members;
   }
 }
