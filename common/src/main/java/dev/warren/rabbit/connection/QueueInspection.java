@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the broker about its queues. Every method blocks for a few calls. */
@@ -25,23 +24,19 @@ public final class QueueInspection {
   /** The number of messages that wait in a queue; 0 if there is no such queue. */
   public static int ready(Connection connection, String queue)
       throws IOException, TimeoutException {
-    return count(inspect(connection, queue));
+    Count found = inspect(connection, queue);
+    return found == null ? 0 : (int) found.ready();
   }
 
   /** The counts of a task queue and the queues beside it; null if there is no such queue. */
   public static @Nullable QueueCounts taskQueueCounts(Connection connection, String queue)
       throws IOException, TimeoutException {
-    AMQP.Queue.DeclareOk delay = inspect(connection, Topology.delay(queue));
-    AMQP.Queue.DeclareOk due = inspect(connection, Topology.due(queue));
-    AMQP.Queue.DeclareOk task = inspect(connection, queue);
+    int delay = ready(connection, Topology.delay(queue));
+    int due = ready(connection, Topology.due(queue));
+    Count task = inspect(connection, queue);
     return task == null
         ? null
-        : new QueueCounts(
-            task.getMessageCount(), count(due) + count(delay), task.getConsumerCount());
-  }
-
-  private static int count(AMQP.Queue.@Nullable DeclareOk found) {
-    return found == null ? 0 : found.getMessageCount();
+        : new QueueCounts(task.ready(), (long) due + delay, task.consumers());
   }
 
   /**
@@ -49,19 +44,17 @@ public final class QueueInspection {
    */
   public static QueueStatus status(Connection connection, String queue, QueueSettings settings)
       throws IOException, TimeoutException {
-    AMQP.Queue.DeclareOk task = inspect(connection, queue);
+    Count task = inspect(connection, queue);
     if (task == null) {
       throw new NoSuchQueueException(queue);
     }
-    AMQP.Queue.DeclareOk due = inspect(connection, Topology.due(queue));
-    AMQP.Queue.DeclareOk dead = inspect(connection, Topology.dead(queue));
     return new QueueStatus(
         queue,
-        task.getMessageCount(),
+        task.ready(),
         settings.isBounded() ? settings.maxLength() : null,
-        task.getConsumerCount(),
-        due == null ? 0 : due.getMessageCount(),
-        dead == null ? 0 : dead.getMessageCount());
+        task.consumers(),
+        ready(connection, Topology.due(queue)),
+        ready(connection, Topology.dead(queue)));
   }
 
   public static boolean exists(Connection connection, String queue)
@@ -86,7 +79,7 @@ public final class QueueInspection {
                 }
               })
           .close();
-    } catch (IOException e) {
+    } catch (IOException e) { // a queue that is not found closes the channel
       if (ChannelErrors.isRefused(e)) {
         throw refused(queues.get(counts.size()), e);
       }
@@ -98,21 +91,10 @@ public final class QueueInspection {
     return counts;
   }
 
-  private static AMQP.Queue.@Nullable DeclareOk inspect(Connection connection, String queue)
+  private static @Nullable Count inspect(Connection connection, String queue)
       throws IOException, TimeoutException {
-    AtomicReference<AMQP.Queue.@Nullable DeclareOk> found = new AtomicReference<>();
-    try {
-      Channels.open(connection, channel -> found.set(channel.queueDeclarePassive(queue))).close();
-      return found.get();
-    } catch (IOException e) { // a queue that is not found closes the channel
-      if (ChannelErrors.isNotFound(e) && !ChannelErrors.isUnavailable(e)) {
-        return null;
-      }
-      if (ChannelErrors.isRefused(e)) {
-        throw refused(queue, e);
-      }
-      throw e;
-    }
+    List<Count> found = counts(connection, List.of(queue));
+    return found.isEmpty() ? null : found.get(0);
   }
 
   /** The broker's own text names 'configure', which would let the user delete the queue. */
