@@ -115,11 +115,10 @@ public final class AmqpMessages {
         .build();
   }
 
-  private static Map<String, @Nullable Object> plainTable(
-      @Nullable Map<String, ? extends @Nullable Object> table) {
+  private static Map<String, @Nullable Object> plainTable(@Nullable Map<?, ?> table) {
     Map<String, @Nullable Object> plain = new LinkedHashMap<>();
     if (table != null) {
-      table.forEach((name, value) -> plain.put(name, plain(value)));
+      table.forEach((name, value) -> plain.put(String.valueOf(name), plain(value)));
     }
     return plain;
   }
@@ -129,9 +128,7 @@ public final class AmqpMessages {
       return text.toString();
     }
     if (value instanceof Map<?, ?> table) {
-      Map<String, @Nullable Object> plain = new LinkedHashMap<>();
-      table.forEach((name, entry) -> plain.put(String.valueOf(name), plain(entry)));
-      return plain;
+      return plainTable(table);
     }
     if (value instanceof List<?> list) {
       List<@Nullable Object> plain = new ArrayList<>(list.size());

@@ -88,7 +88,7 @@ final class PropertiesValidator {
 
   private int skipProperty(int flag, int at) {
     return switch (flag) {
-      case HEADERS -> skipTable(at, bytes.length, 0);
+      case HEADERS -> skipContainer(at, bytes.length, 0, true);
       case DELIVERY_MODE, PRIORITY -> skip(1, at, bytes.length);
       case TIMESTAMP -> skip(Long.BYTES, at, bytes.length);
       default -> skipShortString(at, bytes.length);
@@ -113,38 +113,20 @@ final class PropertiesValidator {
     return length < 0 ? UNSURE : skip(length, at + Integer.BYTES, end);
   }
 
-  private int skipTable(int at, int end, int depth) {
-    int tableEnd = skipLongString(at, end);
-    if (tableEnd == UNSURE || depth > DEEPEST) {
+  private int skipContainer(int at, int end, int depth, boolean isTable) {
+    int containerEnd = skipLongString(at, end);
+    if (containerEnd == UNSURE || depth > DEEPEST) {
       return UNSURE;
     }
     int next = at + Integer.BYTES;
-    while (next < tableEnd) {
-      next = skipShortString(next, tableEnd);
-      if (next == UNSURE) {
-        return UNSURE;
-      }
-      next = skipValue(next, tableEnd, depth);
-      if (next == UNSURE) {
-        return UNSURE;
-      }
-    }
-    return tableEnd;
-  }
-
-  private int skipList(int at, int end, int depth) {
-    int listEnd = skipLongString(at, end);
-    if (listEnd == UNSURE || depth > DEEPEST) {
-      return UNSURE;
-    }
-    int next = at + Integer.BYTES;
-    while (next < listEnd) {
-      next = skipValue(next, listEnd, depth);
+    while (next < containerEnd) {
+      int value = isTable ? skipShortString(next, containerEnd) : next;
+      next = value == UNSURE ? UNSURE : skipValue(value, containerEnd, depth);
       if (next == UNSURE) {
         return UNSURE;
       }
     }
-    return listEnd;
+    return containerEnd;
   }
 
   private int skipValue(int at, int end, int depth) {
@@ -161,8 +143,7 @@ final class PropertiesValidator {
       case 'l', 'd', 'T' -> skip(Long.BYTES, value, end);
       case 'D' -> skip(DECIMAL, value, end);
       case 'S', 'x' -> skipLongString(value, end);
-      case 'F' -> skipTable(value, end, depth + 1);
-      case 'A' -> skipList(value, end, depth + 1);
+      case 'F', 'A' -> skipContainer(value, end, depth + 1, bytes[at] == 'F');
       default -> UNSURE;
     };
   }
