@@ -32,7 +32,6 @@ import dev.warren.control.LostTaskDetector;
 import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.BrokerNode;
 import dev.warren.rabbit.connection.BrokerUris;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Threads;
@@ -99,7 +98,7 @@ public final class RabbitWarren implements Warren, ClientContext {
       boolean ownsBroker,
       UnaryOperator<StoredTasks> around) {
     this.broker = broker;
-    this.telemetry = telemetry.on(() -> BrokerNode.address(broker));
+    this.telemetry = telemetry.on(broker.consuming()::node);
     this.owned = new OwnedPools(broker, timer);
     this.unserved = new UnservedQueues(broker.inProcess(), timer);
     this.wire = wire;

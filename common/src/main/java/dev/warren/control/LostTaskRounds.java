@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,7 +117,8 @@ final class LostTaskRounds {
   }
 
   private void round(String replyQueue) throws InterruptedException {
-    Map<String, List<Silent>> silent = silentByQueue();
+    Map<String, List<Silent>> silent =
+        tracked.silentFor(silence).stream().collect(Collectors.groupingBy(Silent::queue));
     searches.keySet().retainAll(silent.keySet());
     List<WorkerInspection> asked = new ArrayList<>();
     if (!silent.isEmpty()) {
@@ -147,14 +149,6 @@ final class LostTaskRounds {
       conclude(call, allHeard ? countsByQueue.get(call.queue()) : null, delays);
     }
     countsByQueue.keySet().forEach(queue -> probe(queue, replyQueue));
-  }
-
-  private Map<String, List<Silent>> silentByQueue() {
-    Map<String, List<Silent>> silent = new HashMap<>();
-    for (Silent task : tracked.silentFor(silence)) {
-      silent.computeIfAbsent(task.queue(), name -> new ArrayList<>()).add(task);
-    }
-    return silent;
   }
 
   /**

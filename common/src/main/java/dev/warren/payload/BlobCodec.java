@@ -2,11 +2,10 @@ package dev.warren.payload;
 
 import dev.warren.PayloadCodec;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.schedule.Hash;
 import dev.warren.wire.codec.BlobName;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -145,11 +144,7 @@ public final class BlobCodec implements PayloadCodec {
   }
 
   private static String digest(byte[] content) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(content);
-      return "sha256:" + Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    byte[] digest = Hash.sha256().digest(content);
+    return "sha256:" + Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
   }
 }

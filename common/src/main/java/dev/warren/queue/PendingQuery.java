@@ -3,6 +3,7 @@ package dev.warren.queue;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.QueueInspection.Question;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -12,25 +13,20 @@ import java.util.function.Consumer;
 /** One call that waits for an answer which only the {@link ItemConsumer}'s thread can find. */
 final class PendingQuery<R> implements PendingCall {
 
-  /** Finds the answer; runs on the consumer's thread, again if it fails. */
-  @FunctionalInterface
-  interface Work<R> {
-    R run() throws IOException, TimeoutException;
-  }
-
-  private final Work<R> work;
+  private final Question<R> work;
   private final Deadline tries;
   private final Duration timeout;
   private final Deadline wait;
   private final CompletableFuture<R> answer = new CompletableFuture<>();
 
   /**
+   * @param work finds the answer; runs on the consumer's thread, again if it fails
    * @param tries the deadline for retries of a failed attempt
    * @param timeout how long the caller waits for the answer
    * @param whenAnswered called with this question once it is answered
    */
   PendingQuery(
-      Work<R> work,
+      Question<R> work,
       Deadline tries,
       Duration timeout,
       Consumer<? super PendingQuery<R>> whenAnswered) {
@@ -43,7 +39,7 @@ final class PendingQuery<R> implements PendingCall {
 
   /** Tries to find the answer. */
   void attempt() throws IOException, TimeoutException {
-    answer.complete(work.run());
+    answer.complete(work.ask());
   }
 
   boolean isAnswered() {

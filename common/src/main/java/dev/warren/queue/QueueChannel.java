@@ -12,6 +12,7 @@ import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.QueueInspection.Question;
 import dev.warren.rabbit.connection.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -96,7 +97,7 @@ final class QueueChannel implements AutoCloseable {
    * @param tries the deadline for retries
    * @param timeout how long the caller waits
    */
-  <R> PendingQuery<R> ask(PendingQuery.Work<R> work, Deadline tries, Duration timeout) {
+  <R> PendingQuery<R> ask(Question<R> work, Deadline tries, Duration timeout) {
     PendingQuery<R> query = new PendingQuery<>(work, tries, timeout, this::unregister);
     register(query);
     post(() -> answer(query));
@@ -172,9 +173,9 @@ final class QueueChannel implements AutoCloseable {
    *
    * @return the failure, or null
    */
-  @Nullable Exception attempt(PendingQuery.Work<?> work) {
+  @Nullable Exception attempt(Question<?> work) {
     try {
-      work.run();
+      work.ask();
       loggedFailure = null;
       return null;
     } catch (IOException | TimeoutException | RuntimeException e) {

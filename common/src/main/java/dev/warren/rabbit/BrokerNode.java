@@ -1,7 +1,5 @@
 package dev.warren.rabbit;
 
-import com.rabbitmq.client.Connection;
-import dev.warren.WarrenException.BrokerUnavailableException;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +10,6 @@ public final class BrokerNode {
 
   /** Returns the address; null without a connection. Never blocks. */
   public static @Nullable InetSocketAddress address(Broker broker) {
-    try {
-      Connection connection = broker.consuming().connection();
-      return new InetSocketAddress(connection.getAddress(), connection.getPort());
-    } catch (BrokerUnavailableException e) {
-      return null;
-    }
+    return broker.consuming().node();
   }
 }

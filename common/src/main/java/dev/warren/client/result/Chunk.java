@@ -1,7 +1,7 @@
 package dev.warren.client.result;
 
 import dev.warren.WarrenException;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -23,7 +23,8 @@ public record Chunk<R>(
   /** Returns a chunk of one item, which travels as the plain task. */
   public static <R> Chunk<R> ofOne(
       List<? extends @Nullable Object> items, PendingResult<R> handle) {
-    return new Chunk<>(items, handle, handle.future().thenApply(Chunk::listOf));
+    // A result may be null, which List.of refuses.
+    return new Chunk<>(items, handle, handle.future().thenApply(Collections::singletonList));
   }
 
   /** Returns a chunk of several items, whose task returns a list of values. */
@@ -51,12 +52,6 @@ public record Chunk<R>(
     return cause instanceof WarrenException known
         ? known
         : new WarrenException("a chunk failed", cause);
-  }
-
-  private static <R> List<R> listOf(R value) {
-    List<R> list = new ArrayList<>(1); // a result may be null, which List.of refuses
-    list.add(value);
-    return list;
   }
 
   public int size() {

@@ -1,10 +1,10 @@
 package dev.warren.client.submit;
 
-import com.rabbitmq.client.Connection;
 import dev.warren.QueueType;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
@@ -69,17 +69,13 @@ public final class ChordQueues {
     }
   }
 
-  private interface Call {
-    void on(Connection connection) throws IOException, TimeoutException;
-  }
-
-  private void attempt(String failed, BooleanSupplier goesOn, Call call)
+  private void attempt(String failed, BooleanSupplier goesOn, BrokerLink.Opener call)
       throws InterruptedException {
     Duration longest = warren.broker().patience(warren.broker().settings().publishTimeout());
     Deadline deadline = Deadline.in(longest);
     while (goesOn.getAsBoolean()) {
       try {
-        call.on(warren.broker().consuming().connection());
+        call.open(warren.broker().consuming().connection());
         return;
       } catch (IOException | TimeoutException | RuntimeException e) {
         if (ChannelErrors.isRefused(e)) {

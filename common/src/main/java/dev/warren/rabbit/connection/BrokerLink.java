@@ -57,7 +57,7 @@ public final class BrokerLink implements AutoCloseable {
   /** Opens a channel with its declarations and consumers, which the link keeps open. */
   @FunctionalInterface
   public interface Opener {
-    /** Runs on the supervisor's thread, on each new connection. */
+    /** If kept open, runs on the supervisor's thread, on each new connection. */
     void open(Connection connection) throws IOException, TimeoutException;
   }
 

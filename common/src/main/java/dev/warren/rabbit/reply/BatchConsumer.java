@@ -73,7 +73,7 @@ public final class BatchConsumer<T> {
 
   private final ConsumerLifecycle lifecycle;
   private final String queue;
-  private final Declaration declaration;
+  private final BrokerLink.Opener declaration;
   private final Function<WireMessage, Read<T>> reader;
   private final UnaryOperator<List<T>> handler;
   private final AtomicLong dropped;
@@ -102,11 +102,6 @@ public final class BatchConsumer<T> {
     }
   }
 
-  /** Declares the queue, on each connection. */
-  public interface Declaration {
-    void declare(Connection connection) throws IOException, TimeoutException;
-  }
-
   /**
    * The items of a message.
    *
@@ -117,6 +112,7 @@ public final class BatchConsumer<T> {
   /**
    * Creates a consumer that is not started.
    *
+   * @param declaration declares the queue, on each connection
    * @param reader never throws
    * @param handler returns the items that it wants again shortly. If it throws, it gets all again
    * @param dropped counts the items that are acknowledged without a handler
@@ -124,7 +120,7 @@ public final class BatchConsumer<T> {
   public BatchConsumer(
       BrokerLink link,
       String queue,
-      Declaration declaration,
+      BrokerLink.Opener declaration,
       Function<WireMessage, Read<T>> reader,
       UnaryOperator<List<T>> handler,
       AtomicLong dropped) {
@@ -173,7 +169,7 @@ public final class BatchConsumer<T> {
   // --- on the link's supervisor ------------------------------------------------------------------
 
   Channel open(Connection connection) throws IOException, TimeoutException {
-    declaration.declare(connection);
+    declaration.open(connection);
     return Channels.open(connection, this::consume);
   }
 

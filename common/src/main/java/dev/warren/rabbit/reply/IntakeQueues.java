@@ -6,6 +6,7 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.IntakeTopology;
@@ -49,9 +50,9 @@ public final class IntakeQueues {
     onTheBroker(connection -> IntakeTopology.claim(connection, intake, store, mayTakeOver));
   }
 
-  private void onTheBroker(BatchConsumer.Declaration declaration) {
+  private void onTheBroker(BrokerLink.Opener declaration) {
     try {
-      declaration.declare(broker.consuming().connection());
+      declaration.open(broker.consuming().connection());
     } catch (IOException | TimeoutException | AlreadyClosedException e) {
       if (ChannelErrors.isRefused(e)) {
         throw new AccessRefusedException(ErrorText.of(e), e);

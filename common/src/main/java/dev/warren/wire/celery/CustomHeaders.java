@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -106,30 +107,25 @@ public final class CustomHeaders {
 
   /**
    * Returns the caller's headers in the options of a signature. A stamp is an option that
-   * "stamped_headers" names.
+   * "stamped_headers" names. A missing option is a missing node.
    */
   public static Map<String, @Nullable Object> of(
-      JsonNode headers, JsonNode stamped, Options options) {
+      JsonNode headers, JsonNode stamped, Function<String, JsonNode> options) {
     Map<String, @Nullable Object> own = new LinkedHashMap<>();
     headers.properties().forEach(header -> own.put(header.getKey(), plain(header.getValue())));
     own.keySet().removeIf(name -> !isOwn(name));
     if (!stamped.isEmpty()) {
       Map<String, @Nullable Object> stamps = new LinkedHashMap<>();
       for (JsonNode name : stamped) {
-        stamps.put(name.asString(""), plain(options.get(name.asString(""))));
+        stamps.put(name.asString(""), plain(options.apply(name.asString(""))));
       }
       own.put(STAMPED_HEADERS, plain(stamped));
       own.put("stamps", stamps);
     }
-    if (options.get("shadow").isString()) { // the name that Celery's tools show for the task
-      own.put("shadow", options.get("shadow").asString());
+    if (options.apply("shadow").isString()) { // the name that Celery's tools show for the task
+      own.put("shadow", options.apply("shadow").asString());
     }
     return own.isEmpty() ? Map.of() : own;
-  }
-
-  /** The options of a signature, by name. A missing option is a missing node. */
-  interface Options {
-    JsonNode get(String name);
   }
 
   /** Converts a value to AMQP's types. */
