@@ -256,15 +256,6 @@ public final class ControlSender implements AutoCloseable {
     return publisher.publish(Topology.CONTROL_EXCHANGE, "", () -> wire.writeControl(request));
   }
 
-  static List<List<String>> batches(Collection<String> ids) {
-    List<String> all = new ArrayList<>(ids);
-    List<List<String>> batches = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += BATCH) {
-      batches.add(all.subList(from, Math.min(all.size(), from + BATCH)));
-    }
-    return batches;
-  }
-
   /** Publishes the remaining messages, for 2 s at most. */
   @Override
   public void close() {

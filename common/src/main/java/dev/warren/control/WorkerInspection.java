@@ -151,7 +151,10 @@ final class WorkerInspection {
   /** Creates questions for tasks of a queue, each small enough for one message. */
   static List<WorkerInspection> of(String queue, List<String> ids) {
     List<WorkerInspection> calls = new ArrayList<>();
-    ControlSender.batches(ids).forEach(batch -> calls.add(new WorkerInspection(queue, batch)));
+    for (int from = 0; from < ids.size(); from += ControlSender.BATCH) {
+      int to = Math.min(ids.size(), from + ControlSender.BATCH);
+      calls.add(new WorkerInspection(queue, ids.subList(from, to)));
+    }
     return calls;
   }
 }

@@ -3,7 +3,7 @@ package dev.warren.wire;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
-import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.Timestamps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,7 +63,7 @@ public final class CallEncoder {
 
   private void waitFor(Signature step) {
     if (step.options().get(ETA) instanceof String text) {
-      Instant eta = Json.timestamp(text);
+      Instant eta = Timestamps.parse(text);
       if (owner.due() == null || eta.isAfter(owner.due())) {
         owner = new Owner(owner.taskId(), owner.isStored(), eta);
       }

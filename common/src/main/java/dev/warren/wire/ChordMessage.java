@@ -6,6 +6,7 @@ import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Decoded.Reason;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.MalformedException;
+import dev.warren.wire.codec.Timestamps;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,7 +109,7 @@ public record ChordMessage(
       if (!Json.isName(queue)) {
         throw bad("it names no queue");
       }
-      Instant until = Json.timestamp(node(kwargs, "until").asString(""));
+      Instant until = Timestamps.parse(node(kwargs, "until").asString(""));
       String listener =
           kwargs.get("listener") == null ? null : node(kwargs, "listener").asString("");
       return Decoded.of(new ChordMessage(callback, queue, parts, until, listener, shape));

@@ -219,7 +219,7 @@ final class ReplyFormat {
 
   private static @Nullable Instant timestamp(JsonNode node) {
     try {
-      return node.isString() ? Json.timestamp(node.asString()) : null;
+      return node.isString() ? Timestamps.parse(node.asString()) : null;
     } catch (DateTimeParseException e) {
       return null; // Celery writes local times without an offset; the reply remains valid
     }

@@ -1,6 +1,7 @@
 package dev.warren.wire;
 
 import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.Timestamps;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -103,7 +104,7 @@ final class SuccessBody {
     }
     String text = text();
     try {
-      return text == null ? null : Json.timestamp(text);
+      return text == null ? null : Timestamps.parse(text);
     } catch (DateTimeParseException e) {
       return null; // like ReplyFormat
     }

@@ -70,7 +70,8 @@ public final class ChordSender<R> {
   public PendingResult<R> start() {
     tasks.begin(handle);
     tasks.follow(handle, false);
-    tasks.feed(this::send, handle.future(), handle::fail);
+    // In the background, because sending may wait for room.
+    tasks.client().feeders().feed(this::send, handle.future(), handle::fail);
     handle
         .future()
         .whenComplete(
@@ -185,7 +186,7 @@ public final class ChordSender<R> {
     Signature signature =
         new Signature(
             call.task().name(), Messages.args(call), call.kwargs(), Map.of(), null, false);
-    Instant until = tasks.now().plus(chord.waitAtMost());
+    Instant until = tasks.client().wire().clock().now().plus(chord.waitAtMost());
     ChordMessage message = new ChordMessage(signature, replies, parts, until);
     callbackSent = true;
     tasks.publish(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.type.TypeFactory;
 
 /**
  * Sends the items of one map or stream in chunks. A chunk is a {@code celery.map} or {@code
@@ -37,9 +38,9 @@ public final class ChunkSender<R> implements ItemSender<R> {
     this.task = task;
     this.star = star;
     this.partial = partial;
-    this.headers = tasks.interceptors().headers(task);
-    this.listType =
-        tasks.mapper().getTypeFactory().constructCollectionType(List.class, task.resultType());
+    this.headers = tasks.client().interceptors().headers(task);
+    TypeFactory types = tasks.client().wire().mapper().getTypeFactory();
+    this.listType = types.constructCollectionType(List.class, task.resultType());
   }
 
   /**

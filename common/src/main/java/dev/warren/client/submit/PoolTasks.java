@@ -14,18 +14,14 @@ import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.WireMessage;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The tasks of one pool: their handles, their messages, and the pool's own processes, if any.
@@ -121,11 +117,6 @@ public final class PoolTasks {
     warren.revoker().revoke(revoked);
   }
 
-  /** Runs a feeder in the background, because a feeder may wait for room. */
-  void feed(Runnable feeder, CompletableFuture<?> done, Consumer<? super WarrenException> end) {
-    warren.feeders().feed(feeder, done, end);
-  }
-
   String replyQueue() {
     return replyQueue.get();
   }
@@ -153,16 +144,8 @@ public final class PoolTasks {
     }
   }
 
-  Interceptors interceptors() {
-    return warren.interceptors();
-  }
-
-  Instant now() {
-    return warren.wire().clock().now();
-  }
-
-  JsonMapper mapper() {
-    return warren.wire().mapper();
+  ClientContext client() {
+    return warren;
   }
 
   public <R> PendingResult<R> handle(

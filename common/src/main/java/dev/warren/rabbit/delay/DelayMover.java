@@ -94,7 +94,7 @@ public final class DelayMover implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
   private final Broker broker;
-  private final BrokerLink.Opener opener = connection -> onUpkeep(() -> open(connection));
+  private final BrokerLink.Opener opener = this::openOnUpkeep;
 
   /** Sends messages on; never waits for the broker. */
   private final ScheduledExecutorService timer = Threads.scheduler("warren-delays");
@@ -226,16 +226,12 @@ public final class DelayMover implements AutoCloseable {
 
   // --- upkeep ------------------------------------------------------------------------------------
 
-  private interface Upkeep {
-    void run() throws IOException, TimeoutException;
-  }
-
-  private void onUpkeep(Upkeep action) {
+  private void openOnUpkeep(Connection connection) {
     try {
       upkeep.execute(
           () -> {
             try {
-              action.run();
+              open(connection);
             } catch (Throwable e) {
               logOnce("Failed to open the delay levels; trying again: " + ErrorText.of(e));
               again();

@@ -158,7 +158,7 @@ public final class ChordReplies implements AutoCloseable {
       return seen;
     } finally {
       if (seen != State.COMPLETE) {
-        requeue();
+        close();
       }
     }
   }
@@ -231,10 +231,6 @@ public final class ChordReplies implements AutoCloseable {
   /** Requeues the replies for the next worker. Blocks for a call. */
   @Override
   public void close() {
-    requeue();
-  }
-
-  private void requeue() {
     Channel open = channel;
     channel = null;
     Channels.abortQuietly(open);

@@ -5,6 +5,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded.Reason;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.MalformedException;
+import dev.warren.wire.codec.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -144,7 +145,7 @@ public record Step(
         return null;
       }
       try {
-        return Json.timestamp(get(name).asString(""));
+        return Timestamps.parse(get(name).asString(""));
       } catch (DateTimeParseException e) {
         throw bad(name, "a timestamp with an offset");
       }

@@ -5,7 +5,6 @@ import dev.warren.Shared;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.codec.Decoded.Reason;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -195,15 +194,6 @@ public final class Json {
         && text.getBytes(StandardCharsets.UTF_8).length <= LONGEST_NAME
         && text.indexOf('\t') < 0
         && OneLine.isClean(text);
-  }
-
-  /**
-   * Parses a timestamp with an offset, as Celery and Java write it.
-   *
-   * @throws java.time.format.DateTimeParseException if the text is not a timestamp
-   */
-  public static Instant timestamp(String text) {
-    return Timestamps.parse(text);
   }
 
   /**
