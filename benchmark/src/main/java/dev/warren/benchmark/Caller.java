@@ -1,5 +1,6 @@
 package dev.warren.benchmark;
 
+import dev.warren.AsyncResult;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,16 @@ interface Caller extends AutoCloseable {
   void call(String queue, Done done) throws Exception;
 
   @Override
-  void close() throws IOException;
+  default void close() throws IOException {}
 
   /** Receives the end of each call. */
   interface Done {
     /** The end. */
     void end(@Nullable Throwable failure);
+
+    /** Ends the call when its handle ends. */
+    default void after(AsyncResult<?> handle) {
+      var unused = handle.toCompletableFuture().whenComplete((value, failure) -> end(failure));
+    }
   }
 }

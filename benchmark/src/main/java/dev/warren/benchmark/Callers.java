@@ -62,7 +62,7 @@ final class Callers {
         });
   }
 
-  private static long[] inThreads(int callers, Callable<LongStream> caller)
+  static long[] inThreads(int callers, Callable<LongStream> caller)
       throws InterruptedException, ExecutionException {
     ExecutorService threads = Executors.newFixedThreadPool(callers);
     try {

@@ -5,14 +5,10 @@ import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 
 /** Calls of an executor by so many threads, each as soon as the one before has ended. */
 final class Calls {
@@ -32,28 +28,15 @@ final class Calls {
   }
 
   /** One round; fails at the first task that does. */
-  Measured round(int threads, Duration time) throws Exception {
-    return Measured.round(List.of(ProcessHandle.current()), () -> count(threads, time));
-  }
-
-  private Measured.Count count(int threads, Duration time) throws Exception {
-    ExecutorService callers = Executors.newFixedThreadPool(threads);
-    try {
-      long began = System.nanoTime();
-      long end = began + time.toNanos();
-      List<Future<Long>> all = new ArrayList<>();
-      Callable<Long> one = () -> callUntil(end);
-      for (int i = 0; i < threads; i++) {
-        all.add(callers.submit(one));
-      }
-      long calls = 0;
-      for (Future<Long> some : all) {
-        calls += some.get();
-      }
-      return Measured.Count.since(began, calls);
-    } finally {
-      callers.shutdownNow();
-    }
+  Rates.Measured round(int threads, Duration time) throws Exception {
+    Processes own = new Processes(List.of(ProcessHandle.current()));
+    double microsBefore = own.liveMicros();
+    long began = System.nanoTime();
+    long end = began + time.toNanos();
+    long[] counts = Callers.inThreads(threads, () -> LongStream.of(callUntil(end)));
+    double seconds = (System.nanoTime() - began) / 1e9;
+    double calls = (double) LongStream.of(counts).sum();
+    return new Rates.Measured(calls / seconds, (own.liveMicros() - microsBefore) / calls);
   }
 
   private long callUntil(long end) {

@@ -28,6 +28,14 @@ record Processes(List<ProcessHandle> roots) {
             .sum();
   }
 
+  /** Returns the processor time of those that still run. Works outside Linux, too. */
+  double liveMicros() {
+    return all().stream()
+        .flatMap(one -> one.info().totalCpuDuration().stream())
+        .mapToDouble(time -> time.toNanos() / 1e3)
+        .sum();
+  }
+
   double compilerMicros() throws IOException {
     return compilers().stream().mapToDouble(thread -> micros(thread, 2)).sum();
   }

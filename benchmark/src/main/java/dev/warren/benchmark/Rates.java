@@ -16,6 +16,9 @@ final class Rates {
   private final Map<String, Callable<Measured>> all = new LinkedHashMap<>();
   private final Map<String, List<Measured>> measured = new LinkedHashMap<>();
 
+  /** One round: its tasks a second, and the processor time for each task. */
+  record Measured(double perSecond, double cpuMicros) {}
+
   Rates(Report report) {
     this.report = report;
   }

@@ -1,6 +1,7 @@
 package dev.warren.benchmark;
 
 import dev.warren.Warren;
+import dev.warren.WorkerPool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ final class ScaleBenchmark {
   /** Tasks without an answer for each slot: one runs, one is at the worker, two wait. */
   private static final int WINDOW_OF_A_SLOT = 4;
 
+  private static final String QUEUE = "bench-scale-";
   private static final List<String> SMALL =
       List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
@@ -49,19 +51,22 @@ final class ScaleBenchmark {
     System.out.println("Logs: " + folder);
     int rounds = arguments.number("rounds", 5);
     Duration time = Duration.ofSeconds(arguments.number("seconds", 10));
-    Map<Integer, Window> windows = new LinkedHashMap<>();
+    Map<Integer, Load> loads = new LinkedHashMap<>();
     try (Warren warren = Warren.connect(arguments.broker())) {
       for (int workers : numbers()) {
-        windows.put(workers, window(warren, workers));
+        loads.put(workers, load(warren, workers));
       }
-      for (Window window : windows.values()) {
-        window.round(Duration.ofSeconds(arguments.number("warm-up", 5)));
+      Duration warmUp = Duration.ofSeconds(arguments.number("warm-up", 5));
+      if (!warmUp.isZero()) {
+        for (Map.Entry<Integer, Load> one : loads.entrySet()) {
+          rate(one.getValue(), one.getKey(), warmUp);
+        }
       }
       Map<Integer, double[]> rates = new LinkedHashMap<>();
       for (int round = 0; round < rounds; round++) {
-        for (Map.Entry<Integer, Window> one : windows.entrySet()) {
+        for (Map.Entry<Integer, Load> one : loads.entrySet()) {
           rates.computeIfAbsent(one.getKey(), workers -> new double[rounds])[round] =
-              one.getValue().round(time).perSecond();
+              rate(one.getValue(), one.getKey(), time);
         }
       }
       started.forEach(Server::mustBeAlive);
@@ -77,16 +82,19 @@ final class ScaleBenchmark {
         .toArray();
   }
 
-  private Window window(Warren warren, int workers) throws IOException {
-    String queue = "bench-scale-" + workers;
-    List<ProcessHandle> processes = new ArrayList<>();
+  private Load load(Warren warren, int workers) throws IOException {
     for (int i = 1; i <= workers; i++) {
-      Server worker = worker(queue, folder.resolve(workers + "-" + i + ".log"));
-      started.add(worker);
-      processes.add(worker.process());
+      started.add(worker(QUEUE + workers, folder.resolve(workers + "-" + i + ".log")));
     }
-    int size = WINDOW_OF_A_SLOT * slots * workers;
-    return new Window(warren.pool(queue), NothingWorker.SLEEP, millis, processes, size);
+    WorkerPool pool = warren.pool(QUEUE + workers);
+    Caller caller = (queue, done) -> done.after(pool.applyAsync(NothingWorker.SLEEP, millis));
+    return new CallLoad(caller, Duration.ofDays(1)); // the first calls wait for the workers' start
+  }
+
+  private double rate(Load load, int workers, Duration time) throws Exception {
+    RemoteClient.Round round =
+        load.round(QUEUE + workers, WINDOW_OF_A_SLOT * slots * workers, time);
+    return (double) round.tasks() / round.seconds();
   }
 
   private Server worker(String queue, Path log) throws IOException {

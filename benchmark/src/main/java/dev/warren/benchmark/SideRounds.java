@@ -165,15 +165,6 @@ final class SideRounds {
 
   /** Of the processes and their descendants. */
   private double[] processorMicros() {
-    return roles.stream().map(Role::processes).mapToDouble(SideRounds::micros).toArray();
-  }
-
-  private static double micros(List<ProcessHandle> of) {
-    return of.stream()
-            .flatMap(one -> Stream.concat(Stream.of(one), one.descendants()))
-            .flatMap(one -> one.info().totalCpuDuration().stream())
-            .mapToLong(Duration::toNanos)
-            .sum()
-        / 1e3;
+    return roles.stream().mapToDouble(role -> new Processes(role.processes).liveMicros()).toArray();
   }
 }

@@ -3,6 +3,7 @@ package dev.warren.benchmark;
 import dev.warren.Calls;
 import dev.warren.TaskApi;
 import dev.warren.TaskName;
+import dev.warren.WorkerPool;
 
 /** Sends the messages of a {@link WarrenCaller}, but records each call from an interface. */
 record TypedCaller(WarrenCaller plain) implements Caller {
@@ -17,12 +18,8 @@ record TypedCaller(WarrenCaller plain) implements Caller {
 
   @Override
   public void call(String queue, Done done) {
-    var unused =
-        plain
-            .pool(queue)
-            .applyAsync(NOTHING.call(nothing -> nothing.ignore(WarrenCaller.ARGUMENT)))
-            .toCompletableFuture()
-            .whenComplete((value, failure) -> done.end(failure));
+    WorkerPool pool = plain.pool(queue);
+    done.after(pool.applyAsync(NOTHING.call(nothing -> nothing.ignore(WarrenCaller.ARGUMENT))));
   }
 
   @Override

@@ -26,10 +26,7 @@ final class WarrenCaller implements Caller {
 
   @Override
   public void call(String queue, Done done) {
-    pool(queue)
-        .applyAsync(NothingWorker.IGNORE, ARGUMENT)
-        .toCompletableFuture()
-        .whenComplete((value, failure) -> done.end(failure));
+    done.after(pool(queue).applyAsync(NothingWorker.IGNORE, ARGUMENT));
   }
 
   /** The pool of a queue; the first call declares the queue. */
