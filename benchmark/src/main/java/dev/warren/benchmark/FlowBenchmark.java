@@ -8,9 +8,6 @@ import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.rabbit.connection.Deadline;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +38,7 @@ final class FlowBenchmark {
   private static final TaskRef<Object> SPAN = TaskRef.of("bench.span", Object.class);
 
   private final Arguments arguments;
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Rest rest;
   private final JdbcTemplate jdbc;
   private final Server engine;
   private final Server worker;
@@ -57,6 +54,7 @@ final class FlowBenchmark {
     this.arguments = arguments;
     this.jdbc = jdbc;
     this.engine = engine;
+    this.rest = new Rest(engine.address());
     this.worker = worker;
     this.tasks = tasks;
   }
@@ -214,13 +212,7 @@ final class FlowBenchmark {
   // --- the engine --------------------------------------------------------------------------------
 
   private void limit(String name, String json) throws Exception {
-    HttpResponse<String> answer =
-        http.send(
-            HttpRequest.newBuilder(URI.create(engine.address() + "/api/v1/limits/" + name))
-                .header("Content-Type", "application/json")
-                .PUT(HttpRequest.BodyPublishers.ofString(json))
-                .build(),
-            HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> answer = rest.send("PUT", "/api/v1/limits/" + name, json);
     if (answer.statusCode() > 201) {
       throw new IllegalStateException(answer.body());
     }

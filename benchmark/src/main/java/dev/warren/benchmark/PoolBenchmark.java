@@ -8,10 +8,6 @@ import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
 import dev.warren.rabbit.connection.Deadline;
 import java.lang.management.ManagementFactory;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -165,35 +161,19 @@ record PoolBenchmark(Arguments arguments, Warren warren) {
 
   private static double overRest(Server engine, int items) throws Exception {
     long began = System.nanoTime();
-    HttpClient http = HttpClient.newHttpClient();
+    Rest rest = new Rest(engine.address());
     String body =
         IntStream.range(0, REST_GROUP)
             .mapToObj(String::valueOf)
             .collect(Collectors.joining(",", "{\"task\":\"bench.nothing\",\"items\":[", "]}"));
     List<String> groups = new ArrayList<>();
     for (int sent = 0; sent < items; sent += REST_GROUP) {
-      HttpRequest post =
-          HttpRequest.newBuilder(URI.create(engine.address() + "/api/v1/groups"))
-              .header("Content-Type", "application/json")
-              .POST(HttpRequest.BodyPublishers.ofString(body))
-              .build();
       groups.add(
-          http.send(post, HttpResponse.BodyHandlers.discarding())
-              .headers()
-              .firstValue("Location")
-              .orElseThrow());
+          rest.send("POST", "/api/v1/groups", body).headers().firstValue("Location").orElseThrow());
     }
     long results = 0;
     for (String group : groups) {
-      HttpRequest get =
-          HttpRequest.newBuilder(URI.create(engine.address() + group + "/results"))
-              .header("Accept", "application/x-ndjson")
-              .build();
-      results +=
-          http.send(get, HttpResponse.BodyHandlers.ofLines())
-              .body()
-              .filter(line -> !line.isBlank())
-              .count();
+      results += rest.countResults(group, line -> !line.isBlank());
     }
     return perSecond(results, began);
   }

@@ -2,10 +2,6 @@ package dev.warren.benchmark;
 
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,11 +76,10 @@ final class Server implements AutoCloseable {
 
   /** Waits until it answers a path, in whatever way. */
   Server awaitAnswer(String path) throws InterruptedException {
-    HttpClient http = HttpClient.newHttpClient();
-    HttpRequest request = HttpRequest.newBuilder(URI.create(address + path)).build();
+    Rest rest = new Rest(address);
     for (long n = 0; n < START_SECONDS * 10; n++) {
       try {
-        http.send(request, BodyHandlers.discarding());
+        rest.get(path);
         return this;
       } catch (IOException e) {
         if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
