@@ -2,7 +2,6 @@ package dev.warren.benchmark;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.ConfirmListener;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import java.io.IOException;
@@ -74,24 +73,13 @@ final class RawRelay {
     in.basicQos(PREFETCH);
     Acknowledgements acknowledgements = new Acknowledgements(in);
     ConcurrentNavigableMap<Long, Long> unconfirmed = new ConcurrentSkipListMap<>();
-    out.addConfirmListener(
-        new ConfirmListener() {
-          @Override
-          public void handleAck(long sequence, boolean multiple) throws IOException {
-            var upTo =
-                multiple
-                    ? unconfirmed.headMap(sequence, true)
-                    : unconfirmed.subMap(sequence, true, sequence, true);
-            for (var one = upTo.pollFirstEntry(); one != null; one = upTo.pollFirstEntry()) {
-              Map.Entry<Long, Long> next = unconfirmed.firstEntry();
-              acknowledgements.add(one.getValue(), next == null ? null : next.getValue());
-            }
-          }
-
-          @Override
-          public void handleNack(long sequence, boolean multiple) {
-            throw new IllegalStateException("the broker refused a reply");
-          }
+    onConfirm(
+        out,
+        "reply",
+        unconfirmed,
+        tag -> {
+          Map.Entry<Long, Long> next = unconfirmed.firstEntry();
+          acknowledgements.add(tag, next == null ? null : next.getValue());
         });
     in.basicConsume(
         queue,
@@ -171,24 +159,7 @@ final class RawRelay {
       publishing = connect(broker);
       out = publishing.createChannel();
       out.confirmSelect();
-      out.addConfirmListener(
-          new ConfirmListener() {
-            @Override
-            public void handleAck(long sequence, boolean multiple) {
-              var upTo =
-                  multiple
-                      ? unconfirmed.headMap(sequence, true)
-                      : unconfirmed.subMap(sequence, true, sequence, true);
-              for (var one = upTo.pollFirstEntry(); one != null; one = upTo.pollFirstEntry()) {
-                one.getValue().step();
-              }
-            }
-
-            @Override
-            public void handleNack(long sequence, boolean multiple) {
-              throw new IllegalStateException("the broker refused a task");
-            }
-          });
+      onConfirm(out, "task", unconfirmed, Call::step);
       Channel in = consuming.createChannel();
       in.queueDeclare(replies, true, false, true, Map.of("x-queue-type", "classic"));
       Acknowledgements acknowledgements = new Acknowledgements(in);
@@ -220,6 +191,25 @@ final class RawRelay {
       publishing.close();
       consuming.close();
     }
+  }
+
+  private interface Confirmed<T> {
+    void accept(T message) throws IOException;
+  }
+
+  /** Removes each message that the broker confirms, and passes it on. */
+  private static <T> void onConfirm(
+      Channel out, String what, ConcurrentNavigableMap<Long, T> unconfirmed, Confirmed<T> each) {
+    out.addConfirmListener(
+        (sequence, multiple) -> {
+          var upTo = unconfirmed.subMap(multiple ? 0 : sequence, true, sequence, true);
+          for (var one = upTo.pollFirstEntry(); one != null; one = upTo.pollFirstEntry()) {
+            each.accept(one.getValue());
+          }
+        },
+        (sequence, multiple) -> {
+          throw new IllegalStateException("the broker refused a " + what);
+        });
   }
 
   private static BasicProperties properties(String id, @Nullable String replyTo) {
