@@ -48,7 +48,9 @@ final class DurableBenchmark {
       for (String part : parts) {
         switch (part) {
           case "resume" ->
-              measure(
+              SideTable.measure(
+                  arguments,
+                  report,
                   "p50 is from a signal to the result of a task that has recorded steps",
                   Stream.of(0, 100, 1000)
                       .map(steps -> stack.side(steps + " steps", DurableLoad.RESUME + steps))
@@ -124,7 +126,8 @@ final class DurableBenchmark {
       Duration warmUp = Duration.ofSeconds(arguments.number("warm-up", 30));
       sides.get(0).warmUp(callers, warmUp.multipliedBy(2)); // its JVMs are new
       sides.get(1).warmUp(callers, warmUp.dividedBy(4));
-      measure("ordinary stored tasks, " + callers + " callers", sides, callers);
+      SideTable.measure(
+          arguments, report, "ordinary stored tasks, " + callers + " callers", sides, callers);
     }
   }
 
@@ -135,9 +138,5 @@ final class DurableBenchmark {
     } catch (IOException e) {
       return -1;
     }
-  }
-
-  private void measure(String what, List<SideRounds> sides, int size) throws Exception {
-    SideTable.measure(arguments, report, what, sides, size);
   }
 }

@@ -110,20 +110,15 @@ final class SideRounds {
    * @param what is measured
    * @param unit of the rates
    * @param begin of the line, up to the columns of this class
-   * @param limit which has taken turns with this side; null if it was not measured
+   * @param limit which has taken turns with this side
    */
   void print(
-      Report report,
-      Report.Turns turns,
-      String what,
-      String unit,
-      String begin,
-      @Nullable SideRounds limit) {
+      Report report, Report.Turns turns, String what, String unit, String begin, SideRounds limit) {
     Report.Figures rate = turns.figures(rates);
     Report.Figures median = turns.figures(medians);
     Report.Figures high = turns.figures(slow);
-    double @Nullable [] rateRatios = limit == null ? null : rate.of(turns.figures(limit.rates));
-    double @Nullable [] ratios = limit == null ? null : median.of(turns.figures(limit.medians));
+    double[] rateRatios = rate.of(turns.figures(limit.rates));
+    double[] ratios = median.of(turns.figures(limit.medians));
     report.add(what, title, unit, rate, rateRatios);
     report.add(what, title, "p50 ms", median, ratios);
     report.add(what, title, "p99 ms", high, null);
@@ -146,20 +141,14 @@ final class SideRounds {
         ratio(ratios),
         number("%.1f", high.median()),
         cpu,
-        ratio(
-            limit == null
-                ? null
-                : turns.figures(limit.allMicros()).of(turns.figures(allMicros()))));
+        ratio(turns.figures(limit.allMicros()).of(turns.figures(allMicros()))));
   }
 
   private static String number(String format, double value) {
     return Double.isNaN(value) ? "-" : format.formatted(value);
   }
 
-  private static String ratio(double @Nullable [] ratios) {
-    if (ratios == null) {
-      return "not in this run";
-    }
+  private static String ratio(double[] ratios) {
     return Double.isNaN(Report.median(ratios)) ? "-" : Report.spread("%.2f", ratios);
   }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -119,7 +120,7 @@ final class ThroughputBenchmark {
         arguments, sides.values().stream().map(side -> new SideTable.Sized(side, window)).toList());
     workers.mustBeAlive();
     Report.Turns turns = new Report.Turns();
-    SideRounds limit = sides.get(limit());
+    SideRounds limit = Objects.requireNonNull(sides.get(limit()));
     String what = type + ", window " + window;
     for (SideRounds side : sides.values()) {
       side.print(report, turns, what, "tasks/s", "| " + window + " ", limit);
