@@ -3,8 +3,10 @@ package dev.warren.cli.api;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.Installation;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
@@ -65,12 +67,12 @@ public final class Api {
 
   /** Reads a resource as soon as it is final, or after {@code wait}. */
   public Answer get(String path, Duration wait) {
-    return call("GET", path + "?wait=" + wait.toMillis() + "ms", timeout.plus(wait));
+    return call("GET", path + "?wait=" + wait.toMillis() + "ms", timeout.plus(wait), null);
   }
 
   /** Sends a request without a body that may be repeated, such as a cancellation. */
   public Answer send(String method, String path) {
-    return call(method, path, timeout);
+    return call(method, path, timeout, null);
   }
 
   /** Sends a request with a body that may be repeated, such as a pause. */
@@ -104,16 +106,12 @@ public final class Api {
   }
 
   /** Opens a stream of lines: events or results. The caller closes it. */
-  public InputStream stream(String path, String accept) throws IOException {
+  public BufferedReader stream(String path, String accept) throws IOException {
     Response response = exchange("GET", path, timeout, Map.of("Accept", accept), null);
     if (response.status() != HttpURLConnection.HTTP_OK) {
       throw Problems.of(response.status(), response.text());
     }
-    return response.body();
-  }
-
-  private Answer call(String method, String path, Duration limit) {
-    return call(method, path, limit, null);
+    return new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8));
   }
 
   private Answer call(String method, String path, Duration limit, @Nullable Body body) {

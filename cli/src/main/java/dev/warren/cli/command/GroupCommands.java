@@ -10,8 +10,6 @@ import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Format;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,10 +147,7 @@ public final class GroupCommands {
       String group = "groups/" + Api.encoded(id);
       long next = from;
       try (BufferedReader lines =
-          new BufferedReader(
-              new InputStreamReader(
-                  api().stream(group + "/results?from=" + from, "application/x-ndjson"),
-                  StandardCharsets.UTF_8))) {
+          api().stream(group + "/results?from=" + from, "application/x-ndjson")) {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
           if (!line.isBlank()) {
             results.accept(line);

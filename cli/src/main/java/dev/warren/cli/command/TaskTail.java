@@ -8,8 +8,6 @@ import dev.warren.cli.output.Output;
 import dev.warren.cli.output.SafeText;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,10 +34,8 @@ final class TaskTail extends IdCommand {
     String path = ShortId.path(api(), id);
     long lastAnswer = System.nanoTime();
     while (true) {
-      try (BufferedReader events =
-          new BufferedReader(
-              new InputStreamReader(
-                  api().stream(path + "/events", "text/event-stream"), StandardCharsets.UTF_8))) {
+      try (BufferedReader events = api().stream(path + "/events", "text/event-stream")) {
+
         for (String line = events.readLine(); line != null; line = events.readLine()) {
           lastAnswer = System.nanoTime();
           if (line.startsWith(DATA)) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A running stack: broker, producer and workers. They stop in the reverse of this order. */
@@ -339,14 +340,7 @@ final class Stack {
   }
 
   private static List<StackProcess> processes(List<Service> services) {
-    List<StackProcess> processes = new ArrayList<>();
-    for (Service service : services) {
-      StackProcess process = service.process();
-      if (process != null) {
-        processes.add(process);
-      }
-    }
-    return processes;
+    return services.stream().flatMap(service -> Stream.ofNullable(service.process())).toList();
   }
 
   private static long seconds() {
