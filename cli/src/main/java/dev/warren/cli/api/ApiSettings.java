@@ -1,7 +1,6 @@
 package dev.warren.cli.api;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.input.TextInput;
 import java.io.IOException;
 import java.io.Reader;
@@ -61,7 +60,7 @@ public record ApiSettings(URI url, @Nullable String token) {
       }
     }
     if (keys.isEmpty() && !name.equals("default")) {
-      throw usage("there is no profile '" + name + "' in " + file(environment));
+      throw CliException.usage("there is no profile '" + name + "' in " + file(environment));
     }
     String found =
         first(
@@ -91,7 +90,7 @@ public record ApiSettings(URI url, @Nullable String token) {
     } catch (IllegalArgumentException e) {
       // reported below
     }
-    throw usage("'" + url + "' is not a URL such as " + DEFAULT_URL);
+    throw CliException.usage("'" + url + "' is not a URL such as " + DEFAULT_URL);
   }
 
   private static @Nullable String token(
@@ -114,7 +113,7 @@ public record ApiSettings(URI url, @Nullable String token) {
         .map(String::strip)
         .filter(line -> !line.isEmpty())
         .findFirst()
-        .orElseThrow(() -> usage("there is no token in " + file));
+        .orElseThrow(() -> CliException.usage("there is no token in " + file));
   }
 
   private static Properties profiles(Map<String, String> environment) {
@@ -125,7 +124,7 @@ public record ApiSettings(URI url, @Nullable String token) {
       try (Reader reader = new StringReader(TextInput.ofSettings(file))) {
         profiles.load(reader);
       } catch (IOException | IllegalArgumentException e) {
-        throw usage("cannot read " + file + ": " + e.getMessage());
+        throw CliException.usage("cannot read " + file + ": " + e.getMessage());
       }
     }
     return profiles;
@@ -147,10 +146,10 @@ public record ApiSettings(URI url, @Nullable String token) {
                   p ->
                       p == PosixFilePermission.OTHERS_READ
                           || p == PosixFilePermission.GROUP_READ)) {
-        throw usage("others can read " + file + "; run: chmod 600 '" + file + "'");
+        throw CliException.usage("others can read " + file + "; run: chmod 600 '" + file + "'");
       }
     } catch (IOException e) {
-      throw usage("cannot read " + file + ": " + e.getMessage());
+      throw CliException.usage("cannot read " + file + ": " + e.getMessage());
     }
   }
 
@@ -169,9 +168,5 @@ public record ApiSettings(URI url, @Nullable String token) {
       }
     }
     throw new IllegalStateException(Objects.toString(values));
-  }
-
-  private static CliException usage(String message) {
-    return new CliException(ExitCode.USAGE, message);
   }
 }

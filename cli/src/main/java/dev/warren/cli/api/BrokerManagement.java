@@ -1,7 +1,6 @@
 package dev.warren.cli.api;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,7 +38,7 @@ public final class BrokerManagement {
               .build()
               .send(request(URI.create(address), timeout), HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() != 200) {
-        throw failure(
+        throw CliException.failure(
             "the broker's management API answers "
                 + answer.statusCode()
                 + "; "
@@ -48,13 +47,13 @@ public final class BrokerManagement {
       }
       return JsonMapper.shared().readTree(answer.body());
     } catch (IllegalArgumentException e) { // its message would show the password
-      throw failure(FORM);
+      throw CliException.failure(FORM);
     } catch (IOException | JacksonException e) {
-      throw failure(
+      throw CliException.failure(
           "failed to read the broker's policies (" + e.getClass().getSimpleName() + "); " + FORM);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw failure("interrupted while reading the broker's policies");
+      throw CliException.failure("interrupted while reading the broker's policies");
     }
   }
 
@@ -73,9 +72,5 @@ public final class BrokerManagement {
         .header("Authorization", "Basic " + login)
         .timeout(timeout)
         .build();
-  }
-
-  private static CliException failure(String message) {
-    return new CliException(ExitCode.FAILED, message);
   }
 }

@@ -41,4 +41,14 @@ public final class CliException extends RuntimeException {
       throw new CliException(ExitCode.USAGE, message);
     }
   }
+
+  /** Returns the exception for a wrong argument or setting. */
+  public static CliException usage(String message) {
+    return new CliException(ExitCode.USAGE, message);
+  }
+
+  /** Returns the exception for a command that has failed. */
+  public static CliException failure(String message) {
+    return new CliException(ExitCode.FAILED, message);
+  }
 }

@@ -1,5 +1,6 @@
 package dev.warren.cli.up;
 
+import dev.warren.cli.exit.CliException;
 import dev.warren.cli.up.StackProcess.Launch;
 import java.io.File;
 import java.io.IOException;
@@ -239,5 +240,14 @@ final class Applications {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** Returns the words that follow {@code --}, and refuses one that is no setting. */
+  static List<String> requireSettings(List<String> words) {
+    for (String word : words) {
+      CliException.refuseIf(
+          !word.matches("--[^=]+=.*"), "'" + word + "' is no setting such as --NAME=VALUE");
+    }
+    return words;
   }
 }

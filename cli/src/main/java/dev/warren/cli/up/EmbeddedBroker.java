@@ -1,6 +1,5 @@
 package dev.warren.cli.up;
 
-import java.util.List;
 
 /** No RabbitMQ: broker, producer and worker are one process, which no other process can join. */
 final class EmbeddedBroker implements StackBroker {
@@ -15,11 +14,6 @@ final class EmbeddedBroker implements StackBroker {
   static String howToGetRabbit() {
     return Machine.howToInstall("RabbitMQ", "rabbitmq-server", "rabbitmq")
         + ". Or start Docker, or name a RabbitMQ that runs: --broker amqp://user:password@host:5672";
-  }
-
-  @Override
-  public List<Service> prepare() {
-    return List.of();
   }
 
   @Override

@@ -1,12 +1,10 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,12 +46,13 @@ final class GivenBroker implements StackBroker {
    */
   static String normalized(String given) {
     if (given.equals(EmbeddedBroker.URI)) {
-      throw usage(
+      throw CliException.usage(
           "that stack is embedded, and no other process can reach its broker: start it with RabbitMQ");
     }
     String uri = given.contains("://") ? given : "amqp://" + given;
     if (!uri.matches("amqps?://.+")) {
-      throw usage("--broker must be a URI such as amqp://user:password@host:5672/vhost");
+      throw CliException.usage(
+          "--broker must be a URI such as amqp://user:password@host:5672/vhost");
     }
     return uri.replaceAll("/(%2[Ff])?(?=,|$)", "");
   }
@@ -61,47 +60,35 @@ final class GivenBroker implements StackBroker {
   private void requireAnswer() {
     Matcher address = ADDRESS.matcher(uri);
     if (!address.matches()) {
-      throw usage("--broker must be a URI such as amqp://user:password@host:5672/vhost");
+      throw CliException.usage(
+          "--broker must be a URI such as amqp://user:password@host:5672/vhost");
     }
     String host = address.group(2).replaceAll("[\\[\\]]", "");
     int standard = address.group(1).equals("amqps") ? 5671 : 5672;
     int port = address.group(3) == null ? standard : Integer.parseInt(address.group(3));
     if (port < 1 || port > 65_535) {
-      throw usage("the port of --broker must be from 1 to 65535: " + port);
+      throw CliException.usage("the port of --broker must be from 1 to 65535: " + port);
     }
     InetSocketAddress where = new InetSocketAddress(host, port);
     if (where.isUnresolved()) {
-      throw failure("there is no host " + host + ", as far as this machine knows");
+      throw CliException.failure("there is no host " + host + ", as far as this machine knows");
     }
     try (Socket socket = new Socket()) {
       socket.connect(where, CONNECT_MILLIS);
       log.say("using the broker at %s:%d", host, port);
     } catch (SocketTimeoutException e) {
-      throw failure(
+      throw CliException.failure(
           "no answer from %s:%d within 10 s. Does a firewall let this machine through?"
               .formatted(host, port));
     } catch (IOException e) {
-      throw failure(
+      throw CliException.failure(
           "no broker answers at %s:%d (%s). Is RabbitMQ running there?"
               .formatted(host, port, e.getMessage()));
     }
   }
 
   @Override
-  public List<Service> prepare() {
-    return List.of();
-  }
-
-  @Override
   public String uri() {
     return uri;
-  }
-
-  private static CliException usage(String message) {
-    return new CliException(ExitCode.USAGE, message);
-  }
-
-  private static CliException failure(String message) {
-    return new CliException(ExitCode.FAILED, message);
   }
 }

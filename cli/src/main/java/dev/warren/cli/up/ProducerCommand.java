@@ -108,13 +108,7 @@ public final class ProducerCommand implements Callable<Integer> {
       command.addAll(List.of(jvmOptions.strip().split("\\s+", -1)));
     }
     command.addAll(List.of("-jar", code.producer().toString()));
-    for (String setting : settings) {
-      if (!setting.matches("--[^=]+=.*")) {
-        throw new CliException(
-            ExitCode.USAGE, "'" + setting + "' is no setting such as --NAME=VALUE");
-      }
-      command.add(setting);
-    }
+    command.addAll(Applications.requireSettings(settings));
     return command;
   }
 

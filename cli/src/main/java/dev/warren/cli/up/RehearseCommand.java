@@ -139,13 +139,7 @@ public final class RehearseCommand implements Callable<Integer> {
 
   private ProcessBuilder application() {
     List<String> command = new ArrayList<>(List.of(Machine.java(), "-jar", jar.toString()));
-    for (String setting : settings) {
-      if (!setting.matches("--[^=]+=.*")) {
-        throw new CliException(
-            ExitCode.USAGE, "'" + setting + "' is no setting such as --NAME=VALUE");
-      }
-      command.add(setting);
-    }
+    command.addAll(Applications.requireSettings(settings));
     command.add("--warren.worker.rehearse=only");
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     // The running release may have the application's ports.

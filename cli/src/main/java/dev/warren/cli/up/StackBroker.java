@@ -14,7 +14,9 @@ interface StackBroker {
   /**
    * Prepares the broker's files. Returns the processes to start, in this order; none if it runs.
    */
-  List<Service> prepare() throws IOException;
+  default List<Service> prepare() throws IOException {
+    return List.of();
+  }
 
   /** Returns the URI for clients on this machine, with account and password. */
   String uri();

@@ -1,7 +1,6 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -115,7 +114,7 @@ final class UpOptions {
     require("--management-port", managementPort, 0, LAST_PORT);
     require("--amqp-port", amqpPort, 0, LAST_PORT);
     if (isEmbedded && optionOfRabbit() != null) {
-      throw usage(
+      throw CliException.usage(
           optionOfRabbit() + " needs RabbitMQ, and --embedded has none: remove one of them");
     }
     if (!isEmbedded && (broker == null || broker.isBlank())) {
@@ -123,7 +122,7 @@ final class UpOptions {
     }
     broker = broker == null || broker.isBlank() ? null : broker.strip();
     if (broker != null && amqpPort != 0) {
-      throw usage(
+      throw CliException.usage(
           "--amqp-port is for a broker that up starts, but --broker or WARREN_BROKER names one");
     }
     String length =
@@ -156,18 +155,16 @@ final class UpOptions {
 
   private static int number(String text) {
     if (!text.matches("\\d{1,9}")) {
-      throw usage("--max-length must be a number of tasks, or " + AS_IS + ": '" + text + "'");
+      throw CliException.usage(
+          "--max-length must be a number of tasks, or " + AS_IS + ": '" + text + "'");
     }
     return Integer.parseInt(text);
   }
 
   private static void require(String option, int value, int least, int most) {
     if (value < least || value > most) {
-      throw usage("%s must be from %d to %d: %d".formatted(option, least, most, value));
+      throw CliException.usage(
+          "%s must be from %d to %d: %d".formatted(option, least, most, value));
     }
-  }
-
-  private static CliException usage(String message) {
-    return new CliException(ExitCode.USAGE, message);
   }
 }
