@@ -1,6 +1,5 @@
 package dev.warren.cli.up;
 
-
 /** No RabbitMQ: broker, producer and worker are one process, which no other process can join. */
 final class EmbeddedBroker implements StackBroker {
 
