@@ -3,7 +3,6 @@ package dev.warren.worker;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 
@@ -92,53 +91,37 @@ public record CeleryProperties(
 
   /** Returns these settings with another {@link #timeZone()}. */
   public CeleryProperties withTimeZone(ZoneId value) {
-    return with(draft -> draft.timeZone = value);
+    return new CeleryProperties(
+        value, inheritPriority, exceptions, delayedDelivery, sharedQueues, results);
   }
 
   /** Returns these settings with another {@link #inheritPriority()}. */
   public CeleryProperties withInheritPriority(boolean value) {
-    return with(draft -> draft.inheritPriority = value);
+    return new CeleryProperties(
+        timeZone, value, exceptions, delayedDelivery, sharedQueues, results);
   }
 
   /** Returns these settings with another {@link #exceptions()}. */
   public CeleryProperties withExceptions(Map<String, String> value) {
-    return with(draft -> draft.exceptions = value);
+    return new CeleryProperties(
+        timeZone, inheritPriority, value, delayedDelivery, sharedQueues, results);
   }
 
   /** Returns these settings with another {@link #delayedDelivery()}. */
   public CeleryProperties withDelayedDelivery(@Nullable String value) {
-    return with(draft -> draft.delayedDelivery = value);
+    return new CeleryProperties(
+        timeZone, inheritPriority, exceptions, value, sharedQueues, results);
   }
 
   /** Returns these settings with another {@link #sharedQueues()}. */
   public CeleryProperties withSharedQueues(List<String> value) {
-    return with(draft -> draft.sharedQueues = value);
+    return new CeleryProperties(
+        timeZone, inheritPriority, exceptions, delayedDelivery, value, results);
   }
 
   /** Returns these settings with other {@link #results()}. */
   public CeleryProperties withResults(Results value) {
-    return with(draft -> draft.results = value);
-  }
-
-  private CeleryProperties with(Consumer<Draft> change) {
-    Draft draft = new Draft();
-    change.accept(draft);
     return new CeleryProperties(
-        draft.timeZone,
-        draft.inheritPriority,
-        draft.exceptions,
-        draft.delayedDelivery,
-        draft.sharedQueues,
-        draft.results);
-  }
-
-  /** A copy of these settings that one value is changed in. */
-  private final class Draft {
-    ZoneId timeZone = timeZone();
-    Boolean inheritPriority = inheritPriority();
-    Map<String, String> exceptions = exceptions();
-    @Nullable String delayedDelivery = delayedDelivery();
-    List<String> sharedQueues = sharedQueues();
-    Results results = results();
+        timeZone, inheritPriority, exceptions, delayedDelivery, sharedQueues, value);
   }
 }

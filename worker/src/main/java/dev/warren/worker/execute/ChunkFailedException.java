@@ -13,22 +13,13 @@ final class ChunkFailedException extends Exception {
 
   /**
    * @param failure the exception that the item threw
+   * @param isBetweenItems whether the chunk was asked to end before its next item began
    */
-  ChunkFailedException(Throwable failure, List<@Nullable Object> values) {
-    this(failure, values, false);
-  }
-
-  private ChunkFailedException(
-      Throwable failure, List<@Nullable Object> values, boolean isBetweenItems) {
+  ChunkFailedException(Throwable failure, List<@Nullable Object> values, boolean isBetweenItems) {
     super(null, failure, false, false);
     this.isBetweenItems = isBetweenItems;
     this.failure = failure;
     this.values = values;
-  }
-
-  /** Returns the exception of a chunk that was asked to end before its next item began. */
-  static ChunkFailedException betweenItems(List<@Nullable Object> values) {
-    return new ChunkFailedException(new InterruptedException(), values, true);
   }
 
   boolean isBetweenItems() {

@@ -51,11 +51,6 @@ public record DeclaredTask(
 
   private static final Logger log = LoggerFactory.getLogger(DeclaredTask.class);
 
-  public DeclaredTask(
-      Method method, List<String> names, @Nullable Task annotation, Calls.@Nullable Declared api) {
-    this(method, names, annotation, api, null);
-  }
-
   /**
    * Returns the tasks of a class.
    *
@@ -72,7 +67,8 @@ public record DeclaredTask(
           List<String> own = List.of(task.value());
           tasks.put(
               method,
-              new DeclaredTask(method, single == null ? own : names(single, own), task, single));
+              new DeclaredTask(
+                  method, single == null ? own : names(single, own), task, single, null));
         });
     durable.forEach(
         (method, its) -> {

@@ -106,7 +106,7 @@ final class MapTask implements TaskHandler {
     while (results.size() < items.size()) {
       // An item may leave an interrupt of its own behind, or swallow that of a cancellation.
       if (itemsContext.takeInterrupt() || (isStored && itemsContext.isGivenUp())) {
-        throw ChunkFailedException.betweenItems(results);
+        throw new ChunkFailedException(new InterruptedException(), results, true);
       }
       itemsContext.beginItem(results.size());
       try {
@@ -135,7 +135,7 @@ final class MapTask implements TaskHandler {
       } catch (UnknownTaskException e) {
         throw e;
       } catch (Throwable e) {
-        throw new ChunkFailedException(e, results);
+        throw new ChunkFailedException(e, results, false);
       } finally {
         clean.restore();
       }

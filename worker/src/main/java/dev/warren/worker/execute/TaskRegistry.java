@@ -114,20 +114,14 @@ public final class TaskRegistry {
 
   /** As below, without rules. */
   public void register(String name, Object bean, Method method) {
-    register(name, bean, method, TaskRules.NONE);
+    register(name, BeanMethod.of(bean, method), TaskRules.NONE);
   }
 
   /**
-   * Registers a method.
+   * Registers a method of a bean that may have a proxy.
    *
-   * @param bean the object to call it on
    * @throws ConfigurationException if the name is taken, or the method cannot be a task
    */
-  public void register(String name, Object bean, Method method, TaskRules itsRules) {
-    register(name, BeanMethod.of(bean, method), itsRules);
-  }
-
-  /** As above, for a bean that may have a proxy. */
   public void register(String name, BeanMethod method, TaskRules itsRules) {
     if (name.isBlank() || name.startsWith("celery.")) {
       throw new ConfigurationException(

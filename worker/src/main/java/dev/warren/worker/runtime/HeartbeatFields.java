@@ -116,31 +116,19 @@ public final class HeartbeatFields {
     Map<String, Long> held = count(consume.unsettled().unsettled());
     Map<String, Long> renewed = count(consume.renewals().renewed());
     Map<String, Object> queues = new LinkedHashMap<>();
-    consume.queues().all().stream()
-        .limit(MOST_QUEUES)
-        .forEach(
-            queue ->
-                queues.put(
-                    queue.name(),
-                    queue(queue, running, held, renewed, tasks.totals().of(queue.name()))));
+    for (ConsumedQueue queue : consume.queues().all().stream().limit(MOST_QUEUES).toList()) {
+      Totals totals = tasks.totals().of(queue.name());
+      Map<String, Object> fields = new LinkedHashMap<>();
+      fields.put("weight", queue.weight());
+      fields.put("running", running.getOrDefault(queue.name(), 0L));
+      fields.put("held", held.getOrDefault(queue.name(), 0L));
+      fields.put("renewed", renewed.getOrDefault(queue.name(), 0L));
+      fields.put("finished", totals.finished());
+      fields.put("handled", signs.countHandled(queue.name()));
+      fields.put("seconds", totals.runTime().toMillis() / MILLIS);
+      queues.put(queue.name(), fields);
+    }
     return queues;
-  }
-
-  private Map<String, Object> queue(
-      ConsumedQueue queue,
-      Map<String, Long> running,
-      Map<String, Long> held,
-      Map<String, Long> renewed,
-      Totals totals) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("weight", queue.weight());
-    fields.put("running", running.getOrDefault(queue.name(), 0L));
-    fields.put("held", held.getOrDefault(queue.name(), 0L));
-    fields.put("renewed", renewed.getOrDefault(queue.name(), 0L));
-    fields.put("finished", totals.finished());
-    fields.put("handled", signs.countHandled(queue.name()));
-    fields.put("seconds", totals.runTime().toMillis() / MILLIS);
-    return fields;
   }
 
   private static Map<String, Long> count(Collection<Delivery> deliveries) {

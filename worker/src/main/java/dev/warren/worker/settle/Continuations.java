@@ -103,7 +103,7 @@ public final class Continuations {
             ? CompletableFuture.completedFuture(null)
             : chordQueues
                 .declare(chord, delivery.queue())
-                .thenCompose(done -> replies.endInChord(delivery, chord, task, report));
+                .thenCompose(done -> replies.sendFinal(delivery, chord, task, report, false));
     return counted.thenCompose(done -> replies.end(delivery, task, report));
   }
 

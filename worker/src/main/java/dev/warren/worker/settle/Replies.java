@@ -145,8 +145,8 @@ public final class Replies {
         : sendFinal(delivery, replyTo, task, report, task.bundledReplies());
   }
 
-  /** Sends a failure in place of a reply that the broker refuses as too large. */
-  private CompletableFuture<Void> sendFinal(
+  /** Sends a final reply, or a failure in its place if the broker refuses it as too large. */
+  CompletableFuture<Void> sendFinal(
       Delivery delivery, String replyTo, TaskMessage task, TaskReport report, boolean withOthers) {
     WireMessage message = message(delivery, task, report, clock.instant());
     return ReplySending.start(
@@ -174,12 +174,6 @@ public final class Replies {
         new ReplyMessage(
             id, report.status(), null, report.error(), worker, 0, null, clock.instant());
     return send(delivery, replyTo, id, encode(reply, id));
-  }
-
-  /** Sends the final reply of a task to the queue of its chord. Completes as {@link #end} does. */
-  CompletableFuture<Void> endInChord(
-      Delivery delivery, String queue, TaskMessage task, TaskReport report) {
-    return sendFinal(delivery, queue, task, report, false);
   }
 
   /** Forwards a task's reply to another reply queue. Completes as {@link #end} does. */

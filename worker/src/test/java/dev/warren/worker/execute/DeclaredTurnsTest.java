@@ -36,7 +36,7 @@ class DeclaredTurnsTest {
   void aWrongKeyOrLimitStopsTheStart(String name, String cause) throws Exception {
     Method method = Wrong.class.getMethod(name, String.class);
     DeclaredTask task =
-        new DeclaredTask(method, List.of(name), method.getAnnotation(Task.class), null);
+        new DeclaredTask(method, List.of(name), method.getAnnotation(Task.class), null, null);
 
     assertThatThrownBy(
             () ->
@@ -53,7 +53,7 @@ class DeclaredTurnsTest {
     wire.payloads().add(new AesGcmCodec("k1", Map.of("k1", "A".repeat(43) + "=")));
     Method method = Keyed.class.getMethod("sync", String.class);
 
-    new DeclaredTask(method, List.of("sync"), method.getAnnotation(Task.class), null)
+    new DeclaredTask(method, List.of("sync"), method.getAnnotation(Task.class), null, null)
         .register(new TaskRegistry(wire), BeanMethod.of(new Keyed(), method));
 
     assertThat(output.getAll()).contains("the key 'tenant' of task sync", "@TaskKey");

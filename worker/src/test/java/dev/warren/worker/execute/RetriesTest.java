@@ -118,8 +118,7 @@ class RetriesTest {
     RetryPolicy rules = new RetryPolicy(2, SHORT, SHORT, 0, on, notOn);
     registry.register(
         name,
-        new Tasks(),
-        Tasks.class.getMethod(name, parameters),
+        BeanMethod.of(new Tasks(), Tasks.class.getMethod(name, parameters)),
         new TaskRules(Isolation.DEFAULT, null, null, rules, null));
   }
 
