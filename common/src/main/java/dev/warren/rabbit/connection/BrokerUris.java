@@ -170,9 +170,9 @@ public record BrokerUris(
       return text;
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (int i = 0; i < text.length(); i++) {
+    for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
       if (text.charAt(i) != '%') {
-        bytes.writeBytes(text.substring(i, i + 1).getBytes(StandardCharsets.UTF_8));
+        bytes.writeBytes(Character.toString(text.codePointAt(i)).getBytes(StandardCharsets.UTF_8));
         continue;
       }
       String hex = text.substring(i + 1, Math.min(text.length(), i + 3));

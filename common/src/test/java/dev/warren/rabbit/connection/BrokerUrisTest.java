@@ -42,6 +42,11 @@ class BrokerUrisTest {
   }
 
   @Test
+  void anEmojiBesideAnEscapeStaysWhole() {
+    assertThat(BrokerUris.parse("amqp://me:🐇%40@h").password()).isEqualTo("🐇@");
+  }
+
+  @Test
   void userPasswordAndVirtualHostAreDecoded() {
     BrokerUris uris = BrokerUris.parse("amqp://j%C3%B6rg%40x:a%2Fb%3Ac+%25@h/%2Fjobs%20all");
 
