@@ -13,8 +13,8 @@ public record HeldTasks(
   /** The ids among these of tasks that the worker holds. */
   Set<String> among(Set<String> ids) {
     Set<String> held = mover.heldOf(ids); // first: tasks that move on meanwhile are found below
-    held.addAll(replies.deferredOf(ids)); // their replies wait for an unavailable queue
     held.addAll(unsettled.heldOf(ids));
+    held.addAll(replies.deferredOf(ids)); // their replies wait for an unavailable queue
     held.addAll(shared.heldOf(ids));
     return held;
   }
