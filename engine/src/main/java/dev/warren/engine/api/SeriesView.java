@@ -10,10 +10,11 @@ import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,91 +55,48 @@ public record SeriesView(
       @JsonInclude(Include.NON_NULL) @Nullable Double p95) {}
 
   static SeriesView of(SeriesQuery query, List<Point> points, List<String> ignored, int most) {
-    Map<String, Line> lines = new HashMap<>();
-    for (Point point : points) {
-      lines.computeIfAbsent(point.name(), name -> new Line(name, query.points())).add(point);
-    }
-    List<Line> sorted = new ArrayList<>(lines.values());
-    sorted.sort((one, other) -> Line.compare(one, other));
-    Line others = new Line("others", query.points());
-    sorted.stream().skip(most).forEach(others::add);
+    Map<String, List<Point>> byName = points.stream().collect(Collectors.groupingBy(Point::name));
+    List<List<Point>> lines = new ArrayList<>(byName.values());
+    lines.sort(
+        Comparator.comparingLong(SeriesView::sum)
+            .reversed()
+            .thenComparing(line -> line.get(0).name()));
+    List<Point> others = lines.stream().skip(most).flatMap(List::stream).toList();
     return new SeriesView(
         query.metric().toString(),
         query.by().toString(),
         Instant.ofEpochSecond(query.from()),
         query.step(),
-        sorted.stream().limit(most).map(line -> line.view(query.metric())).toList(),
-        sorted.size() > most ? others.view(query.metric()) : null,
+        lines.stream().limit(most).map(line -> view(line.get(0).name(), line, query)).toList(),
+        others.isEmpty() ? null : view("others", others, query),
         ignored);
   }
 
-  /** A series that is being added up. */
-  private static final class Line {
-    private final String name;
-    private final long[] tasks;
-    private final @Nullable Durations[] times;
-    private long sum;
+  private static long sum(List<Point> points) {
+    return points.stream().mapToLong(Point::tasks).sum();
+  }
 
-    Line(String name, int points) {
-      this.name = name;
-      this.tasks = new long[points];
-      this.times = new Durations[points];
-    }
-
-    static int compare(Line one, Line other) {
-      return one.sum == other.sum
-          ? one.name.compareTo(other.name)
-          : Long.compare(other.sum, one.sum);
-    }
-
-    void add(Point point) {
+  /** Adds up points to one series. */
+  private static LineView view(String name, List<Point> points, SeriesQuery query) {
+    boolean isCount = query.metric() == Metric.THROUGHPUT;
+    long[] tasks = new long[query.points()];
+    Durations[] times = new Durations[tasks.length];
+    Arrays.setAll(times, i -> new Durations());
+    for (Point point : points) {
       tasks[point.index()] += point.tasks();
-      sum += point.tasks();
-      if (!point.times().isEmpty()) {
-        times(point.index()).add(point.times());
-      }
+      times[point.index()].add(point.times());
     }
+    Durations all = new Durations();
+    List<@Nullable Number> values = new ArrayList<>();
+    for (int i = 0; i < tasks.length; i++) {
+      all.add(times[i]);
+      values.add(isCount ? (Number) tasks[i] : seconds(times[i]));
+    }
+    return new LineView(name, sum(points), values, isCount ? null : seconds(all));
+  }
 
-    void add(Line other) {
-      sum += other.sum;
-      for (int i = 0; i < tasks.length; i++) {
-        tasks[i] += other.tasks[i];
-        Durations more = other.times[i];
-        if (more != null) {
-          times(i).add(more);
-        }
-      }
-    }
-
-    private Durations times(int index) {
-      Durations known = times[index];
-      if (known == null) {
-        known = new Durations();
-        times[index] = known;
-      }
-      return known;
-    }
-
-    LineView view(Metric metric) {
-      Durations all = new Durations();
-      for (Durations some : times) {
-        if (some != null) {
-          all.add(some);
-        }
-      }
-      return new LineView(
-          name,
-          sum,
-          IntStream.range(0, tasks.length)
-              .<@Nullable Number>mapToObj(
-                  i -> metric == Metric.THROUGHPUT ? (Number) tasks[i] : seconds(times[i]))
-              .toList(),
-          metric == Metric.THROUGHPUT ? null : seconds(all));
-    }
-
-    private static @Nullable Double seconds(@Nullable Durations times) {
-      Double seconds = times == null ? null : times.percentile(PERCENT);
-      return seconds == null ? null : Math.round(seconds * PRECISION) / PRECISION;
-    }
+  private static @Nullable Double seconds(Durations times) {
+    Double seconds = times.percentile(PERCENT);
+    return seconds == null ? null : Math.round(seconds * PRECISION) / PRECISION;
   }
 }
