@@ -134,11 +134,7 @@ public final class OverviewApi implements AutoCloseable {
     this.producers = new Producers(instances, clock);
     this.clock = clock;
     this.isEmbedded = broker.inProcess() != null;
-    this.failures =
-        new RefreshedValue<>(
-            () -> series.failures(clock.instant().minus(HOUR)),
-            late ->
-                new StoreUnavailableException("the database did not answer in time", late, true));
+    this.failures = RefreshedValue.ofStore(() -> series.failures(clock.instant().minus(HOUR)));
   }
 
   @PostConstruct

@@ -4,7 +4,6 @@ import dev.warren.QueueStatus;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
-import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.load.QueueLoad.Reading;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.worker.CeleryWorkers;
@@ -72,11 +71,7 @@ public final class QueueLoads implements AutoCloseable {
         new RefreshedValue<>(
             this::readQueues,
             late -> new BrokerUnavailableException("the broker did not answer in time", late));
-    this.stored =
-        new RefreshedValue<>(
-            this::readStored,
-            late ->
-                new StoreUnavailableException("the database did not answer in time", late, true));
+    this.stored = RefreshedValue.ofStore(this::readStored);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.warren.engine.load;
 
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
@@ -43,6 +44,13 @@ public final class RefreshedValue<T> implements AutoCloseable {
     this.late = late;
     this.thread = Threads.scheduler("warren-load");
     this.reading = CompletableFuture.failedFuture(new IllegalStateException("nothing is read yet"));
+  }
+
+  /** Creates a value that is read from the database. */
+  public static <T> RefreshedValue<T> ofStore(Supplier<T> source) {
+    return new RefreshedValue<>(
+        source,
+        late -> new StoreUnavailableException("the database did not answer in time", late, true));
   }
 
   /**

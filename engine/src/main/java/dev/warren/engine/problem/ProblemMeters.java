@@ -1,8 +1,8 @@
 package dev.warren.engine.problem;
 
+import dev.warren.engine.load.GaugeRows;
 import dev.warren.wire.step.PlanFormat;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,50 +16,27 @@ final class ProblemMeters {
   private static final int MOST_NAMES = 500;
   private static final double MILLIS = 1_000;
 
-  private final Rows problems;
-  private final Rows held;
-  private final Rows undos;
-  private final Rows keys;
-  private final Rows turns;
-  private final Rows oldestTurn;
-
-  /** The gauges of one name. */
-  private static final class Rows {
-    private final MultiGauge gauges;
-    private volatile Map<Tags, Double> values = Map.of(); // written by the one thread
-
-    Rows(MeterRegistry registry, String name, @Nullable String unit, String description) {
-      gauges =
-          MultiGauge.builder(name)
-              .description(description)
-              .baseUnit(unit)
-              .tags("component", "producer")
-              .register(registry);
-    }
-
-    /** A row follows the latest values. Replacing it instead would hide it from a scrape. */
-    void show(Map<Tags, Double> latest) {
-      values = latest;
-      gauges.register(
-          latest.keySet().stream()
-              .map(
-                  tags ->
-                      MultiGauge.Row.of(
-                          tags, this, rows -> rows.values.getOrDefault(tags, Double.NaN)))
-              .toList());
-    }
-  }
+  private final GaugeRows problems;
+  private final GaugeRows held;
+  private final GaugeRows undos;
+  private final GaugeRows keys;
+  private final GaugeRows turns;
+  private final GaugeRows oldestTurn;
 
   ProblemMeters(MeterRegistry registry) {
-    problems = new Rows(registry, "warren.problems", null, "tasks that a problem concerns, or 1");
-    held = new Rows(registry, "warren.tasks.held", null, "durable tasks that wait for a repair");
+    problems =
+        new GaugeRows(registry, "warren.problems", null, "tasks that a problem concerns, or 1");
+    held =
+        new GaugeRows(registry, "warren.tasks.held", null, "durable tasks that wait for a repair");
     undos =
-        new Rows(
+        new GaugeRows(
             registry, "warren.undo.stuck", null, "undos that have failed, or wait for too long");
-    keys = new Rows(registry, "warren.keys.stopped", null, "keys that a failed task has stopped");
-    turns = new Rows(registry, "warren.queue.turns", null, "due tasks behind a limit or a key");
+    keys =
+        new GaugeRows(registry, "warren.keys.stopped", null, "keys that a failed task has stopped");
+    turns =
+        new GaugeRows(registry, "warren.queue.turns", null, "due tasks behind a limit or a key");
     oldestTurn =
-        new Rows(
+        new GaugeRows(
             registry,
             "warren.queue.turns.oldest",
             "seconds",
