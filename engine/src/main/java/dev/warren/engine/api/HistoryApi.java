@@ -105,37 +105,12 @@ public record HistoryApi(
       ErrorGroup.Status status,
       @Nullable Instant ignoredUntil,
       @JsonUnwrapped SeenView seen,
-      @JsonUnwrapped FailuresView failures) {
+      @JsonUnwrapped Failures failures) {
 
     /** When the failure was recorded; these are members of the group. */
     public record SeenView(Instant firstSeen, Instant lastSeen) {}
 
-    /**
-     * The failed tasks that the producer still has; these are members of the group.
-     *
-     * @param count exact below 10,000
-     * @param hours failures in each of the last 24 hours, the oldest hour first
-     * @param tasks names of the tasks that failed last
-     * @param example the newest failure; null if there is none
-     */
-    public record FailuresView(
-        int count,
-        List<Integer> hours,
-        List<String> tasks,
-        List<String> queues,
-        List<String> workers,
-        @Nullable ExampleView example) {}
-
-    /**
-     * One failure.
-     *
-     * @param id of the failed task
-     * @param message the first 300 characters of its error's message
-     */
-    public record ExampleView(UUID id, String task, String message) {}
-
     static ErrorGroupView of(ErrorGroup group, Failures failures) {
-      ErrorGroup.Example example = failures.example();
       return new ErrorGroupView(
           group.fingerprint().id(),
           group.fingerprint().type(),
@@ -144,15 +119,7 @@ public record HistoryApi(
           group.status(),
           group.ignoredUntil(),
           new SeenView(group.firstSeen(), group.lastSeen()),
-          new FailuresView(
-              failures.count(),
-              failures.hours(),
-              failures.tasks(),
-              failures.queues(),
-              failures.workers(),
-              example == null
-                  ? null
-                  : new ExampleView(example.id(), example.task(), example.message())));
+          failures);
     }
   }
 

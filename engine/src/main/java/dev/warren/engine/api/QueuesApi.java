@@ -7,6 +7,7 @@ import dev.warren.engine.load.QueueLoads;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.queue.QueuePauses;
+import dev.warren.engine.queue.QueuePauses.WorkersView;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
@@ -42,28 +43,12 @@ public record QueuesApi(Broker broker, QueuePauses pauses, PausedQueues paused, 
       @JsonInclude(Include.NON_NULL) @Nullable WorkersView workers,
       @JsonInclude(Include.NON_NULL) @Nullable Boolean pending) {
 
-    /**
-     * The answers of the workers.
-     *
-     * @param asked connected Warren workers
-     * @param confirmed those that obey
-     * @param refused those that do not allow the command
-     * @param celery Celery workers that have answered
-     */
-    public record WorkersView(int asked, int confirmed, int refused, int celery) {}
-
     static PauseView of(QueuePause pause) {
       return of(pause, null, null);
     }
 
     static PauseView of(QueuePauses.Done done) {
-      QueuePauses.Answers of = done.workers();
-      return of == null
-          ? of(done.pause(), null, true)
-          : of(
-              done.pause(),
-              new WorkersView(of.asked(), of.confirmed(), of.refused(), of.celery()),
-              null);
+      return of(done.pause(), done.workers(), done.workers() == null ? true : null);
     }
 
     private static PauseView of(

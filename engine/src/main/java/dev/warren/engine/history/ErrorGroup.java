@@ -46,7 +46,7 @@ public record ErrorGroup(
       List<String> tasks,
       List<String> queues,
       List<String> workers,
-      @Nullable Example example) {
+      @Nullable ExampleView example) {
 
     /** Of more failures, only the newest ones are counted. */
     public static final int MOST_COUNTED = 10_000;
@@ -58,5 +58,5 @@ public record ErrorGroup(
    * @param id of the failed task
    * @param message the first 300 characters of its error's message
    */
-  public record Example(UUID id, String task, String message) {}
+  public record ExampleView(UUID id, String task, String message) {}
 }

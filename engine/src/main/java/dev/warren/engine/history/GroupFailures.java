@@ -2,7 +2,7 @@ package dev.warren.engine.history;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
-import dev.warren.engine.history.ErrorGroup.Example;
+import dev.warren.engine.history.ErrorGroup.ExampleView;
 import dev.warren.engine.history.ErrorGroup.Failures;
 import dev.warren.engine.task.TaskRows;
 import java.sql.ResultSet;
@@ -59,7 +59,7 @@ final class GroupFailures {
   private final TreeSet<String> queues = new TreeSet<>();
   private final TreeSet<String> workers = new TreeSet<>();
   private OffsetDateTime exampleAt = OffsetDateTime.MIN;
-  private @Nullable Example example;
+  private @Nullable ExampleView example;
   private int read; // how many of the newest failures there are
 
   private GroupFailures() {}
@@ -136,7 +136,7 @@ final class GroupFailures {
     if (finished.isAfter(exampleAt)) {
       exampleAt = finished;
       example =
-          new Example(
+          new ExampleView(
               row.getObject("id", UUID.class),
               TaskRows.text(row, "task"),
               Objects.toString(row.getString("message"), ""));

@@ -109,7 +109,7 @@ public final class QueuePauses implements AutoCloseable {
    *
    * @param workers the answers of the workers; null if the broker does not have the change yet
    */
-  public record Done(QueuePause pause, @Nullable Answers workers) {}
+  public record Done(QueuePause pause, @Nullable WorkersView workers) {}
 
   /**
    * The answers of the workers.
@@ -119,7 +119,7 @@ public final class QueuePauses implements AutoCloseable {
    * @param refused those that do not allow the command
    * @param celery Celery workers that have answered
    */
-  public record Answers(int asked, int confirmed, int refused, int celery) {}
+  public record WorkersView(int asked, int confirmed, int refused, int celery) {}
 
   /** Pauses a queue. */
   public Done pause(String queue, @Nullable String reason, String by, @Nullable Instant until) {
@@ -171,7 +171,8 @@ public final class QueuePauses implements AutoCloseable {
       int refused = (int) answers.values().stream().filter(answer -> answer.has("error")).count();
       return new Done(
           pause,
-          new Answers(ofWarren.size(), answers.size() - refused, refused, celery.join().size()));
+          new WorkersView(
+              ofWarren.size(), answers.size() - refused, refused, celery.join().size()));
     } catch (CompletionException e) {
       log.debug("Failed to notify the workers; they read the change from the stream", e);
       return new Done(pause, null);

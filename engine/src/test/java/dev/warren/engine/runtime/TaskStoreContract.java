@@ -325,7 +325,7 @@ public abstract class TaskStoreContract {
     assertThat(failures.tasks()).containsExactly("t");
     assertThat(failures.workers()).containsExactly("w1");
     assertThat(failures.example())
-        .isEqualTo(new ErrorGroup.Example(second.id(), "t", "order 2 is gone"));
+        .isEqualTo(new ErrorGroup.ExampleView(second.id(), "t", "order 2 is gone"));
 
     Exact fingerprint = new Exact(group.fingerprint().id());
     assertThat(found(new Condition(Field.FINGERPRINT, false, List.of(fingerprint))))
