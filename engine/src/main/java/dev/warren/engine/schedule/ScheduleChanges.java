@@ -95,8 +95,10 @@ final class ScheduleChanges {
           .param("id", id)
           .update();
     } else if (exists) {
-      ScheduleRows.bind(database.sql(ScheduleRows.UPDATE), schedule).update();
-    } else if (ScheduleRows.bind(database.sql(ScheduleRows.INSERT), schedule).update() == 0) {
+      database.batch(ScheduleRows.UPDATE, List.of(schedule), ScheduleRows::bind);
+    } else if (database
+        .changed(ScheduleRows.INSERT, List.of(schedule), ScheduleRows::bind)
+        .isEmpty()) {
       throw Database.lostRace("another caller has created the schedule meanwhile");
     }
     return writeRuns(Map.of(id, change));

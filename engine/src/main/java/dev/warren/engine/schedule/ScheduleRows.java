@@ -1,7 +1,6 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.db.ParameterBinder;
-import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.schedule.ScheduleRun.Kind;
 import dev.warren.engine.schedule.ScheduleRun.Outcome;
 import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
@@ -14,11 +13,8 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /** Maps schedules and their runs to rows. */
 final class ScheduleRows {
@@ -28,20 +24,17 @@ final class ScheduleRows {
       insert into schedule (task, definition, time_zone_data, declared, build, declared_at, binding,
         version, created_at, updated_at, status, note, next_tick, next_at, last_tick, fired,
         buffered, active_since, held_since, id)
-      values (:task, :definition, :timeZoneData, :declared, :build, :declaredAt, :binding,
-        :version, :createdAt, :updatedAt, :status, :note, :nextTick, :nextAt, :lastTick, :fired,
-        :buffered, :activeSince, :heldSince, :id)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
       on conflict do nothing
       """;
 
   static final String UPDATE =
       """
-      update schedule set task = :task, definition = :definition, time_zone_data = :timeZoneData,
-        declared = :declared, build = :build, declared_at = :declaredAt, binding = :binding,
-        version = :version, created_at = :createdAt, updated_at = :updatedAt, status = :status,
-        note = :note, next_tick = :nextTick, next_at = :nextAt, last_tick = :lastTick,
-        fired = :fired, buffered = :buffered, active_since = :activeSince, held_since = :heldSince
-      where id = :id
+      update schedule set task = ?, definition = ?, time_zone_data = ?, declared = ?, build = ?,
+        declared_at = ?, binding = ?, version = ?, created_at = ?, updated_at = ?, status = ?,
+        note = ?, next_tick = ?, next_at = ?, last_tick = ?, fired = ?, buffered = ?,
+        active_since = ?, held_since = ?
+      where id = ?
       """;
 
   /** Writes the columns that a tick changes. */
@@ -62,36 +55,17 @@ final class ScheduleRows {
   private ScheduleRows() {}
 
   /** For {@link #INSERT} and {@link #UPDATE}. */
-  static StatementSpec bind(StatementSpec statement, StoredSchedule schedule) {
+  static void bind(ParameterBinder to, StoredSchedule schedule) throws SQLException {
     Definition definition = schedule.definition();
     Declaration declaration = schedule.declaration();
     Revision revision = schedule.revision();
-    Progress progress = schedule.progress();
-    return statement
-        .param("id", schedule.id())
-        .param("task", definition.task())
-        .param("definition", definition.json())
-        .param("timeZoneData", definition.timeZoneData())
-        .param("declared", declaration == null ? null : declaration.json())
-        .param("build", declaration == null ? null : time(declaration.build()))
-        .param("declaredAt", declaration == null ? null : time(declaration.seenAt()))
-        .param("binding", declaration != null && declaration.isBinding())
-        .param("version", revision.number())
-        .param("createdAt", time(revision.createdAt()))
-        .param("updatedAt", time(revision.updatedAt()))
-        .param("status", schedule.status().name())
-        .param("note", SqlValues.text(schedule.note()))
-        .param("nextTick", time(progress.nextTick()))
-        .param("nextAt", time(progress.nextAt()))
-        .param("lastTick", time(progress.lastTick()))
-        .param("fired", progress.fired())
-        .param("buffered", progress.buffered())
-        .param("activeSince", time(progress.activeSince()))
-        .param("heldSince", time(progress.heldSince()));
-  }
-
-  private static @Nullable OffsetDateTime time(@Nullable Instant timestamp) {
-    return timestamp == null ? null : SqlValues.time(timestamp);
+    to.text(definition.task()).text(definition.json()).text(definition.timeZoneData());
+    to.text(declaration == null ? null : declaration.json());
+    to.timestamp(declaration == null ? null : declaration.build());
+    to.timestamp(declaration == null ? null : declaration.seenAt());
+    to.flag(declaration != null && declaration.isBinding());
+    to.number(revision.number()).timestamp(revision.createdAt()).timestamp(revision.updatedAt());
+    bindProgress(to, schedule);
   }
 
   /** For {@link #UPDATE_PROGRESS}. */

@@ -55,11 +55,7 @@ public final class ScheduleStore {
 
   /** The schedule as it is now; empty if it is unknown. */
   public Optional<StoredSchedule> find(String id) {
-    return database
-        .standalone("select * from schedule where id = :id")
-        .param("id", id)
-        .query(ScheduleRows::schedule)
-        .optional();
+    return select("select * from schedule where id = ?", id).stream().findFirst();
   }
 
   /**
@@ -90,35 +86,30 @@ public final class ScheduleStore {
 
   /** Active schedules whose next tick was due before a timestamp, the latest last. */
   public List<StoredSchedule> late(Instant before, int limit) {
-    return database
-        .standalone(
-            "select * from schedule where next_at %s and next_at < :before and status = 'ACTIVE' order by next_at limit :limit"
-                .formatted(SqlValues.IS_SET))
-        .param("before", SqlValues.time(before))
-        .param("limit", limit)
-        .query(ScheduleRows::schedule)
-        .list();
+    return select(
+        "select * from schedule where next_at %s and next_at < ? and status = 'ACTIVE' order by next_at limit ?"
+            .formatted(SqlValues.IS_SET),
+        SqlValues.time(before),
+        limit);
   }
 
   /** Paused schedules, and then the active ones that are orphaned at a timestamp. */
   public List<StoredSchedule> pausedOrOrphaned(Instant now, int limit) {
-    return database
-        .standalone(
-            "select * from schedule where status = 'PAUSED' or (status = 'ACTIVE' and declared_at < :before) order by status desc, id limit :limit")
-        .param("before", SqlValues.time(now.minus(StoredSchedule.Declaration.ORPHANED_AFTER)))
-        .param("limit", limit)
-        .query(ScheduleRows::schedule)
-        .list();
+    return select(
+        "select * from schedule where status = 'PAUSED' or (status = 'ACTIVE' and declared_at < ?) order by status desc, id limit ?",
+        SqlValues.time(now.minus(StoredSchedule.Declaration.ORPHANED_AFTER)),
+        limit);
   }
 
   /** Returns the first active schedule of each task name, the last changed ones first. */
   public List<StoredSchedule> firstOfEachTask(int limit) {
-    return database
-        .standalone(
-            "select s.* from (select min(id) as id from schedule where status = 'ACTIVE' group by task) f join schedule s on s.id = f.id order by s.updated_at desc limit :limit")
-        .param("limit", limit)
-        .query(ScheduleRows::schedule)
-        .list();
+    return select(
+        "select s.* from (select min(id) as id from schedule where status = 'ACTIVE' group by task) f join schedule s on s.id = f.id order by s.updated_at desc limit ?",
+        limit);
+  }
+
+  private List<StoredSchedule> select(String sql, Object... parameters) {
+    return database.standalone(sql).params(parameters).query(ScheduleRows::schedule).list();
   }
 
   /** How many schedules there are. */
@@ -300,13 +291,8 @@ public final class ScheduleStore {
 
   /** Schedules whose next tick was computed with older time-zone data. */
   public List<StoredSchedule> outdated(String timeZoneData, int limit) {
-    return database
-        .standalone(
-            "select * from schedule where time_zone_data < :version order by id" + " limit :limit")
-        .param("version", timeZoneData)
-        .param("limit", limit)
-        .query(ScheduleRows::schedule)
-        .list();
+    return select(
+        "select * from schedule where time_zone_data < ? order by id limit ?", timeZoneData, limit);
   }
 
   /**
