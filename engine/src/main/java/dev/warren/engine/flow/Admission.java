@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * <p>The broker's queue knows no fairness. So only about twice as many admitted tasks wait there as
  * the queue has slots, and as many more as have finished in the last 100 ms.
  */
-public final class Admission implements AdmissionRound.Queues, AutoCloseable {
+public final class Admission implements AutoCloseable {
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
@@ -100,7 +100,7 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
         next = rounds.next(clock.instant());
       }
       if (!loop.isStopping() && (isWoken || !next.isAfter(clock.instant()))) {
-        admit(this);
+        admit(this::window);
       }
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; tasks wait for their turns", e);
@@ -118,18 +118,7 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
     if (wake.drainPermits() == 0 && next.isAfter(clock.instant())) {
       return false;
     }
-    admit(
-        new AdmissionRound.Queues() {
-          @Override
-          public int window(String queue) {
-            return keeps.isOpen(queue) ? window : 0;
-          }
-
-          @Override
-          public @Nullable Instant lease(String queue) {
-            return relay.leaseFor(queue);
-          }
-        });
+    admit(queue -> keeps.isOpen(queue) ? window : 0);
     return true;
   }
 
@@ -138,7 +127,8 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
     return next;
   }
 
-  private void admit(AdmissionRound.Queues queues) throws InterruptedException {
+  private void admit(ToIntFunction<String> window) throws InterruptedException {
+    AdmissionRound.Queues queues = new AdmissionRound.Queues(window, relay::leaseFor);
     AdmissionRound.Admitted admitted = rounds.run(clock, queues);
     if (!admitted.claims().isEmpty()) {
       FailPoint.ADMISSION_COMMITTED.hit();
@@ -155,8 +145,7 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
     admitted.freed().forEach((queue, tasks) -> recent.merge(queue, (double) tasks, Double::sum));
   }
 
-  @Override
-  public int window(String queue) {
+  private int window(String queue) {
     if (slotsKnown.hasPassed()) {
       slotsKnown = Deadline.in(LOOK_EVERY);
       slots.clear();
@@ -169,11 +158,6 @@ public final class Admission implements AdmissionRound.Queues, AutoCloseable {
         ? 2 * Math.max(FEWEST_SLOTS, slots.getOrDefault(queue, 0))
             + recent.getOrDefault(queue, 0.0).intValue()
         : 0;
-  }
-
-  @Override
-  public @Nullable Instant lease(String queue) {
-    return relay.leaseFor(queue);
   }
 
   @Override

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,15 +66,14 @@ public final class AdmissionRound {
   private final LimitRows limits;
   private final AfterCommit after;
 
-  /** What the queues take. */
-  public interface Queues {
-
-    /** How many admitted tasks of a queue may wait for a slot. */
-    int window(String queue);
-
-    /** The end of a lease for a task that the caller publishes; null leaves it to the relay. */
-    @Nullable Instant lease(String queue);
-  }
+  /**
+   * What the queues take.
+   *
+   * @param window how many admitted tasks of a queue may wait for a slot
+   * @param lease the end of a lease for a task that the caller publishes; null leaves it to the
+   *     relay
+   */
+  public record Queues(ToIntFunction<String> window, Function<String, @Nullable Instant> lease) {}
 
   /**
    * What a round has done.
@@ -160,7 +161,9 @@ public final class AdmissionRound {
 
           Choice choice =
               new Choice(
-                  gates, lanes::ready, queue -> queues.window(queue) - changes.unstarted(queue));
+                  gates,
+                  lanes::ready,
+                  queue -> queues.window.applyAsInt(queue) - changes.unstarted(queue));
           List<UUID> admitted = heads(choice.of(lanes.sets(), MOST_ADMITTED));
           turns.admit(admitted);
           lanes.write();
@@ -234,7 +237,7 @@ public final class AdmissionRound {
     List<UUID> due = new ArrayList<>();
     Instant until = now;
     for (Parked task : parked) {
-      Instant lease = task.bytes <= MOST_LEASED_BYTES ? queues.lease(task.queue) : null;
+      Instant lease = task.bytes <= MOST_LEASED_BYTES ? queues.lease.apply(task.queue) : null;
       (lease == null ? due : leased).add(task.id);
       until = lease == null ? until : lease;
     }

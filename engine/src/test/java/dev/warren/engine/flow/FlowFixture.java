@@ -102,17 +102,7 @@ public abstract class FlowFixture {
   /** Runs rounds until none has work, and publishes nothing. */
   List<Claim> claim() {
     AdmissionRound.Queues queues =
-        new AdmissionRound.Queues() {
-          @Override
-          public int window(String queue) {
-            return window;
-          }
-
-          @Override
-          public Instant lease(String queue) {
-            return clock.instant().plusSeconds(4);
-          }
-        };
+        new AdmissionRound.Queues(queue -> window, queue -> clock.instant().plusSeconds(4));
     List<Claim> claims = new ArrayList<>();
     for (int round = 0; round < 100; round++) {
       AdmissionRound.Admitted admitted = rounds.run(clock, queues);
