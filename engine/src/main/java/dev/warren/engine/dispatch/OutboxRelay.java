@@ -5,6 +5,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskUpdate;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BackgroundLoop;
 import dev.warren.rabbit.connection.Deadline;
@@ -12,6 +13,7 @@ import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskStatus;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,7 +76,7 @@ public final class OutboxRelay implements AutoCloseable {
   private final TaskPublisher publisher;
   private final PublishedMarker marker;
   private final OutboxClaims store;
-  private final TaskTerminator ends;
+  private final Consumer<TaskUpdate> ends;
   private final Clock clock;
   private final Semaphore room = new Semaphore(MOST_IN_FLIGHT_KB); // in kB
   private final Map<String, Long> fullSince = new ConcurrentHashMap<>(); // on nanoTime's clock
@@ -97,7 +99,7 @@ public final class OutboxRelay implements AutoCloseable {
       TaskPublisher publisher,
       PublishedMarker marker,
       OutboxClaims store,
-      TaskTerminator ends,
+      Consumer<TaskUpdate> ends,
       Clock clock) {
     this.broker = broker;
     this.paused = paused;
@@ -270,7 +272,7 @@ public final class OutboxRelay implements AutoCloseable {
     StoredTask task = claim.task();
     Instant expires = task.options().expires();
     if (expires != null && expires.isBefore(clock.instant())) {
-      ends.expired(task);
+      end(task, TaskStatus.REVOKED, 0, new TaskError(TaskError.REVOKED, "expired", null));
       return;
     }
     if (isCrowded.test(task.queue())) {
@@ -307,7 +309,14 @@ public final class OutboxRelay implements AutoCloseable {
   }
 
   private void tooLarge(StoredTask task, EncodingException e) {
-    ends.failed(task, new TaskError("EncodingException", String.valueOf(e.getMessage()), null));
+    TaskError why = new TaskError("EncodingException", String.valueOf(e.getMessage()), null);
+    end(task, TaskStatus.FAILURE, task.attempts() + 1, why); // counts as a new attempt
+  }
+
+  /** Ends a task that cannot run. Blocks for the database. */
+  private void end(StoredTask task, TaskStatus status, int attempt, TaskError why) {
+    ends.accept(
+        TaskUpdate.ofError(task.id(), task.generation(), status, why, attempt, clock.instant()));
   }
 
   private void settle(StoredTask task, TaskPublisher.Answer answer) {

@@ -148,17 +148,8 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
 
   private static TaskUpdate unrecordable(TaskUpdate update) {
     TaskError error = new TaskError("UnreadableReply", "the reply cannot be stored", null);
-    return new TaskUpdate(
-        update.id(),
-        update.generation(),
-        TaskStatus.FAILURE,
-        null,
-        error,
-        null,
-        update.attempt(),
-        null,
-        null,
-        TaskUpdate.Extras.NONE);
+    return TaskUpdate.ofError(
+        update.id(), update.generation(), TaskStatus.FAILURE, error, update.attempt(), null);
   }
 
   /** A worker that missed the cancellation has started a revoked task, or is still running it. */

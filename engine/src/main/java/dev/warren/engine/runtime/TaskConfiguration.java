@@ -25,7 +25,6 @@ import dev.warren.engine.dispatch.Reconciler;
 import dev.warren.engine.dispatch.StoreKeeps;
 import dev.warren.engine.dispatch.TaskMessages;
 import dev.warren.engine.dispatch.TaskPublisher;
-import dev.warren.engine.dispatch.TaskTerminator;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.PlanSender;
 import dev.warren.engine.durable.RepairLoop;
@@ -284,11 +283,6 @@ class TaskConfiguration {
     return loop;
   }
 
-  @Bean
-  TaskTerminator taskEnds(ResultUpdates store, Clock clock) {
-    return new TaskTerminator(end -> store.apply(List.of(end), clock.instant()), clock);
-  }
-
   @Bean(destroyMethod = "close")
   @DependsOn("revocations")
   OutboxRelay relay(
@@ -296,7 +290,7 @@ class TaskConfiguration {
       TaskPublisher publisher,
       PublishedMarker marker,
       OutboxClaims store,
-      TaskTerminator ends,
+      ResultUpdates updates,
       StoreKeeps keeps,
       AfterCommit after,
       Clock clock) {
@@ -308,7 +302,7 @@ class TaskConfiguration {
             publisher,
             marker,
             store,
-            ends,
+            end -> updates.apply(List.of(end), clock.instant()),
             clock);
     relay.spares(broker::isCrowded);
     after.onDue(relay::wake);

@@ -69,4 +69,18 @@ public record TaskUpdate(
     return new TaskUpdate(
         id, 0, status, result, error, null, attempt, null, doneAt, new Extras(null, null, true));
   }
+
+  /**
+   * Creates an error that the engine reports in place of a worker. The store may retry the task.
+   */
+  public static TaskUpdate ofError(
+      UUID id,
+      int generation,
+      TaskStatus status,
+      TaskError error,
+      int attempt,
+      @Nullable Instant doneAt) {
+    return new TaskUpdate(
+        id, generation, status, null, error, null, attempt, null, doneAt, Extras.NONE);
+  }
 }
