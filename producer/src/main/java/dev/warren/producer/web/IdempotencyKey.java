@@ -9,6 +9,7 @@ import java.security.Principal;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +31,8 @@ public record IdempotencyKey(String key) {
 
   private static final Pattern VISIBLE = Pattern.compile("[\\x21-\\x7E]{1,255}");
 
-  /** The length of a key of 255 characters that are all escaped, with quotes. */
-  private static final int LONGEST_HEADER = 2 * 255 + 2;
+  /** Up to 255 characters in quotes; a quote or a backslash among them is escaped. */
+  private static final Pattern QUOTED = Pattern.compile("\"((?:[^\"\\\\]|\\\\[\"\\\\]){0,255}+)\"");
 
   /**
    * The key of a request; null without the header.
@@ -86,23 +87,8 @@ public record IdempotencyKey(String key) {
     if (!text.startsWith("\"")) {
       return text;
     }
-    if (text.length() > LONGEST_HEADER || text.length() < 2 || !text.endsWith("\"")) {
-      return "";
-    }
-    StringBuilder key = new StringBuilder();
-    for (int i = 1; i < text.length() - 1; i++) {
-      char next = text.charAt(i);
-      if (next == '\\' && i + 1 < text.length() - 1) {
-        next = text.charAt(++i);
-        if (next != '\\' && next != '"') {
-          return "";
-        }
-      } else if (next == '\\' || next == '"') {
-        return "";
-      }
-      key.append(next);
-    }
-    return key.toString();
+    Matcher quoted = QUOTED.matcher(text);
+    return quoted.matches() ? quoted.group(1).replaceAll("\\\\(.)", "$1") : "";
   }
 
   /** Hashes a name, which may have any length and any characters. */
