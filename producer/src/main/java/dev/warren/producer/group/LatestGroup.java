@@ -3,9 +3,10 @@ package dev.warren.producer.group;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.TaskGroup;
 import java.time.Duration;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,55 +15,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class LatestGroup implements Watch.Listener<TaskGroup> {
 
-  private final Lock lock = new ReentrantLock(); // a monitor would pin the carrier thread
-  private final Condition changed = lock.newCondition();
-  private @Nullable TaskGroup latest; // guarded by the lock, as over
-  private boolean over;
+  /** The latest change; an empty one only wakes the thread. The watch notifies one at a time. */
+  private final BlockingQueue<Optional<TaskGroup>> latest = new ArrayBlockingQueue<>(1);
+
+  private volatile boolean over; // written by the watch, after its last change
 
   @Override
   public void onChange(TaskGroup group, boolean isLast) {
-    signal(group, false);
+    latest.clear();
+    latest.add(Optional.of(group));
   }
 
   @Override
   public void onEnd() {
-    signal(null, true);
-  }
-
-  private void signal(@Nullable TaskGroup group, boolean isOver) {
-    lock.lock();
-    try {
-      latest = group == null ? latest : group;
-      over |= isOver;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    over = true;
+    latest.offer(Optional.empty());
   }
 
   /** Whether the watch has ended before the group, and no change is left to take. */
   boolean isOver() {
-    lock.lock();
-    try {
-      return over && latest == null;
-    } finally {
-      lock.unlock();
-    }
+    return over && latest.stream().allMatch(Optional::isEmpty);
   }
 
   /** Takes the latest change; waits for one, and returns null if none arrives in time. */
   @Nullable TaskGroup next(Duration timeout) throws InterruptedException {
-    lock.lock();
-    try {
-      long left = timeout.toNanos();
-      while (latest == null && !over && left > 0) {
-        left = changed.awaitNanos(left);
-      }
-      TaskGroup next = latest;
-      latest = null;
-      return next;
-    } finally {
-      lock.unlock();
-    }
+    Optional<TaskGroup> next = latest.poll(over ? 0 : timeout.toNanos(), TimeUnit.NANOSECONDS);
+    return next == null ? null : next.orElse(null);
   }
 }
