@@ -84,12 +84,8 @@ public final class IntakeBarrier implements AutoCloseable {
         continue;
       }
       if (sent.getNow(null) == PublishOutcome.UNROUTABLE
-          || database
-              .standalone("select id from intake_mark where id = ?")
-              .param(mark)
-              .query(UUID.class)
-              .optional()
-              .isPresent()) {
+          || database.read(
+              () -> database.exists("select id from intake_mark where id = ?", mark))) {
         return !own.isCompletedExceptionally();
       }
     }

@@ -248,21 +248,15 @@ public final class TaskInserts {
 
   /** Whether an earlier request had this key. */
   public boolean knows(Idempotency request) {
-    return !database
-        .standalone(EARLIER)
-        .param("keys", SqlValues.texts(List.of(request.key())))
-        .query(Known::of)
-        .list()
-        .isEmpty();
+    return !database.read(() -> findKeys(List.of(request.key()))).isEmpty();
+  }
+
+  private List<Known> findKeys(List<String> keys) {
+    return database.sql(EARLIER).param("keys", SqlValues.texts(keys)).query(Known::of).list();
   }
 
   private Map<String, Earlier> known(Collection<NewRow> repeated) {
-    List<Known> found =
-        database
-            .sql(EARLIER)
-            .param("keys", SqlValues.texts(keys(repeated)))
-            .query(Known::of)
-            .list();
+    List<Known> found = findKeys(keys(repeated));
     Map<UUID, StoredTask> tasks = new HashMap<>();
     reads
         .findAll(found.stream().map(Known::task).toList())
@@ -316,12 +310,7 @@ public final class TaskInserts {
       return null;
     }
     Known known =
-        database
-            .sql(EARLIER)
-            .param("keys", SqlValues.texts(List.of(key.key())))
-            .query(Known::of)
-            .optional()
-            .orElseThrow(TaskInserts::withdrawn);
+        findKeys(List.of(key.key())).stream().findFirst().orElseThrow(TaskInserts::withdrawn);
     return new EarlierGroup(known.fingerprint(), known.task());
   }
 

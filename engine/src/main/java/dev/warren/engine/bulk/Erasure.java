@@ -5,6 +5,7 @@ import dev.warren.engine.bulk.BulkBatches.Effect;
 import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.bulk.Families.Family;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.history.ErrorGroups;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.search.FoundTasks;
@@ -131,7 +132,7 @@ final class Erasure {
         dueAt,
         now,
         () -> {
-          slices(tasks, MOST_TASKS).forEach(some -> remove(some, items));
+          SqlValues.slices(tasks, MOST_TASKS).forEach(some -> remove(some, items));
           inserts.insertUnsifted(orders);
           deleteOrphans.run();
         });
@@ -228,11 +229,5 @@ final class Erasure {
           changes.run();
           return operations.batches().advanced(locked, effect, next, dueAt, now);
         });
-  }
-
-  static <T> List<List<T>> slices(List<T> all, int size) {
-    return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
-        .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
-        .toList();
   }
 }

@@ -4,6 +4,7 @@ import dev.warren.Schedules;
 import dev.warren.engine.bulk.BulkBatches.Effect;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.OrphanedBlobs.Orphan;
@@ -108,7 +109,7 @@ record WorkerCopies(Database database) {
               if (hasBlobs
                   || !duplicates.isEmpty()
                   || its.stream().anyMatch(WorkerCopies::hasContinued)) {
-                Erasure.slices(List.copyOf(owners), IDS_OF_A_TASK)
+                SqlValues.slices(List.copyOf(owners), IDS_OF_A_TASK)
                     .forEach(some -> orders.add(order(queue, now, some, List.of(), hasBlobs)));
               }
               List<String> names =
@@ -118,9 +119,9 @@ record WorkerCopies(Database database) {
                       .filter(blob -> spared.contains(blob.storedTask()))
                       .map(BlobName::text)
                       .toList();
-              Erasure.slices(names, IDS_OF_A_TASK)
+              SqlValues.slices(names, IDS_OF_A_TASK)
                   .forEach(some -> orders.add(order(queue, now, List.of(), List.of(), true, some)));
-              Erasure.slices(markers(its), IDS_OF_A_TASK)
+              SqlValues.slices(markers(its), IDS_OF_A_TASK)
                   .forEach(some -> orders.add(order(queue, now, List.of(), some, false)));
             });
     return orders;

@@ -3,7 +3,9 @@ package dev.warren.engine.db;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.SqlArrayValue;
@@ -36,5 +38,14 @@ public final class SqlValues {
   /** For {@code = any(:texts)}. */
   public static SqlArrayValue texts(Collection<String> texts) {
     return new SqlArrayValue("varchar", texts.toArray());
+  }
+
+  /** Splits a list into views of at most {@code size} values, such as one for each statement. */
+  public static <T> List<List<T>> slices(List<T> all, int size) {
+    List<List<T>> slices = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += size) {
+      slices.add(all.subList(from, Math.min(all.size(), from + size)));
+    }
+    return slices;
   }
 }

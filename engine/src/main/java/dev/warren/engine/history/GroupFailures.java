@@ -87,8 +87,7 @@ final class GroupFailures {
             large.add(fingerprint);
           }
         });
-    for (int from = 0; from < large.size(); from += BATCH) {
-      List<String> some = large.subList(from, Math.min(large.size(), from + BATCH));
+    for (List<String> some : SqlValues.slices(large, BATCH)) {
       ofEach(database, BY_HOUR, some, Failures.MOST_COUNTED, now)
           .query(
               row -> {

@@ -1,6 +1,7 @@
 package dev.warren.engine.intake;
 
 import dev.warren.engine.api.QueriesApi;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.StoredTask;
@@ -110,9 +111,8 @@ record ClientWatches(
           });
     }
 
-    for (int from = 0; from < ids.size(); from += RESULTS_AT_ONCE) {
-      for (StoredTask task :
-          store.findAll(ids.subList(from, Math.min(ids.size(), from + RESULTS_AT_ONCE)))) {
+    for (List<UUID> some : SqlValues.slices(ids, RESULTS_AT_ONCE)) {
+      for (StoredTask task : store.findAll(some)) {
         Optional.ofNullable(offers.remove(task.id())).ifPresent(offer -> offer.accept(task));
       }
     }

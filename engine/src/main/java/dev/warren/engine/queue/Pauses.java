@@ -87,12 +87,10 @@ public final class Pauses {
 
   /** Returns whether a broker in a process was the last to have the store's tasks. */
   boolean wasInOneProcess() {
-    return database.read(
-        () ->
-            database
-                .sql("select holder <> 'rabbitmq' from engine_lease")
-                .query(Boolean.class)
-                .single());
+    return database
+        .standalone("select holder <> 'rabbitmq' from engine_lease")
+        .query(Boolean.class)
+        .single();
   }
 
   /** Resumes a queue, whether or not it is paused. */

@@ -2,6 +2,7 @@ package dev.warren.engine.result;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRequests;
 import dev.warren.engine.flow.TurnRequests.Kind;
 import dev.warren.engine.result.Cancellations.Cancelled;
@@ -57,14 +58,10 @@ public final class CancelStatements {
             .query(UUID.class)
             .list();
     List<Cancelled> cancelled = new ArrayList<>(parts.size());
-    for (int from = 0; from < parts.size(); from += BATCH) {
-      cancelled.addAll(cancel(parts.subList(from, Math.min(parts.size(), from + BATCH)), now));
+    for (List<UUID> some : SqlValues.slices(parts, BATCH)) {
+      cancelled.addAll(database.write(() -> cancelNow(some, now)));
     }
     return cancelled;
-  }
-
-  private List<Cancelled> cancel(List<UUID> ids, Instant now) {
-    return database.write(() -> cancelNow(ids, now));
   }
 
   /** Cancels tasks within a transaction. */

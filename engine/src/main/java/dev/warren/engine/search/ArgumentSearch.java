@@ -58,13 +58,11 @@ public final class ArgumentSearch {
 
   /** Returns the first tasks whose arguments match, in the same order. */
   FoundTasks matching(FoundTasks all, int limit) {
-    List<StoredTask> tasks = all.tasks();
     List<StoredTask> matching = new ArrayList<>();
     int unsearchable = 0;
     // A search for a secret would tell it, digit by digit.
     SecretCalls secrets = KnownSecrets.read(database);
-    for (int from = 0; from < tasks.size(); from += MOST_AT_ONCE) {
-      List<StoredTask> some = tasks.subList(from, Math.min(tasks.size(), from + MOST_AT_ONCE));
+    for (List<StoredTask> some : SqlValues.slices(all.tasks(), MOST_AT_ONCE)) {
       Set<UUID> found = new HashSet<>();
       Set<UUID> hidden = new HashSet<>();
       Map<UUID, StoredTask> byId = new HashMap<>();

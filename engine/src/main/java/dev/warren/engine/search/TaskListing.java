@@ -60,8 +60,7 @@ public final class TaskListing {
     TaskConditions search =
         new TaskConditions(query.search(), walk.missing(), database.isPostgres());
     Place before = query.before() == null ? Place.FIRST : query.before();
-    return database
-        .sql(
+    return walk.bound(
             "select "
                 + walk.columns()
                 + " from "
@@ -70,13 +69,12 @@ public final class TaskListing {
                 + " and submitted_at <= :time and (submitted_at < :time or id < :before)"
                 + search.indexed()
                 + search.others()
-                + " order by submitted_at desc, id desc limit :limit")
-        .params(search.parameters())
+                + " order by submitted_at desc, id desc limit :limit",
+            search,
+            before)
         .param(
             "states",
             SqlValues.texts(query.possibleStates().stream().map(TaskState::name).toList()))
-        .param("time", SqlValues.time(before.submittedAt()))
-        .param("before", before.id())
         .param("limit", query.limit())
         .query(walk.mapper())
         .list();

@@ -117,7 +117,7 @@ public record TaskWalk(
         + most;
   }
 
-  private StatementSpec bound(String sql, TaskConditions search, Place before) {
+  StatementSpec bound(String sql, TaskConditions search, Place before) {
     return database
         .sql(sql)
         .params(search.parameters())

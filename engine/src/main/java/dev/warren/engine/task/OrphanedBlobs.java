@@ -63,8 +63,6 @@ public record OrphanedBlobs(Database database) {
   }
 
   private void change(String sql, List<Orphan> orphans) {
-    if (!orphans.isEmpty()) {
-      database.batch(sql, orphans, (to, one) -> to.text(LABEL).text(one.blob).id(one.task));
-    }
+    database.batch(sql, orphans, (to, one) -> to.text(LABEL).text(one.blob).id(one.task));
   }
 }

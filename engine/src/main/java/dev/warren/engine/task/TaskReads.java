@@ -37,16 +37,10 @@ public final class TaskReads {
   }
 
   public List<StoredTask> findAll(Collection<UUID> ids) {
-    List<UUID> all = List.copyOf(ids);
-    List<StoredTask> found = new ArrayList<>(all.size());
-    for (int from = 0; from < all.size(); from += BATCH) {
-      found.addAll(
-          database
-              .sql(
-                  "select " + TaskRows.COLUMNS + " from task where id = any(:ids)",
-                  all.subList(from, Math.min(all.size(), from + BATCH)))
-              .query(TaskRows::task)
-              .list());
+    String sql = "select " + TaskRows.COLUMNS + " from task where id = any(:ids)";
+    List<StoredTask> found = new ArrayList<>(ids.size());
+    for (List<UUID> some : SqlValues.slices(List.copyOf(ids), BATCH)) {
+      found.addAll(database.sql(sql, some).query(TaskRows::task).list());
     }
     return found;
   }
