@@ -140,7 +140,7 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
     Instant now = now();
     BulkRequest wanted = BulkRequest.of(by, body, now);
     TaskFilter filter = BulkRequest.filter(wanted.filter(), now);
-    BulkSearch.Result found = new BulkSearch(operations).search(wanted.action(), filter, now);
+    BulkSearch.Result found = BulkSearch.search(operations, wanted.action(), filter, now);
     BulkToken token = BulkToken.of(wanted.action(), wanted.filter(), now, found.matches());
     return new DryRunView(
         BulkView.MatchesView.of(found.matches()),
@@ -187,7 +187,7 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
         by,
         id,
         new Order(action, text, now, rate, by.name()),
-        new BulkSearch(operations).search(action, filter, now).matches());
+        BulkSearch.search(operations, action, filter, now).matches());
   }
 
   private BulkOperation begin(ApiCaller by, UUID id, Order order, Matches matches) {

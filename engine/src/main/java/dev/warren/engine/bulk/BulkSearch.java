@@ -22,11 +22,7 @@ public final class BulkSearch {
   private static final int SAMPLE = 20;
   private static final long TIME = TimeUnit.SECONDS.toNanos(2);
 
-  private final BulkOperations operations;
-
-  public BulkSearch(BulkOperations operations) {
-    this.operations = operations;
-  }
+  private BulkSearch() {}
 
   /**
    * The matches.
@@ -35,7 +31,8 @@ public final class BulkSearch {
    */
   public record Result(Matches matches, List<StoredTask> sample) {}
 
-  public Result search(Action action, TaskFilter filter, Instant now) {
+  public static Result search(
+      BulkOperations operations, Action action, TaskFilter filter, Instant now) {
     return count(
         (before, limit) -> operations.find(action, filter, before, limit), Place.upTo(now));
   }

@@ -79,8 +79,7 @@ record ClientWatches(
     Watch<StoredTask>.Registration place =
         broker.inProcess() == null
             ? null
-            : watch.registerIfFree(
-                id, IntakeFormat.WATCH_FOR, false, new Reporter(answers, reports, to, id, null));
+            : watch.registerIfFree(id, IntakeFormat.WATCH_FOR, false, new Reporter(to, id, null));
     if (place != null && !cache.isJustUnderWay(id)) {
       place.cancel();
       return false;
@@ -94,8 +93,7 @@ record ClientWatches(
     Map<UUID, Consumer<StoredTask>> offers = new HashMap<>();
     for (UUID id : ids) {
       UUID asked = askedAs.apply(id);
-      Reporter reporter =
-          new Reporter(answers, reports, to, asked, seen.path(asked.toString()).stringValue(null));
+      Reporter reporter = new Reporter(to, asked, seen.path(asked.toString()).stringValue(null));
       Watch<StoredTask>.Registration place =
           watch.registerIfFree(id, IntakeFormat.WATCH_FOR, reporter.revision != null, reporter);
 
@@ -119,9 +117,7 @@ record ClientWatches(
     return new HashSet<>(offers.keySet());
   }
 
-  private static final class Reporter implements Watch.Listener<StoredTask> {
-    private final Answers answers;
-    private final StatusReports reports;
+  private final class Reporter implements Watch.Listener<StoredTask> {
     private final Recipient to;
     private final UUID id;
 
@@ -132,10 +128,7 @@ record ClientWatches(
 
     private boolean isOver; // guarded by this
 
-    Reporter(
-        Answers answers, StatusReports reports, Recipient to, UUID id, @Nullable String revision) {
-      this.answers = answers;
-      this.reports = reports;
+    Reporter(Recipient to, UUID id, @Nullable String revision) {
       this.to = to;
       this.id = id;
       this.revision = revision;

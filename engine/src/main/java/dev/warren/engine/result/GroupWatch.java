@@ -26,11 +26,6 @@ public final class GroupWatch extends Watch<TaskGroup> {
     return group.isFinished();
   }
 
-  @Override
-  Object state(TaskGroup group) {
-    return group;
-  }
-
   /** One query per group: each sums up as many as 100,000 parts. */
   @Override
   void read(Collection<UUID> ids, Consumer<TaskGroup> found) {

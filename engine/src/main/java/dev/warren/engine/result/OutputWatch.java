@@ -32,11 +32,6 @@ public final class OutputWatch extends Watch<Outputs.State> {
   }
 
   @Override
-  Object state(Outputs.State state) {
-    return state;
-  }
-
-  @Override
   void read(Collection<UUID> ids, Consumer<Outputs.State> found) {
     outputs.states(ids).forEach(found);
   }

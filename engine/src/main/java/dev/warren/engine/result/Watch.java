@@ -123,7 +123,9 @@ public abstract class Watch<V> implements SmartLifecycle {
   public abstract boolean isFinished(V value);
 
   /** The part of a value that watchers care about: two equal ones are one state (I3). */
-  abstract Object state(V value);
+  Object state(V value) {
+    return value;
+  }
 
   /** Reads the current values of these ids; those that no longer exist are left out. */
   abstract void read(Collection<UUID> ids, Consumer<V> found);

@@ -1,5 +1,6 @@
 package dev.warren.engine.retention;
 
+import dev.warren.engine.db.OldRows;
 import dev.warren.engine.db.Periodic;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.connection.FailingJobs;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Counts unfinished tasks and deletes old ones, a few rows at a time so that no other transaction
@@ -30,7 +30,7 @@ public final class Housekeeping implements AutoCloseable {
 
   private final TaskCapacity capacity;
   private final FinishedBytes finished;
-  private final List<Predicate<Instant>> others;
+  private final List<OldRows> others;
   private final TaskRetention retention;
   private final Clock clock;
   private final Periodic jobs = new Periodic("warren-housekeeping");
@@ -42,7 +42,7 @@ public final class Housekeeping implements AutoCloseable {
   public Housekeeping(
       TaskCapacity capacity,
       FinishedBytes finished,
-      List<Predicate<Instant>> others,
+      List<OldRows> others,
       TaskRetention retention,
       Clock clock) {
 
@@ -61,7 +61,7 @@ public final class Housekeeping implements AutoCloseable {
     jobs.watched(failing, "max-tasks", COUNT_EVERY, Periodic.once(capacity::count))
         .watched(failing, "retention", period, this::prune)
         .watched(failing, "max-finished-bytes", PRUNE_EVERY, Periodic.once(finished::bound));
-    for (Predicate<Instant> other : others) {
+    for (OldRows other : others) {
       int index = others.indexOf(other);
       int maxSkipped = IDLE_TURNS + 2 * index; // staggered, so that they come in different minutes
       int[] skipped = {0};
@@ -73,7 +73,7 @@ public final class Housekeeping implements AutoCloseable {
             if (retention.isIdle() && skipped[0]++ < maxSkipped) {
               return false;
             }
-            boolean hasMore = other.test(clock.instant());
+            boolean hasMore = other.prune(clock.instant());
             skipped[0] = 0;
             return hasMore;
           });
@@ -88,7 +88,7 @@ public final class Housekeeping implements AutoCloseable {
   /** Deletes all that is old, on this thread. */
   public void pruneNow() {
     retention.walkAgain();
-    while (prune() || others.stream().anyMatch(other -> other.test(clock.instant()))) {
+    while (prune() || others.stream().anyMatch(other -> other.prune(clock.instant()))) {
       // more is left
     }
   }

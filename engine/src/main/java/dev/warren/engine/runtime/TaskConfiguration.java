@@ -62,12 +62,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -212,7 +210,7 @@ class TaskConfiguration {
         new Housekeeping(
             capacity,
             finished,
-            others.stream().<Predicate<Instant>>map(rows -> rows::prune).toList(),
+            others,
             new TaskRetention(database, store, properties.retention(), tasks.retentionRules()),
             clock);
     housekeeping.start();

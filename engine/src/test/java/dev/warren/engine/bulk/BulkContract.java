@@ -623,11 +623,11 @@ public abstract class BulkContract {
     add(5_100, TaskState.FAILED, "mail.send");
 
     BulkSearch.Result found =
-        new BulkSearch(operations)
-            .search(
-                Action.DELETE,
-                new TaskFilterReader("filter", clock.instant()).read("state:failed task:rare"),
-                clock.instant());
+        BulkSearch.search(
+            operations,
+            Action.DELETE,
+            new TaskFilterReader("filter", clock.instant()).read("state:failed task:rare"),
+            clock.instant());
 
     assertThat(found.sample()).map(StoredTask::id).containsExactly(rare);
     assertThat(found.matches().exact()).isTrue();

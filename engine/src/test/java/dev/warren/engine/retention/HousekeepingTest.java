@@ -3,14 +3,13 @@ package dev.warren.engine.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.TaskStore;
+import dev.warren.engine.db.OldRows;
 import dev.warren.engine.schema.StoreFixture;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class HousekeepingTest {
@@ -19,8 +18,8 @@ class HousekeepingTest {
   void aJobThatHasMoreToDoGoesOnAtOnceAndLetsOthersTakeTurns() throws InterruptedException {
     TaskStore store = StoreFixture.memory();
     CountDownLatch turns = new CountDownLatch(1000);
-    Predicate<Instant> endless = now -> true;
-    Predicate<Instant> counted =
+    OldRows endless = now -> true;
+    OldRows counted =
         now -> {
           turns.countDown();
           return true;

@@ -12,7 +12,6 @@ import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -43,7 +42,7 @@ final class OpenApiProblems {
               Problem.HTTP_VERSION),
           new Rule(
               "PUT .*/(schedules|limits)/.*|POST .*/(tasks|groups|retry|signals/start|commands|pause|ignore|bulk|session"
-                  + "|\\{queue}/\\{key}/requeue|schedules/(preview|.*/(backfill|resume)))",
+                  + "|\\{queue}/\\{key}/requeue|schedules/(preview|.*/(backfill|resume))|signals|\\{id}/signals/.*)",
               Problem.MALFORMED_JSON,
               Problem.JSON_LIMITS,
               Problem.REQUEST_TIMEOUT,
@@ -93,11 +92,6 @@ final class OpenApiProblems {
               Problem.TASK_NOT_FOUND,
               Problem.DB_UNAVAILABLE,
               Problem.INVALID_SIGNAL,
-              Problem.MALFORMED_JSON,
-              Problem.JSON_LIMITS,
-              Problem.REQUEST_TIMEOUT,
-              Problem.PAYLOAD_TOO_LARGE,
-              Problem.UNSUPPORTED_MEDIA_TYPE,
               Problem.ALREADY_TERMINAL,
               Problem.PART_OF_GROUP,
               Problem.TOO_MANY_SIGNALS),
@@ -154,22 +148,14 @@ final class OpenApiProblems {
     RULES.stream()
         .filter(rule -> rule.operation.matcher(method + " " + path).matches())
         .forEach(rule -> problems.addAll(List.of(rule.problems)));
-    byStatus(problems)
+    problems.stream()
+        .collect(Collectors.groupingBy(Problem::status, TreeMap::new, Collectors.toList()))
         .forEach(
             (status, some) ->
                 operation.getResponses().addApiResponse("" + status, answer(status, some)));
   }
 
-  private static Map<Integer, Set<Problem>> byStatus(Set<Problem> problems) {
-    return problems.stream()
-        .collect(
-            Collectors.groupingBy(
-                Problem::status,
-                TreeMap::new,
-                Collectors.toCollection(() -> EnumSet.noneOf(Problem.class))));
-  }
-
-  private static ApiResponse answer(int status, Set<Problem> problems) {
+  private static ApiResponse answer(int status, List<Problem> problems) {
     ApiResponse answer =
         new ApiResponse()
             .description(problems.stream().map(Problem::summary).collect(Collectors.joining("; ")))
