@@ -59,7 +59,7 @@ record ChildRetries(StepTables tables, Instant now) {
     StoredTask latest = null;
     for (UUID next = task; next != null; ) {
       tables.lock(List.of(next));
-      StoredTask retry = find(tables.retriedAs(next));
+      StoredTask retry = tables.findOne(tables.retriedAs(next));
       if (retry == null) {
         break;
       }
@@ -82,7 +82,7 @@ record ChildRetries(StepTables tables, Instant now) {
           new StepRecord(
               step.name(), step.number(), StepRecord.Kind.CHILD, null, null, retry.id(), now, null);
       if (retry.state() == TaskState.SUCCEEDED
-          && (retry.result() != null || isUndo(find(parent)))) {
+          && (retry.result() != null || isUndo(tables.findOne(parent)))) {
         return open.ended(retry.result(), null, now);
       }
       ParentStep place = new ParentStep(parent, step.name());
@@ -126,7 +126,7 @@ record ChildRetries(StepTables tables, Instant now) {
   void succeeded(StoredTask retry) {
     StoredTask child = retry;
     while (child != null && child.steps().parent() == null && child.part() == null) {
-      child = find(child.options().origin().retryOf());
+      child = tables.findOne(child.options().origin().retryOf());
     }
     if (child != null && child.isFailedStrictItem()) {
       tables.repairItem(child.id(), Objects.requireNonNullElse(retry.result(), "null"));
@@ -169,9 +169,5 @@ record ChildRetries(StepTables tables, Instant now) {
   private boolean isRepaired(StepRecord failed) {
     StoredTask retry = latest(failed.child());
     return retry != null && retry.state() == TaskState.SUCCEEDED;
-  }
-
-  private @Nullable StoredTask find(@Nullable UUID id) {
-    return id == null ? null : tables.find(List.of(id)).stream().findFirst().orElse(null);
   }
 }

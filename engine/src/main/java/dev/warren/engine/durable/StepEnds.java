@@ -281,9 +281,7 @@ public final class StepEnds {
 
   static @Nullable StoredTask parentOf(StoredTask task, StepTables tables) {
     ParentStep parent = task.steps().parent();
-    return parent == null
-        ? null
-        : tables.find(List.of(parent.task())).stream().findFirst().orElse(null);
+    return parent == null ? null : tables.findOne(parent.task());
   }
 
   private void undo(StoredTask task) {

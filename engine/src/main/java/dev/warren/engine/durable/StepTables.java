@@ -303,6 +303,11 @@ public final class StepTables {
     return reads.findBrief(tasks);
   }
 
+  /** As {@link #find}, for one task. Returns null if there is no id, or no such task. */
+  @Nullable StoredTask findOne(@Nullable UUID id) {
+    return id == null ? null : find(List.of(id)).stream().findFirst().orElse(null);
+  }
+
   /** The id of the task that an id leads to. */
   UUID own(UUID id) {
     return new Identity(database).own(id);

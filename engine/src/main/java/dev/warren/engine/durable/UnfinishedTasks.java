@@ -289,12 +289,8 @@ public final class UnfinishedTasks {
     return database.read(
         () -> {
           StepTables tables = store.rows(Instant.EPOCH);
-          StoredTask task =
-              tables.find(List.of(request.task())).stream()
-                  .filter(one -> !one.state().isFinished())
-                  .findFirst()
-                  .orElse(null);
-          return task == null
+          StoredTask task = tables.findOne(request.task());
+          return task == null || task.state().isFinished()
               ? StepAnswer.of(Verdict.RELEASED)
               : switch (request.verb()) {
                 case PAGE ->
