@@ -498,7 +498,8 @@ public final class Database {
 
   /**
    * Runs a statement for each item, in their order, and returns the items whose statement changed a
-   * row.
+   * row. An insert of several needs {@code select}: PostgreSQL's driver merges those with {@code
+   * values}, and then has no count for each.
    */
   public <T> List<T> changed(String sql, List<T> items, ItemBinding<T> binding) {
     int[] counts = counts(sql, items, binding);

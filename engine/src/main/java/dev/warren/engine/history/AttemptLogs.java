@@ -23,7 +23,8 @@ public final class AttemptLogs {
   private static final String INSERT =
       """
       insert into task_log (task_id, generation, attempt, lines, bytes)
-      values (?, ?, ?, ?, ?) on conflict do nothing
+      select cast(? as uuid), cast(? as int), cast(? as int), cast(? as text), cast(? as bigint)
+      on conflict do nothing
       """;
 
   private static final String COUNT =

@@ -1375,6 +1375,21 @@ public abstract class TaskStoreContract {
   }
 
   @Test
+  void logsThatArriveTogetherAllCountAsContents() {
+    TaskOptions once = new TaskOptions(null, null, null, null, null, 0);
+    StoredTask one = StoredTask.submitted(id(), "t", "q", once, NOW, null);
+    StoredTask two = StoredTask.submitted(id(), "t", "q", once, NOW, null);
+    StoredTask alone = StoredTask.submitted(id(), "t", "q", once, NOW, null);
+    store.add(List.of(row(one), row(two), row(alone)));
+    store.apply(List.of(logged(alone, 1)), NOW);
+    long each = store.finishedBytes();
+
+    store.apply(List.of(logged(one, 1), logged(two, 1)), NOW);
+
+    assertThat(store.finishedBytes()).isEqualTo(3 * each);
+  }
+
+  @Test
   void theLogOfAFailedItemStaysWhenTheOtherItemsAreSentAgain() {
     StoredTask part = store.parts(sealedGroup(10), 0, 1).get(0);
     TaskUpdate failure = logged(part, 1, list(3));
