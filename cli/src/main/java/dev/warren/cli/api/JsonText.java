@@ -1,7 +1,6 @@
 package dev.warren.cli.api;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +52,7 @@ public final class JsonText {
     Map<String, String> fields = new LinkedHashMap<>();
     try (JsonParser parser = MAPPER.createParser(text.toCharArray())) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
-        throw new CliException(ExitCode.USAGE, "not a JSON object");
+        throw CliException.usage("not a JSON object");
       }
       for (String name = parser.nextName(); name != null; name = parser.nextName()) {
         parser.nextToken();
@@ -61,14 +60,14 @@ public final class JsonText {
         parser.skipChildren().finishToken();
         if (fields.put(name, text.substring(begin, (int) parser.currentLocation().getCharOffset()))
             != null) {
-          throw new CliException(ExitCode.USAGE, "the field '" + name + "' is there twice");
+          throw CliException.usage("the field '" + name + "' is there twice");
         }
       }
       if (parser.nextToken() != null) {
-        throw new CliException(ExitCode.USAGE, "more than one JSON value");
+        throw CliException.usage("more than one JSON value");
       }
     } catch (JacksonException e) {
-      throw new CliException(ExitCode.USAGE, "not JSON: " + e.getOriginalMessage());
+      throw CliException.usage("not JSON: " + e.getOriginalMessage());
     }
     return fields;
   }

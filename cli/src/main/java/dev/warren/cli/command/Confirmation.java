@@ -1,7 +1,6 @@
 package dev.warren.cli.command;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -34,17 +33,17 @@ final class Confirmation {
       return;
     }
     if (!Terminal.canAsk()) {
-      throw new CliException(ExitCode.USAGE, question + " Confirm with --yes");
+      throw CliException.usage(question + " Confirm with --yes");
     }
     command.note(question + " [y/N]");
     try {
       String answer =
           new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
       if (answer == null || !answer.strip().matches("(?i)y|yes")) {
-        throw new CliException(ExitCode.FAILED, "nothing was changed");
+        throw CliException.failure("nothing was changed");
       }
     } catch (IOException e) {
-      throw new CliException(ExitCode.FAILED, "nothing was changed: " + e.getMessage());
+      throw CliException.failure("nothing was changed: " + e.getMessage());
     }
   }
 

@@ -3,7 +3,6 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -85,8 +84,8 @@ public final class DeadLetterCommands {
                   + filter.parameters();
       Answer answer = api().get(call);
       if (!answer.json().path("busy").isEmpty()) {
-        throw new CliException(
-            ExitCode.FAILED, "another program reads the dead letters of " + queue + "; try again");
+        throw CliException.failure(
+            "another program reads the dead letters of " + queue + "; try again");
       }
       return showList(answer, "messages", COLUMNS);
     }

@@ -74,8 +74,7 @@ public final class GroupCommands {
           GroupFile copy = new GroupFile()) {
         group = api().submit("groups", copy.fill(lines, added), Duration.ZERO);
       } catch (IOException e) {
-        throw new CliException(
-            ExitCode.FAILED,
+        throw CliException.failure(
             "cannot keep a copy of the group in the temporary folder: " + e.getMessage());
       }
       if (wait != null) {

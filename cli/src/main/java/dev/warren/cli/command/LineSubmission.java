@@ -123,8 +123,7 @@ final class LineSubmission {
           } else if (MERGED.contains(path + name)) {
             fields.put(name, merged(path + name + ".", own, JsonText.fields(value)));
           } else if (!isSame(JsonText.parse(own), JsonText.parse(value))) {
-            throw new CliException(
-                ExitCode.USAGE,
+            throw CliException.usage(
                 "%s is %s, but an option makes it %s. Leave out one of the two"
                     .formatted(path + name, own, value));
           }

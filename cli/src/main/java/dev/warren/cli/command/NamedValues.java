@@ -1,7 +1,6 @@
 package dev.warren.cli.command;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +21,11 @@ final class NamedValues {
     for (String pair : pairs) {
       int equals = pair.indexOf('=');
       if (equals < 1) {
-        throw new CliException(ExitCode.USAGE, option + " needs NAME=VALUE, not '" + pair + "'");
+        throw CliException.usage(option + " needs NAME=VALUE, not '" + pair + "'");
       }
       String name = pair.substring(0, equals);
       if (values.put(name, toJson.apply(pair.substring(equals + 1))) != null) {
-        throw new CliException(ExitCode.USAGE, option + " gives '" + name + "' twice");
+        throw CliException.usage(option + " gives '" + name + "' twice");
       }
     }
     return values;

@@ -176,8 +176,7 @@ public final class ScheduleCommands {
     private static String definitionIn(String view) {
       Map<String, String> fields = JsonText.fields(view);
       if (fields.containsKey("redacted")) {
-        throw new CliException(
-            ExitCode.USAGE,
+        throw CliException.usage(
             "the file lacks the task's arguments: get the schedule with a key that has the scope read-args");
       }
       fields.keySet().removeAll(STATE);

@@ -35,8 +35,7 @@ final class ShortId {
             .map(task -> task.path("id").asString())
             .toList();
     if (ids.size() > 1) {
-      throw new CliException(
-          ExitCode.USAGE,
+      throw CliException.usage(
           "several ids end with %s; give a whole one: %s".formatted(given, String.join(", ", ids)));
     }
     if (ids.isEmpty()) {

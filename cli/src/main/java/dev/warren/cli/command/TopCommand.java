@@ -54,8 +54,7 @@ public final class TopCommand extends ApiCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (output().isChosen(Format.JSON, Format.NDJSON, Format.CSV, Format.ID)) {
-      throw new CliException(
-          ExitCode.USAGE,
+      throw CliException.usage(
           "top shows only tables; queue list, worker list and task list have all formats");
     }
     if (!Terminal.current().interactive() || !Keys.areAvailable()) {

@@ -38,7 +38,7 @@ public final class CliException extends RuntimeException {
   /** Ends the command with a usage error if its arguments are wrong. */
   public static void refuseIf(boolean isWrong, String message) {
     if (isWrong) {
-      throw new CliException(ExitCode.USAGE, message);
+      throw usage(message);
     }
   }
 

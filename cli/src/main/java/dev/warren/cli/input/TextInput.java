@@ -1,7 +1,6 @@
 package dev.warren.cli.input;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -76,7 +75,7 @@ public final class TextInput implements AutoCloseable {
       return new TextInput(
           name, isStandard ? System.in : new FileInputStream(file.toFile()), encoding, remedy);
     } catch (IOException e) {
-      throw new CliException(ExitCode.USAGE, "cannot read " + e.getMessage());
+      throw CliException.usage("cannot read " + e.getMessage());
     }
   }
 
@@ -117,7 +116,7 @@ public final class TextInput implements AutoCloseable {
     try {
       line = lines.readLine();
     } catch (IOException e) {
-      throw new CliException(ExitCode.USAGE, "cannot read " + name + ": " + e.getMessage());
+      throw CliException.usage("cannot read " + name + ": " + e.getMessage());
     }
     if (line == null) {
       return null;
@@ -127,8 +126,8 @@ public final class TextInput implements AutoCloseable {
       return "";
     }
     if (line.codePoints().anyMatch(c -> c == UNDECODABLE)) {
-      throw new CliException(
-          ExitCode.USAGE, "line %d of %s is not %s. %s".formatted(number, name, charset, remedy));
+      throw CliException.usage(
+          "line %d of %s is not %s. %s".formatted(number, name, charset, remedy));
     }
     // Files that were joined have a mark at the beginning of each.
     return line.startsWith(MARK) ? line.substring(1) : line;

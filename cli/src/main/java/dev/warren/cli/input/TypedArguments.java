@@ -1,7 +1,6 @@
 package dev.warren.cli.input;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -45,8 +44,7 @@ public final class TypedArguments {
       if (words[i].indexOf(REPLACEMENT) >= 0) {
         String word = first < 0 ? null : utf8(raw[first + i]);
         if (word == null) {
-          throw new CliException(
-              ExitCode.USAGE,
+          throw CliException.usage(
               "the argument '%s' is not UTF-8. Set the terminal to UTF-8, or convert it with iconv"
                   .formatted(words[i]));
         }

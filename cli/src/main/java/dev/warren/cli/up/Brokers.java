@@ -1,7 +1,6 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,8 +59,7 @@ final class Brokers {
   }
 
   static CliException missing(String whyNeeded) {
-    return new CliException(
-        ExitCode.FAILED,
+    return CliException.failure(
         "no RabbitMQ here, but %s. %s".formatted(whyNeeded, EmbeddedBroker.howToGetRabbit()));
   }
 
@@ -132,8 +130,7 @@ final class Brokers {
       throw new InterruptedException();
     }
     if (status != 0) {
-      throw new CliException(
-          ExitCode.FAILED,
+      throw CliException.failure(
           String.join(" ", command) + " failed; " + checkout.shown("apt.log") + " says why");
     }
   }

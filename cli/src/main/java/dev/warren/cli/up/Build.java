@@ -1,7 +1,6 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.Installation;
 import dev.warren.cli.output.StatusLine;
 import java.io.File;
@@ -84,7 +83,7 @@ final class Build {
             .filter(line -> !line.startsWith("[INFO]") && !line.startsWith("[WARNING]"))
             .limit(SHOWN_ERRORS)
             .forEach(line -> log.line("maven", line));
-        throw new CliException(ExitCode.FAILED, "the build failed; its log is " + output);
+        throw CliException.failure("the build failed; its log is " + output);
       }
     } finally {
       end.run();
@@ -160,8 +159,7 @@ final class Build {
 
   private static void requireMaven() {
     if (!Files.isExecutable(Path.of(System.getProperty("java.home"), "bin", "javac"))) {
-      throw new CliException(
-          ExitCode.FAILED,
+      throw CliException.failure(
           "the build needs a JDK, and this Java has no javac. "
               + Machine.howToInstall("a JDK", "default-jdk-headless", "openjdk"));
     }
@@ -177,8 +175,7 @@ final class Build {
                         >= 30_603)
             .isEmpty();
     if (isOld) {
-      throw new CliException(
-          ExitCode.FAILED,
+      throw CliException.failure(
           "the build needs Maven 3.6.3 or newer. "
               + Machine.howToInstall("Maven", "maven", "maven"));
     }

@@ -1,7 +1,6 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,8 +41,7 @@ final class Checkout implements AutoCloseable {
     return Installation.find()
         .orElseThrow(
             () ->
-                new CliException(
-                    ExitCode.USAGE,
+                CliException.usage(
                     "this command needs the producer's jar: start it as bin/warren of the archive, or as ./warren of a checkout"));
   }
 
@@ -55,8 +53,7 @@ final class Checkout implements AutoCloseable {
   /** All commands that start processes begin here, and so may count on a POSIX system. */
   static Checkout at(Installation installation, Map<String, String> environment) {
     if (!installation.root().getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      throw new CliException(
-          ExitCode.FAILED,
+      throw CliException.failure(
           "this command needs Linux or macOS; on Windows, run it in WSL, or use docker compose up");
     }
     Checkout checkout = new Checkout(installation, installation.data(environment));
@@ -67,8 +64,7 @@ final class Checkout implements AutoCloseable {
       }
       Files.setPosixFilePermissions(checkout.state, PosixFilePermissions.fromString("rwx------"));
     } catch (IOException e) {
-      throw new CliException(
-          ExitCode.FAILED,
+      throw CliException.failure(
           "cannot write to %s: set %s to a folder of your own"
               .formatted(checkout.state, Installation.DATA));
     }
@@ -81,8 +77,7 @@ final class Checkout implements AutoCloseable {
     }
     try (Stream<Path> content = Files.list(state)) {
       if (content.anyMatch(entry -> !entry.endsWith("lost+found"))) {
-        throw new CliException(
-            ExitCode.USAGE,
+        throw CliException.usage(
             "%s holds other files: set %s to a new or empty folder"
                 .formatted(state, Installation.DATA));
       }
@@ -93,8 +88,7 @@ final class Checkout implements AutoCloseable {
   /** Refuses a folder whose name neither a class path nor the URL of H2 can hold. */
   void requireUsableName() {
     if (Stream.of(":", ";", "!/").anyMatch((state + "/")::contains)) {
-      throw new CliException(
-          ExitCode.USAGE,
+      throw CliException.usage(
           "Java and H2 cannot use %s, because its path has ':', ';' or '!/': set %s to another folder"
               .formatted(state, Installation.DATA));
     }
@@ -128,8 +122,7 @@ final class Checkout implements AutoCloseable {
         FileChannel.open(file("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (!locked(channel)) {
       channel.close();
-      throw new CliException(
-          ExitCode.FAILED,
+      throw CliException.failure(
           "Warren is already up %s (launcher: pid %s). Stop it first, or set %s to another folder"
               .formatted(
                   isInCheckout() ? "from this checkout" : "with the data in " + state,

@@ -1,7 +1,6 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.Installation;
 import dev.warren.cli.output.Terminal;
 import java.io.IOException;
@@ -30,13 +29,11 @@ public final class CtlCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     Checkout checkout = Checkout.current();
     if (checkout.read(StackBroker.URI_FILE, "").equals(EmbeddedBroker.URI)) {
-      throw new CliException(
-          ExitCode.FAILED,
+      throw CliException.failure(
           "the last stack was embedded, so there is no RabbitMQ to control: start up with RabbitMQ");
     }
     if (checkout.read(OwnBroker.PORT, "").isEmpty()) {
-      throw new CliException(
-          ExitCode.FAILED, Installation.command() + " up has started no broker yet");
+      throw CliException.failure(Installation.command() + " up has started no broker yet");
     }
     Log log = new Log(System.err, Terminal.ofErrors());
     List<String> words = spec.commandLine().getParseResult().originalArgs();

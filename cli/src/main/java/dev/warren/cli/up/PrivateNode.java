@@ -1,7 +1,6 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.ShellWord;
 import dev.warren.cli.up.StackProcess.Launch;
 import java.io.IOException;
@@ -161,7 +160,7 @@ final class PrivateNode extends OwnBroker {
     int epmdPort = Integer.parseInt(checkout.read(EPMD_PORT, "0"));
     Path ctl = server.resolveSibling("rabbitmqctl");
     if (epmdPort == 0 || !Files.isExecutable(ctl)) {
-      throw new CliException(ExitCode.FAILED, "up has started no broker yet");
+      throw CliException.failure("up has started no broker yet");
     }
     List<String> command = new ArrayList<>(List.of(ctl.toString()));
     command.addAll(arguments);

@@ -121,13 +121,11 @@ public final class ProducerCommand implements Callable<Integer> {
             .findFirst()
             .orElseThrow(
                 () ->
-                    new CliException(
-                        ExitCode.USAGE,
+                    CliException.usage(
                         "name the broker: --broker amqp://user:password@host:5672, or WARREN_BROKER"));
     variables.put(BROKER, GivenBroker.normalized(uri.strip()));
     if (database != null && !database.startsWith("jdbc:")) {
-      throw new CliException(
-          ExitCode.USAGE, "--database must be a URL such as jdbc:postgresql://host:5432/name");
+      throw CliException.usage("--database must be a URL such as jdbc:postgresql://host:5432/name");
     }
     put(variables, DATABASE, database);
     put(variables, "SERVER_ADDRESS", address);

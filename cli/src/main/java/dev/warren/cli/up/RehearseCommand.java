@@ -75,8 +75,7 @@ public final class RehearseCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (!Files.isRegularFile(jar)) {
-      throw new CliException(
-          ExitCode.USAGE, "there is no file " + jar + "; build the application first");
+      throw CliException.usage("there is no file " + jar + "; build the application first");
     }
     requireRehearsal();
     Process process = application().start();
@@ -125,10 +124,9 @@ public final class RehearseCommand implements Callable<Integer> {
         }
       }
     } catch (ZipException e) {
-      throw new CliException(ExitCode.USAGE, jar + " is no jar: " + e.getMessage());
+      throw CliException.usage(jar + " is no jar: " + e.getMessage());
     }
-    throw new CliException(
-        ExitCode.USAGE,
+    throw CliException.usage(
         jar
             + " has no worker that can rehearse; give an executable jar that contains this version of Warren, as Spring Boot's does");
   }

@@ -133,8 +133,7 @@ final class Stack {
 
   private static void requireFreePort(int port, String option) {
     if (Ports.isTaken(port)) {
-      throw new CliException(
-          ExitCode.FAILED,
+      throw CliException.failure(
           String.format(
               Locale.ROOT,
               "port %d is taken by %s. Choose another one: %s up %s %d",
@@ -181,15 +180,14 @@ final class Stack {
         String end = process == null ? null : process.end();
         if (process != null && end != null) {
           process.await(1); // for its last lines
-          throw new CliException(ExitCode.FAILED, reason(each.name(), end));
+          throw CliException.failure(reason(each.name(), end));
         }
         if (each.state() == Service.State.STARTING) {
           each.watch(seconds());
         }
       }
       if (seconds() > deadline) {
-        throw new CliException(
-            ExitCode.FAILED, service.name() + " was not ready after " + limitSeconds + " s");
+        throw CliException.failure(service.name() + " was not ready after " + limitSeconds + " s");
       }
     }
   }

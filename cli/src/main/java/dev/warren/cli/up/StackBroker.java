@@ -1,7 +1,6 @@
 package dev.warren.cli.up;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.exit.ExitCode;
 import java.io.IOException;
 import java.util.List;
 
@@ -36,8 +35,7 @@ interface StackBroker {
 
   /** Returns the command that runs {@code rabbitmqctl} for this broker. */
   default ProcessBuilder ctl(List<String> arguments) {
-    throw new CliException(
-        ExitCode.FAILED,
+    throw CliException.failure(
         "the stack uses a broker of yours: run rabbitmqctl where that broker runs");
   }
 }
