@@ -1,6 +1,5 @@
 package dev.warren.benchmark;
 
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -16,7 +15,7 @@ import java.util.Map;
  * <p>Arguments beside those of {@link Benchmark}: {@code rows} (1000000), and {@code minutes} (5)
  * of {@code rate} (600) tasks a second.
  */
-record AgedStore(Arguments arguments, Path folder, Report report) {
+record AgedStore(Arguments arguments, Report report) {
 
   private static final int CALLERS = 32;
   private static final int LINES = 12;
@@ -44,8 +43,8 @@ record AgedStore(Arguments arguments, Path folder, Report report) {
   void run() throws Exception {
     int rows = arguments.number("rows", 1_000_000);
     int rate = arguments.number("rate", 600);
-    try (StoredStack aged = new StoredStack(arguments, folder, "aged");
-        StoredStack fresh = new StoredStack(arguments, folder, "fresh");
+    try (StoredStack aged = new StoredStack(arguments, "aged");
+        StoredStack fresh = new StoredStack(arguments, "fresh");
         Connection database = DriverManager.getConnection(arguments.text("postgres", ""));
         Statement statement = database.createStatement()) {
       start(aged, Map.of("warren.producer.retention", rows / rate + "s"));

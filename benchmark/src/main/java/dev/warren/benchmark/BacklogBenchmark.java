@@ -2,8 +2,6 @@ package dev.warren.benchmark;
 
 import dev.warren.Warren;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,20 +26,18 @@ final class BacklogBenchmark {
   private static final int PARTS = 10;
 
   private final Arguments arguments;
-  private final Path folder;
   private final long items;
   private final long warmUp;
 
-  BacklogBenchmark(Arguments arguments) throws IOException {
+  BacklogBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
     this.items = arguments.number("items", 1_000_000);
     this.warmUp = arguments.number("warm-up", 100_000);
   }
 
   void run() throws Exception {
     LoggingSystem.get(getClass().getClassLoader()).setLogLevel("dev.warren", LogLevel.WARN);
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
     Backlog backlog = new Backlog(arguments.broker(), QUEUE);
     try (backlog) {
       try (Warren warren = Warren.connect(arguments.broker())) { // makes the queue as Warren's are
@@ -66,7 +62,7 @@ final class BacklogBenchmark {
     settings.put("warren.default-queue", QUEUE);
     settings.put("warren.worker.concurrency", arguments.text("slots", "4"));
     return Server.start(
-        folder.resolve("worker.log"),
+        RunFolder.resolve("worker.log"),
         List.of("-jar", Server.OWN_JAR, NothingWorker.ROLE),
         settings);
   }

@@ -11,8 +11,6 @@ import static dev.warren.benchmark.Side.REST;
 
 import dev.warren.rabbit.connection.Deadline;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,11 +56,10 @@ final class Comparison {
 
   Comparison(Arguments arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
-    Path folder = Files.createTempDirectory("warren-benchmark-");
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
     JdbcTemplate jdbc = new JdbcTemplate(arguments.database(1));
     this.arguments = arguments;
-    running = new RunningSides(arguments, folder, jdbc);
+    running = new RunningSides(arguments, jdbc);
     database = new Processes(StoredStack.database(arguments).processes());
     broker = new Processes(StoredStack.broker(arguments).processes());
     window = Duration.ofSeconds(arguments.number("seconds", 2));

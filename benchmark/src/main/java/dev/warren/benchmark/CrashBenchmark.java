@@ -41,20 +41,21 @@ final class CrashBenchmark {
 
   void run() throws Exception {
     LoggingSystem.get(getClass().getClassLoader()).setLogLevel("ROOT", LogLevel.OFF);
-    Path folder = Files.createTempDirectory("warren-benchmark-");
     System.out.printf(
         "Logs: %s%n%n| queue | tasks | tasks/s | after the kills | ratio |%n| --- | --- | --- | --- | --- |%n",
-        folder);
+        RunFolder.PATH);
     for (String type : arguments.list("types", "classic,quorum")) {
       Map<String, String> shared = new HashMap<>(StoredStack.settings(arguments, type));
       shared.put("warren.queues." + StoredStack.queue(type) + ".type", type);
       shared.put("warren.queues." + StoredStack.queue(type) + ".max-length", "1000000");
       Map<String, String> ofEngine = new HashMap<>(shared);
-      ofEngine.put("warren.producer.data", folder.resolve(type).toString());
-      try (StoredStack stack = new StoredStack(arguments, folder, type);
+      ofEngine.put("warren.producer.data", RunFolder.resolve(type).toString());
+      try (StoredStack stack = new StoredStack(arguments, type);
           Server engine =
               Server.start(
-                  folder.resolve(type + "-engine.log"), arguments.build().producer(), ofEngine)) {
+                  RunFolder.resolve(type + "-engine.log"),
+                  arguments.build().producer(),
+                  ofEngine)) {
         stack.addWorker(4, shared);
         engine.awaitAnswer("/api/v1/queues");
         measure(type);

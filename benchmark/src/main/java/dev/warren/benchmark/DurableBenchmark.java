@@ -22,16 +22,14 @@ final class DurableBenchmark {
   private static final String HEAP = "64m";
 
   private final Arguments arguments;
-  private final Path folder;
   private final Report report = new Report("durable");
 
-  DurableBenchmark(Arguments arguments) throws IOException {
+  DurableBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
   }
 
   void run() throws Exception {
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
     int callers = arguments.number("callers", 32);
     List<String> parts = arguments.list("parts", "resume,sleepers");
     if (List.of("rehearse", "continue").containsAll(parts)) {
@@ -39,7 +37,7 @@ final class DurableBenchmark {
       return;
     }
 
-    try (StoredStack stack = new StoredStack(arguments, folder, "durable")) {
+    try (StoredStack stack = new StoredStack(arguments, "durable")) {
       stack.addEngine(Map.of());
       Server worker = stack.addWorker(callers);
       RemoteClient warren = stack.addClient(DurableLoad.WARREN);
@@ -65,7 +63,7 @@ final class DurableBenchmark {
   }
 
   private void alone(List<String> parts, int slots) throws Exception {
-    try (StoredStack stack = new StoredStack(arguments, folder, "long")) {
+    try (StoredStack stack = new StoredStack(arguments, "long")) {
       stack.addEngine(Map.of());
       stack.addWorker(slots);
       if (parts.contains("continue")) {
@@ -111,7 +109,7 @@ final class DurableBenchmark {
   private void sleepers(StoredStack stack, RemoteClient client, Server worker, int callers)
       throws Exception {
     int sleepers = arguments.number("sleepers", 100_000);
-    try (StoredStack awake = new StoredStack(arguments, folder, "awake")) {
+    try (StoredStack awake = new StoredStack(arguments, "awake")) {
       awake.addEngine(Map.of());
       awake.addWorker(callers);
       awake.addClient(DurableLoad.WARREN);

@@ -9,7 +9,6 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.rabbit.connection.Deadline;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,11 +59,10 @@ final class FlowBenchmark {
   }
 
   static void run(Arguments arguments) throws Exception {
-    Path folder = Files.createTempDirectory("warren-benchmark-");
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
 
     try (HikariDataSource database = arguments.database(20);
-        StoredStack stack = new StoredStack(arguments, folder, "flow");
+        StoredStack stack = new StoredStack(arguments, "flow");
         Warren warren = StoredStack.connect(arguments, "flow")) {
       Server engine = stack.addEngine(Map.of());
       Server worker = stack.addWorker(SLOTS);

@@ -5,7 +5,6 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,21 +39,19 @@ final class FootprintBenchmark {
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
   private final Arguments arguments;
-  private final Path folder;
   private final List<String> parts;
 
   /** What was measured, by what it is: in the order in which the table has it. */
   private final Map<String, List<Double>> measured = new LinkedHashMap<>();
 
-  FootprintBenchmark(Arguments arguments) throws IOException {
+  FootprintBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
     this.parts = List.of(arguments.text("parts", "worker,producer,child").split(","));
   }
 
   void run() throws Exception {
     LoggingSystem.get(getClass().getClassLoader()).setLogLevel("dev.warren", LogLevel.WARN);
-    System.out.println("Logs and data: " + folder);
+    System.out.println("Logs and data: " + RunFolder.PATH);
     int rounds = arguments.number("rounds", 5);
     try (Warren warren = Warren.connect(arguments.broker())) {
       WorkerPool pool = warren.pool(QUEUE);
@@ -136,7 +133,7 @@ final class FootprintBenchmark {
   private void producer(Side side) throws Exception {
     long began = System.nanoTime();
     Map<String, String> own =
-        Map.of("warren.producer.data", folder.resolve("data-" + side.name()).toString());
+        Map.of("warren.producer.data", RunFolder.resolve("data-" + side.name()).toString());
     try (Server producer = start("producer", side, "producer", own)) {
       producer.awaitAnswer("/api/v1/queues");
       add(side, "producer: answers, ms", millisSince(began));
@@ -149,13 +146,13 @@ final class FootprintBenchmark {
   private void child(WorkerPool pool, Side side) throws Exception {
     Map<String, String> own = new LinkedHashMap<>();
     own.put("warren.worker.isolation", "process");
-    Path cache = folder.resolve("cache-" + side.name());
+    Path cache = RunFolder.resolve("cache-" + side.name());
     own.put("warren.worker.child.cache", cache.toString());
     own.put("warren.worker.child.jvm-args", arguments.text("child-options", ""));
     AsyncResult<Integer> first = pool.applyAsync(COUNT, "starts the first child");
     try (Server worker = start("children", side, "worker", own)) {
       first.get(LONGEST);
-      ChildStarts starts = new ChildStarts(folder.resolve("children.log"));
+      ChildStarts starts = new ChildStarts(RunFolder.resolve("children.log"));
       starts.awaitArchive(cache);
       for (ChildStarts.Start start : starts.measure(arguments.number("starts", 3))) {
         add(side, "child: takes tasks, ms", start.millis());
@@ -173,7 +170,7 @@ final class FootprintBenchmark {
     settings.put("warren.worker.concurrency", "2");
     String options = arguments.text("options", "");
     return Server.start(
-        folder.resolve(name + ".log"),
+        RunFolder.resolve(name + ".log"),
         Server.java(side.home, options.isEmpty() ? List.of() : List.of(options.split(","))),
         application.equals("worker") ? Server.demoWorker(side.build.root()) : side.build.producer(),
         settings);

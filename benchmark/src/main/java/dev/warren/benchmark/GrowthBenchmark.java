@@ -3,7 +3,6 @@ package dev.warren.benchmark;
 import dev.warren.Warren;
 import dev.warren.benchmark.SideTable.Sized;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,16 +22,15 @@ final class GrowthBenchmark {
   private static final int WINDOW = 1_000;
 
   private final Arguments arguments;
-  private final Path folder = Files.createTempDirectory("warren-benchmark-");
   private final Report report = new Report("growth");
   private final List<RemoteClient> clients = new ArrayList<>();
 
-  GrowthBenchmark(Arguments arguments) throws IOException {
+  GrowthBenchmark(Arguments arguments) {
     this.arguments = arguments;
   }
 
   void run() throws Exception {
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
     for (String part : arguments.list("parts", "store,broker")) {
       try {
         switch (part) {
@@ -52,7 +50,7 @@ final class GrowthBenchmark {
       System.out.println("The store is left out: it needs --postgres, or a Docker engine");
       return;
     }
-    new AgedStore(arguments, folder, report).run();
+    new AgedStore(arguments, report).run();
   }
 
   private void broker() throws Exception {
@@ -91,7 +89,7 @@ final class GrowthBenchmark {
   }
 
   private RemoteClient client(String kind, String... more) throws IOException {
-    Path log = folder.resolve("client-%d.log".formatted(clients.size()));
+    Path log = RunFolder.resolve("client-%d.log".formatted(clients.size()));
     RemoteClient client = RemoteClient.java(arguments.build(), log, kind, more);
     clients.add(client);
     return client;

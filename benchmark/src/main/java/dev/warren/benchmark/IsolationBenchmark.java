@@ -7,9 +7,6 @@ import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.ProcessExecutor;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,16 +29,14 @@ final class IsolationBenchmark {
   private static final String PROCESS = "process";
 
   private final Arguments arguments;
-  private final Path folder;
   private final Report report = new Report("isolation");
   private final int slots;
   private final int rounds;
   private final Duration time;
   private final Duration warmUp;
 
-  IsolationBenchmark(Arguments arguments) throws IOException {
+  IsolationBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
     this.slots = arguments.number("slots", 2);
     this.rounds = arguments.number("rounds", 5);
     this.time = Duration.ofSeconds(arguments.number("seconds", 5));
@@ -50,7 +45,7 @@ final class IsolationBenchmark {
 
   void run() throws Exception {
     LoggingSystem.get(getClass().getClassLoader()).setLogLevel("dev.warren", LogLevel.WARN);
-    System.out.println("Logs and data: " + folder);
+    System.out.println("Logs and data: " + RunFolder.PATH);
     System.out.printf(
         "%nMedian (lowest - highest) of %d rounds of %d s, in turns%n%n"
             + "| | mode | tasks/s | processor time of worker and children, µs a task | tasks/s, of thread's |%n"
@@ -98,7 +93,7 @@ final class IsolationBenchmark {
         List.of(),
         List.of("PATH"),
         WarrenSettings.defaults().maxMessageBytes(),
-        folder,
+        RunFolder.PATH,
         false);
   }
 

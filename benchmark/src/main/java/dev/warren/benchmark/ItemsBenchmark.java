@@ -2,7 +2,6 @@ package dev.warren.benchmark;
 
 import dev.warren.benchmark.SideTable.Sized;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +29,6 @@ final class ItemsBenchmark {
   private static final Duration RELAY_WARM_UP = Duration.ofSeconds(8);
 
   private final Arguments arguments;
-  private final Path folder;
   private final Workers workers;
   private final Report report = new Report("items");
   private final List<RemoteClient> clients = new ArrayList<>();
@@ -41,14 +39,13 @@ final class ItemsBenchmark {
    */
   private record Way(String title, String client, Workers.Kind worker, int size) {}
 
-  ItemsBenchmark(Arguments arguments) throws IOException {
+  ItemsBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
-    this.workers = new Workers(arguments, folder, "bench-items");
+    this.workers = new Workers(arguments, "bench-items");
   }
 
   void run() throws Exception {
-    System.out.println("Logs and data: " + folder);
+    System.out.println("Logs and data: " + RunFolder.PATH);
     try (workers) {
       List<String> types = arguments.list("types", "classic,quorum");
       for (Build build : arguments.builds()) {
@@ -107,7 +104,7 @@ final class ItemsBenchmark {
     Server worker = workers.start(build, way.worker, type);
     List<Server> servers =
         way.worker == Workers.Kind.PACKAGED ? List.of(producer, worker) : List.of(worker);
-    Path log = folder.resolve("client-%s-%d.log".formatted(way.client, clients.size()));
+    Path log = RunFolder.resolve("client-%s-%d.log".formatted(way.client, clients.size()));
     RemoteClient client =
         RemoteClient.java(build, log, way.client, "--address=" + producer.address());
     clients.add(client);
@@ -127,12 +124,12 @@ final class ItemsBenchmark {
     }
     String url = arguments.text("postgres");
     if (url == null) {
-      settings.put("warren.producer.data", folder.resolve(build.name("h2")).toString());
+      settings.put("warren.producer.data", RunFolder.resolve(build.name("h2")).toString());
     } else {
       settings.putAll(build.postgres(url));
     }
     return Server.start(
-        folder.resolve(build.name("producer") + ".log"),
+        RunFolder.resolve(build.name("producer") + ".log"),
         Server.java(Path.of(System.getProperty("java.home")), Workers.JVM),
         build.producer(),
         settings);

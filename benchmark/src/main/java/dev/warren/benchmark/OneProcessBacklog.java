@@ -6,8 +6,6 @@ import dev.warren.worker.Task;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -46,7 +44,6 @@ public class OneProcessBacklog {
   public static void main(String[] args) throws IOException, InterruptedException {
     Arguments arguments = Arguments.of(List.of(args));
     int items = arguments.number("items", 1_000_000);
-    Path folder = Files.createTempDirectory("warren-benchmark-");
     try (ConfigurableApplicationContext application =
         SpringApplication.run(
             OneProcessBacklog.class,
@@ -55,7 +52,7 @@ public class OneProcessBacklog {
             "--spring.main.banner-mode=off",
             "--spring.flyway.enabled=false",
             "--spring.datasource.url="
-                + arguments.text("postgres", "jdbc:h2:file:" + folder.resolve("data")),
+                + arguments.text("postgres", "jdbc:h2:file:" + RunFolder.resolve("data")),
             "--logging.level.root=error",
             "--warren.embedded=true",
             "--warren.console.enabled=false",
@@ -68,7 +65,7 @@ public class OneProcessBacklog {
               items,
               Math.min(items, arguments.number("drained", 100_000)));
     } finally {
-      FileSystemUtils.deleteRecursively(folder);
+      FileSystemUtils.deleteRecursively(RunFolder.PATH);
     }
   }
 

@@ -39,10 +39,9 @@ record PoolBenchmark(Arguments arguments, Warren warren) {
   private static final TaskRef<Integer> LOOK_UP = TaskRef.of("bench.look_up", Integer.class);
 
   static void run(Arguments arguments) throws Exception {
-    Path folder = Files.createTempDirectory("warren-benchmark-");
-    System.out.println("Logs: " + folder);
-    Path blobs = Files.createDirectory(folder.resolve("blobs"));
-    try (StoredStack stack = new StoredStack(arguments, folder, NAME);
+    System.out.println("Logs: " + RunFolder.PATH);
+    Path blobs = Files.createDirectory(RunFolder.resolve("blobs"));
+    try (StoredStack stack = new StoredStack(arguments, NAME);
         Warren warren =
             StoredStack.connect(arguments, NAME).codec(new BlobCodec(new FolderBlobStore(blobs)))) {
       stack.addWorker(1, Map.of("warren.payloads.blobs.folder", blobs.toString()));

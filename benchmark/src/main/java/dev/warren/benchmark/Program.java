@@ -34,12 +34,12 @@ final class Program {
    * @param name of its schema, queue and logs
    * @param like the schema whose tables a floor copies
    */
-  Program(Arguments arguments, Path folder, Side side, String name, String like) throws Exception {
+  Program(Arguments arguments, Side side, String name, String like) throws Exception {
     this.arguments = arguments;
-    this.log = folder.resolve(name + ".log");
+    this.log = RunFolder.resolve(name + ".log");
     this.name = name;
     try {
-      client = start(folder, side, like);
+      client = start(side, like);
       started.add(client.process());
       if (isStored()) {
         round(Way.VACUUM.name(), 0, START);
@@ -50,7 +50,7 @@ final class Program {
     }
   }
 
-  private RemoteClient start(Path folder, Side side, String like) throws Exception {
+  private RemoteClient start(Side side, String like) throws Exception {
     List<String> plain = arguments.build().benchmark(LoadClient.ROLE);
     Build build = side == Side.H2_BEFORE ? arguments.builds().get(0) : arguments.build();
     List<String> whole = build.application(LoadClient.ROLE);
@@ -67,17 +67,17 @@ final class Program {
               StoredLoad.WARREN,
               "--slots=" + slots,
               "--embedded=true",
-              "--h2=jdbc:h2:" + folder.resolve(name) + ";WRITE_DELAY=0");
+              "--h2=jdbc:h2:" + RunFolder.resolve(name) + ";WRITE_DELAY=0");
       case JAVA, REST -> {
-        StoredStack stack = new StoredStack(arguments, folder, name);
+        StoredStack stack = new StoredStack(arguments, name);
         started.add(stack.addWorker(slots).process());
         started.add(stack.addEngine(Map.of("warren.producer.allow-clients", "limits")).process());
         yield stack.addClient(StoredLoad.WARREN);
       }
-      case RELAY -> direct(folder, Workers.Kind.TUNED, "tuned");
-      case DIRECT -> direct(folder, Workers.Kind.THREAD, "warren-coalesced");
-      case THREADS -> direct(folder, Workers.Kind.THREAD, "map");
-      case PROCESSES -> direct(folder, Workers.Kind.PROCESS, "map");
+      case RELAY -> direct(Workers.Kind.TUNED, "tuned");
+      case DIRECT -> direct(Workers.Kind.THREAD, "warren-coalesced");
+      case THREADS -> direct(Workers.Kind.THREAD, "map");
+      case PROCESSES -> direct(Workers.Kind.PROCESS, "map");
       case PYTHON -> {
         queue = "none";
         yield new RemoteClient(log, arguments.python("pool_map.py", arguments.text("slots", "2")));
@@ -100,8 +100,8 @@ final class Program {
     return RemoteClient.java(program, log, kind, options);
   }
 
-  private RemoteClient direct(Path folder, Workers.Kind worker, String kind) throws Exception {
-    Workers workers = new Workers(arguments, folder, name);
+  private RemoteClient direct(Workers.Kind worker, String kind) throws Exception {
+    Workers workers = new Workers(arguments, name);
     started.add(workers.start(arguments.build(), worker, "classic").process());
     queue = workers.queue(arguments.build(), worker, "classic");
     workers.awaitAll();

@@ -1,7 +1,6 @@
 package dev.warren.benchmark;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -27,7 +26,6 @@ final class RunningSides {
       "select 1 from pg_stat_activity where xact_start > ? and backend_type = 'client backend' and pid <> pg_backend_pid()";
 
   private final Arguments arguments;
-  private final Path folder;
   private final JdbcTemplate jdbc;
   private final Map<Side, Program> programs = new EnumMap<>(Side.class);
   private final List<Side> failures = new ArrayList<>();
@@ -37,9 +35,8 @@ final class RunningSides {
     void run(Program program) throws Exception;
   }
 
-  RunningSides(Arguments arguments, Path folder, JdbcTemplate jdbc) {
+  RunningSides(Arguments arguments, JdbcTemplate jdbc) {
     this.arguments = arguments;
-    this.folder = folder;
     this.jdbc = jdbc;
   }
 
@@ -56,7 +53,7 @@ final class RunningSides {
       freeze(program);
       return true;
     } catch (Exception e) {
-      System.out.println("FAILED: " + side.title + ": " + e + "; logs: " + folder);
+      System.out.println("FAILED: " + side.title + ": " + e + "; logs: " + RunFolder.PATH);
       failures.add(side);
       Stream.ofNullable(programs.remove(owner)).forEach(program -> program.processes().kill());
       return false;
@@ -68,7 +65,7 @@ final class RunningSides {
     if (program == null) {
       String like = side == Side.FLOOR || side == Side.FLOOR_BROKER ? program(Side.ONE).name() : "";
       String name = side.name().toLowerCase(Locale.ROOT) + "_" + Instant.now().getEpochSecond();
-      program = new Program(arguments, folder, side, name, like);
+      program = new Program(arguments, side, name, like);
       programs.put(side, program);
       freeze(program);
     }

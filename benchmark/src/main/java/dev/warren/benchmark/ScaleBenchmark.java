@@ -3,7 +3,6 @@ package dev.warren.benchmark;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,21 +33,19 @@ final class ScaleBenchmark {
       List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
   private final Arguments arguments;
-  private final Path folder;
   private final int slots;
   private final int millis;
   private final List<Server> started = new ArrayList<>();
 
-  ScaleBenchmark(Arguments arguments) throws IOException {
+  ScaleBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
     this.slots = arguments.number("slots", 4);
     this.millis = arguments.number("millis", 50);
   }
 
   void run() throws Exception {
     LoggingSystem.get(getClass().getClassLoader()).setLogLevel("dev.warren", LogLevel.WARN);
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
     int rounds = arguments.number("rounds", 5);
     Duration time = Duration.ofSeconds(arguments.number("seconds", 10));
     Map<Integer, Load> loads = new LinkedHashMap<>();
@@ -84,7 +81,7 @@ final class ScaleBenchmark {
 
   private Load load(Warren warren, int workers) throws IOException {
     for (int i = 1; i <= workers; i++) {
-      started.add(worker(QUEUE + workers, folder.resolve(workers + "-" + i + ".log")));
+      started.add(worker(QUEUE + workers, RunFolder.resolve(workers + "-" + i + ".log")));
     }
     WorkerPool pool = warren.pool(QUEUE + workers);
     Caller caller = (queue, done) -> done.after(pool.applyAsync(NothingWorker.SLEEP, millis));

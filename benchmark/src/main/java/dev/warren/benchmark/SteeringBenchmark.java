@@ -5,9 +5,6 @@ import dev.warren.TaskId;
 import dev.warren.Warren;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.IntakeFormat;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -53,16 +50,14 @@ final class SteeringBenchmark {
       """;
 
   private final Arguments arguments;
-  private final Path folder;
   private final Report report = new Report("steering");
 
-  SteeringBenchmark(Arguments arguments) throws IOException {
+  SteeringBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
   }
 
   void run() throws Exception {
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
     for (String part : arguments.list("parts", "watchers,schedules")) {
       switch (part) {
         case "watchers" -> watchers();
@@ -74,7 +69,7 @@ final class SteeringBenchmark {
   }
 
   private StoredStack stack(String name) throws Exception {
-    StoredStack stack = new StoredStack(arguments, folder, name);
+    StoredStack stack = new StoredStack(arguments, name);
     stack.addEngine(Map.of("warren.producer.allow-clients", "schedules"));
     return stack;
   }

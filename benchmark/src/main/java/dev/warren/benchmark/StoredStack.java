@@ -25,17 +25,15 @@ final class StoredStack implements AutoCloseable {
 
   private final Arguments arguments;
   private final Build build;
-  private final Path folder;
   private final String name;
   private final List<Server> engines = new ArrayList<>();
   private @Nullable Server worker;
   private @Nullable RemoteClient client;
 
   /** Starts nothing yet. */
-  StoredStack(Arguments arguments, Path folder, String name) {
+  StoredStack(Arguments arguments, String name) {
     this.arguments = arguments;
     this.build = arguments.build();
-    this.folder = folder;
     this.name = name;
   }
 
@@ -134,7 +132,7 @@ final class StoredStack implements AutoCloseable {
   }
 
   private Path log(String role) {
-    return folder.resolve(name + "-" + role + ".log");
+    return RunFolder.resolve(name + "-" + role + ".log");
   }
 
   /** A side whose client submits tasks in a way. */

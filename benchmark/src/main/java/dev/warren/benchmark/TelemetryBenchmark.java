@@ -1,7 +1,5 @@
 package dev.warren.benchmark;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,18 +16,16 @@ import java.util.List;
 final class TelemetryBenchmark {
 
   private final Arguments arguments;
-  private final Path folder;
   private final Report report = new Report("telemetry");
 
-  TelemetryBenchmark(Arguments arguments) throws Exception {
+  TelemetryBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
   }
 
   void run() throws Exception {
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
     List<RemoteClient> clients = new ArrayList<>();
-    try (Workers workers = new Workers(arguments, folder, "bench-telemetry")) {
+    try (Workers workers = new Workers(arguments, "bench-telemetry")) {
       SideRounds plain =
           side(workers, Workers.Kind.THREAD, "warren-coalesced", "no telemetry", clients);
       SideRounds metered =
@@ -63,7 +59,7 @@ final class TelemetryBenchmark {
       Workers workers, Workers.Kind kind, String client, String title, List<RemoteClient> clients)
       throws Exception {
     RemoteClient load =
-        RemoteClient.java(arguments.build(), folder.resolve("client-" + kind + ".log"), client);
+        RemoteClient.java(arguments.build(), RunFolder.resolve("client-" + kind + ".log"), client);
     clients.add(load);
     return new SideRounds(
         title,

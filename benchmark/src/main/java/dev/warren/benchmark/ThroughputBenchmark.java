@@ -1,7 +1,6 @@
 package dev.warren.benchmark;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -53,19 +52,17 @@ final class ThroughputBenchmark {
   private record Entrant(Side side, Build build) {}
 
   private final Arguments arguments;
-  private final Path folder;
   private final Workers workers;
   private final Report report = new Report("throughput");
   private final Map<Entrant, RemoteClient> clients = new LinkedHashMap<>();
 
-  ThroughputBenchmark(Arguments arguments) throws IOException {
+  ThroughputBenchmark(Arguments arguments) {
     this.arguments = arguments;
-    this.folder = Files.createTempDirectory("warren-benchmark-");
-    this.workers = new Workers(arguments, folder, "bench-throughput");
+    this.workers = new Workers(arguments, "bench-throughput");
   }
 
   void run() throws Exception {
-    System.out.println("Logs: " + folder);
+    System.out.println("Logs: " + RunFolder.PATH);
     try (workers) {
       String all = String.join(",", Stream.of(Side.values()).map(Enum::name).toList());
       for (String name : arguments.list("sides", all)) {
@@ -83,7 +80,7 @@ final class ThroughputBenchmark {
   private void startClients(Side side) throws IOException {
     boolean isInEachBuild = side.isWarren() && side != Side.TYPED;
     for (Build build : isInEachBuild ? arguments.builds() : List.of(arguments.build())) {
-      Path log = folder.resolve(build.name("client-" + side) + ".log");
+      Path log = RunFolder.resolve(build.name("client-" + side) + ".log");
       clients.put(
           new Entrant(side, build),
           side == Side.CELERY

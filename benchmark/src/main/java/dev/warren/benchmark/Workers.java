@@ -20,7 +20,6 @@ final class Workers implements AutoCloseable {
   static final String CELERY_SCRIPT = "celery_side.py";
 
   private final Arguments arguments;
-  private final Path folder;
   private final String prefix;
   private final Map<String, Server> all = new LinkedHashMap<>();
 
@@ -29,9 +28,8 @@ final class Workers implements AutoCloseable {
    *
    * @param prefix of the queues' names
    */
-  Workers(Arguments arguments, Path folder, String prefix) {
+  Workers(Arguments arguments, String prefix) {
     this.arguments = arguments;
-    this.folder = folder;
     this.prefix = prefix;
   }
 
@@ -99,11 +97,11 @@ final class Workers implements AutoCloseable {
       settings.put("warren.queues." + queue + ".type", type);
       settings.put("warren.worker.concurrency", arguments.text("slots", "2"));
       settings.put("warren.worker.isolation", kind == Kind.PROCESS ? "process" : "thread");
-      settings.put("warren.worker.child.cache", folder.resolve("cache").toString());
+      settings.put("warren.worker.child.cache", RunFolder.resolve("cache").toString());
       settings.putAll(telemetry(kind));
     }
     return Server.start(
-        folder.resolve("worker-" + queue + ".log"),
+        RunFolder.resolve("worker-" + queue + ".log"),
         kind == Kind.CELERY
             ? List.of()
             : Server.java(Path.of(System.getProperty("java.home")), JVM),
