@@ -42,7 +42,7 @@ final class Brokers {
     if (options.broker != null) {
       return GivenBroker.at(options.broker, log);
     }
-    Optional<StackBroker> own = own(options.amqpPort);
+    Optional<OwnBroker> own = own(options.amqpPort);
     if (own.isPresent()) {
       return own.get();
     }
@@ -68,7 +68,7 @@ final class Brokers {
    *
    * @param port the port it should use; 0 for that of the last run
    */
-  Optional<StackBroker> own(int port) throws IOException, InterruptedException {
+  Optional<OwnBroker> own(int port) throws IOException, InterruptedException {
     if (PrivateNode.installed().isEmpty()) {
       if (ContainerBroker.isAvailable(log)) {
         return Optional.of(new ContainerBroker(port, checkout, ports, log));

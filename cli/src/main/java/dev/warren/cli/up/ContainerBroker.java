@@ -4,7 +4,6 @@ import dev.warren.cli.up.StackProcess.Launch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** A container of the official image. Its data are in a volume of the same name. */
 final class ContainerBroker extends OwnBroker {
@@ -76,7 +75,8 @@ final class ContainerBroker extends OwnBroker {
             () -> {
               clean();
               brokerLog.starting();
-              return StackProcess.start("broker", Launch.of(command(), Map.of()), brokerLog);
+              return StackProcess.start(
+                  "broker", new Launch(command(), System.getenv(), false), brokerLog);
             },
             () -> brokerLog.isStarted() && Ports.isTaken(port),
             CONSEQUENCE,

@@ -105,7 +105,7 @@ public record ExtractedJar(Path jar, Path archive) {
             new Launch(command, environment, false),
             line -> output.append('\n').append(line));
     try {
-      if (!process.await(LIMIT_SECONDS) || !process.hasSucceeded()) {
+      if (!process.await(LIMIT_SECONDS) || process.exitStatus() != 0) {
         throw new IOException(String.join(" ", command) + " failed:" + output);
       }
     } finally {

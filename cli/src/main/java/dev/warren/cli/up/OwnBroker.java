@@ -2,6 +2,7 @@ package dev.warren.cli.up;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 
 /**
  * A broker that belongs to a checkout. Its account and its port are made once, and live as long as
@@ -53,4 +54,7 @@ abstract class OwnBroker implements StackBroker {
   public String uri() {
     return "amqp://%s:%s@127.0.0.1:%d".formatted(user, password, port);
   }
+
+  /** Returns the command that runs {@code rabbitmqctl} for this broker. */
+  abstract ProcessBuilder ctl(List<String> arguments);
 }

@@ -109,7 +109,9 @@ final class Stack {
     }
     for (Service service : parts) {
       brokerServices.add(service);
-      startAndAwait(service, BROKER_LIMIT);
+      service.start(seconds());
+      leftovers.note(all());
+      awaitReady(service, BROKER_LIMIT);
     }
     started.brokerHasStarted();
     checkout.write(StackBroker.URI_FILE, chosen.uri());
@@ -159,12 +161,6 @@ final class Stack {
     } else {
       log.say("queue 'tasks' is bounded: at most %d tasks wait (--max-length)", bound);
     }
-  }
-
-  private void startAndAwait(Service service, int limitSeconds) throws InterruptedException {
-    service.start(seconds());
-    leftovers.note(all());
-    awaitReady(service, limitSeconds);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.warren.cli.up;
 
-import dev.warren.cli.exit.CliException;
 import java.io.IOException;
 import java.util.List;
 
@@ -31,11 +30,5 @@ interface StackBroker {
   /** Says how to begin with an empty broker; empty if the broker is not the stack's own. */
   default String howToEmpty() {
     return "";
-  }
-
-  /** Returns the command that runs {@code rabbitmqctl} for this broker. */
-  default ProcessBuilder ctl(List<String> arguments) {
-    throw CliException.failure(
-        "the stack uses a broker of yours: run rabbitmqctl where that broker runs");
   }
 }

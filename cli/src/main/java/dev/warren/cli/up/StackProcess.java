@@ -49,15 +49,7 @@ final class StackProcess {
   }
 
   /** What to start. */
-  record Launch(List<String> command, Map<String, String> environment, boolean isWrapped) {
-
-    /** A program that inherits this process's environment. */
-    static Launch of(List<String> command, Map<String, String> more) {
-      Map<String, String> environment = new java.util.HashMap<>(System.getenv());
-      environment.putAll(more);
-      return new Launch(command, environment, false);
-    }
-  }
+  record Launch(List<String> command, Map<String, String> environment, boolean isWrapped) {}
 
   /**
    * Starts a process.
@@ -138,11 +130,6 @@ final class StackProcess {
       reader.join(1000);
     }
     return ended;
-  }
-
-  /** Returns whether the process has ended with exit status 0. */
-  boolean hasSucceeded() {
-    return !process.isAlive() && process.exitValue() == 0;
   }
 
   /** Returns the exit status of a process that has ended. */

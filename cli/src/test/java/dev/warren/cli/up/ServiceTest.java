@@ -8,7 +8,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,6 +71,6 @@ class ServiceTest {
   }
 
   private static Launch command(String script) {
-    return Launch.of(List.of("sh", "-c", script), Map.of());
+    return new Launch(List.of("sh", "-c", script), System.getenv(), false);
   }
 }
