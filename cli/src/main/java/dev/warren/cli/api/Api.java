@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The REST API of a producer. A refusal becomes a {@link CliException} with the producer's
@@ -78,6 +80,20 @@ public final class Api {
   /** Sends a request with a body that may be repeated, such as a pause. */
   public Answer send(String method, String path, Body body) {
     return call(method, path, timeout, body);
+  }
+
+  /** Sends a JSON object. Each value of the fields is JSON text. */
+  public Answer send(String method, String path, Map<String, String> fields) {
+    return send(method, path, Body.json(JsonText.object(fields)));
+  }
+
+  /** Reads what a command can do without. Returns a missing node if the request fails. */
+  public JsonNode getOrMissing(String path) {
+    try {
+      return get(path).json();
+    } catch (CliException e) {
+      return MissingNode.getInstance();
+    }
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
-import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
@@ -107,7 +106,7 @@ public final class BulkCommands {
       request.put("all", String.valueOf(all));
       JsonText.put(request, "rate", rate);
       request.put(field, value);
-      return api().send("POST", "bulk", Body.json(JsonText.object(request)));
+      return api().send("POST", "bulk", request);
     }
   }
 

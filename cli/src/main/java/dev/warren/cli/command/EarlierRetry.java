@@ -38,33 +38,23 @@ final class EarlierRetry {
 
   /** Says what to do about the task's undo, if that has not succeeded. */
   static Optional<String> openUndo(Api api, String task) {
-    try {
-      return api.get(task + "/why")
-          .json()
-          .path("reasons")
-          .valueStream()
-          .filter(reason -> reason.path("code").asString("").equals("not-undone"))
-          .map(reason -> reason.path("detail").asString(""))
-          .findFirst();
-    } catch (CliException e) {
-      return Optional.empty(); // the retry itself says what is wrong, if anything is
-    }
+    return api.getOrMissing(task + "/why")
+        .path("reasons")
+        .valueStream()
+        .filter(reason -> reason.path("code").asString("").equals("not-undone"))
+        .map(reason -> reason.path("detail").asString(""))
+        .findFirst();
   }
 
   /** Warns if the task's parent has failed, because that does not go on by itself. */
   static Optional<String> withParent(Api api, String task) {
-    try {
-      JsonNode found = api.get(task).json();
-      String parent = found.path("parent").asString("");
-      return parent.isEmpty()
-              || found.path("task").asString("").equals(PlanFormat.UNDO) // no retry repeats it
-              || !api.get("tasks/" + parent).json().path("state").asString("").equals("FAILED")
-          ? Optional.empty()
-          : Optional.of(
-              "Its parent %s stays failed. Retry the parent instead."
-                  .formatted(ShortId.of(parent)));
-    } catch (CliException e) {
-      return Optional.empty(); // the retry itself says what is wrong, if anything is
-    }
+    JsonNode found = api.getOrMissing(task); // the retry itself says what is wrong, if anything is
+    String parent = found.path("parent").asString("");
+    return parent.isEmpty()
+            || found.path("task").asString("").equals(PlanFormat.UNDO) // no retry repeats it
+            || !api.getOrMissing("tasks/" + parent).path("state").asString("").equals("FAILED")
+        ? Optional.empty()
+        : Optional.of(
+            "Its parent %s stays failed. Retry the parent instead.".formatted(ShortId.of(parent)));
   }
 }

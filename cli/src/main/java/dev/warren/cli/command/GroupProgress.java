@@ -30,8 +30,7 @@ final class GroupProgress {
     }
     if (ofPart == null) {
       JsonNode part =
-          TaskProgress.optional(
-                  api, "tasks?state=QUEUED,SCHEDULED,RETRYING&limit=1&group=" + Api.encoded(id))
+          api.getOrMissing("tasks?state=QUEUED,SCHEDULED,RETRYING&limit=1&group=" + Api.encoded(id))
               .at("/tasks/0/id");
       if (part.isMissingNode()) {
         return bar;

@@ -2,7 +2,6 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
-import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
@@ -61,7 +60,7 @@ final class KeyLimitCommand extends ApiCommand {
           own.map(one -> JsonText.fields(one.toString())).orElseGet(LinkedHashMap::new);
       rule.remove("key");
       numbers.change(rule);
-      write(api().send("PUT", ofKey, Body.json(JsonText.object(rule))), "key");
+      write(api().send("PUT", ofKey, rule), "key");
     } else if (own.isPresent() && delete) {
       api().send("DELETE", ofKey);
     } else if (own.isPresent()) {

@@ -2,7 +2,6 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
-import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
@@ -50,7 +49,7 @@ public final class LimitCommands {
     final Integer allow(Answer limit, @Nullable String concurrent) {
       Map<String, String> fields = definition(limit);
       fields.compute("concurrent", (field, before) -> concurrent);
-      return show(api().send("PUT", path(), Body.json(JsonText.object(fields))), "name");
+      return show(api().send("PUT", path(), fields), "name");
     }
 
     /** Returns a limit without its use. */
@@ -156,7 +155,7 @@ public final class LimitCommands {
       total.change(limit);
       Numbers.change(perKey, keyConcurrent, keyRate, keyBurst);
       limit.put("perKey", JsonText.object(perKey));
-      Answer answer = api().send("PUT", path(), Body.json(JsonText.object(limit)));
+      Answer answer = api().send("PUT", path(), limit);
       if (present == null) {
         noteCreation();
       }

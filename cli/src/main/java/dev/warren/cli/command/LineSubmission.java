@@ -62,7 +62,7 @@ final class LineSubmission {
     }
     List<String> ids = new ArrayList<>();
     send(lines, task -> ids.add(task.json().path("id").asString()));
-    return Math.max(exitCode, new TaskResult(command, ids).await(wait));
+    return Math.max(exitCode, TaskResult.await(command, ids, wait));
   }
 
   private void send(TextInput lines, Consumer<Answer> accepted) {

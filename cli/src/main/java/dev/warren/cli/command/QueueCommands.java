@@ -2,7 +2,6 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
-import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
@@ -87,7 +86,7 @@ public final class QueueCommands {
       if (time != null) {
         fields.put("until", JsonText.quoted(Instant.now().plus(time).toString()));
       }
-      return change(this, name, "pause", JsonText.object(fields));
+      return change(this, name, "pause", fields);
     }
   }
 
@@ -95,13 +94,13 @@ public final class QueueCommands {
   static final class Resume extends OfOne {
     @Override
     public Integer call() {
-      return change(this, name, "resume", "{}");
+      return change(this, name, "resume", Map.of());
     }
   }
 
-  private static int change(ApiCommand command, String queue, String what, String body) {
-    Answer answer =
-        command.api().send("POST", "queues/" + Api.encoded(queue) + "/" + what, Body.json(body));
+  private static int change(
+      ApiCommand command, String queue, String what, Map<String, String> body) {
+    Answer answer = command.api().send("POST", "queues/" + Api.encoded(queue) + "/" + what, body);
     if (answer.json().path("pending").asBoolean(false)) {
       command.note("the broker is away; the workers learn of the change later");
     }

@@ -95,7 +95,7 @@ public final class ScheduleCommands {
 
     /** Sends a change, and writes the schedule. */
     final Integer change(String action, Map<String, String> fields) {
-      return show(api().send("POST", path(action), Body.json(JsonText.object(fields))), "id");
+      return show(api().send("POST", path(action), fields), "id");
     }
   }
 
@@ -294,7 +294,7 @@ public final class ScheduleCommands {
       fields.put("n", String.valueOf(ticks));
       JsonText.put(fields, "zone", zone);
       JsonText.put(fields, "dialect", dialect);
-      Answer preview = api().send("POST", "schedules/preview", Body.json(JsonText.object(fields)));
+      Answer preview = api().send("POST", "schedules/preview", fields);
       preview.json().path("warnings").forEach(warning -> note(warning.asString()));
       return showList(preview, "ticks", Column.of("tick", "local"));
     }

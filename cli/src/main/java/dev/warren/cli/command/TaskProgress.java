@@ -1,14 +1,12 @@
 package dev.warren.cli.command;
 
 import dev.warren.cli.api.Api;
-import dev.warren.cli.exit.CliException;
 import dev.warren.cli.output.SafeText;
 import dev.warren.cli.output.StatusLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /** Puts into words what an unfinished task does, or why it waits. Not thread-safe. */
 final class TaskProgress {
@@ -81,7 +79,7 @@ final class TaskProgress {
   }
 
   private static List<String> knownNames(Api api) {
-    return optional(api, "task-names")
+    return api.getOrMissing("task-names")
         .path("tasks")
         .valueStream()
         .map(task -> task.path("name").asString())
@@ -103,20 +101,11 @@ final class TaskProgress {
 
   /** An unknown name goes first, because waiting does not end it. */
   private static JsonNode firstReason(Api api, String id) {
-    JsonNode reasons = optional(api, "tasks/" + Api.encoded(id) + "/why").path("reasons");
+    JsonNode reasons = api.getOrMissing("tasks/" + Api.encoded(id) + "/why").path("reasons");
     return reasons
         .valueStream()
         .filter(TaskProgress::isUnknownName)
         .findFirst()
         .orElse(reasons.path(0));
-  }
-
-  /** A wait goes on without its explanation. */
-  static JsonNode optional(Api api, String path) {
-    try {
-      return api.get(path).json();
-    } catch (CliException e) {
-      return MissingNode.getInstance();
-    }
   }
 }

@@ -12,19 +12,13 @@ import tools.jackson.databind.JsonNode;
 /** Waits for tasks and prints their return values. */
 final class TaskResult {
 
-  private final ApiCommand command;
-  private final List<String> ids;
-
-  TaskResult(ApiCommand command, List<String> ids) {
-    this.command = command;
-    this.ids = ids;
-  }
+  private TaskResult() {}
 
   /**
    * Waits, and prints the return values in order; as a table, CSV or ids, the finished tasks.
    * Returns the highest exit code.
    */
-  int await(Duration limit) {
+  static int await(ApiCommand command, List<String> ids, Duration limit) {
     Output output = command.output();
     int exitCode = ExitCode.DONE;
     Awaiter awaiter = new Awaiter(command, limit);

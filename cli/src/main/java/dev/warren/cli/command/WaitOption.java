@@ -22,6 +22,6 @@ final class WaitOption {
     if (limit == null) {
       return command.show(task, "id");
     }
-    return new TaskResult(command, List.of(task.json().path("id").asString())).await(limit);
+    return TaskResult.await(command, List.of(task.json().path("id").asString()), limit);
   }
 }

@@ -2,7 +2,6 @@ package dev.warren.cli.command;
 
 import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.Api;
-import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
@@ -66,10 +65,9 @@ public final class WorkerCommands {
 
     /** Sends a command; its arguments are JSON texts. */
     Integer send(String command, Map<String, String> arguments) {
-      String body =
-          JsonText.object(
-              Map.of("command", JsonText.quoted(command), "arguments", JsonText.object(arguments)));
-      return show(api().send("POST", path(name) + "/commands", Body.json(body)), "worker");
+      Map<String, String> body =
+          Map.of("command", JsonText.quoted(command), "arguments", JsonText.object(arguments));
+      return show(api().send("POST", path(name) + "/commands", body), "worker");
     }
   }
 
