@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,10 +45,7 @@ final class ReadyFile implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       log.warn("Failed to write the ready file: {}", e.toString());
     } finally {
-      if (!timer.isShutdown()) {
-        timer.schedule(
-            this::write, isReady ? PERIOD_MILLIS : FIRST_LOOKS_MILLIS, TimeUnit.MILLISECONDS);
-      }
+      Threads.later(timer, isReady ? PERIOD_MILLIS : FIRST_LOOKS_MILLIS, this::write);
     }
   }
 
