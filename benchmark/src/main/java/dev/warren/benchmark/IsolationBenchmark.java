@@ -3,6 +3,7 @@ package dev.warren.benchmark;
 import dev.warren.WarrenSettings;
 import dev.warren.process.ProcessOrders;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.process.ChildSettings;
@@ -83,18 +84,9 @@ final class IsolationBenchmark {
   }
 
   private ChildSettings children() {
-    return new ChildSettings(
-        slots,
-        null,
-        null,
-        null,
-        Duration.ofMinutes(1),
-        Duration.ofMinutes(1),
-        List.of(),
-        List.of("PATH"),
-        WarrenSettings.defaults().maxMessageBytes(),
-        RunFolder.PATH,
-        false);
+    ChildProperties child =
+        ChildProperties.defaults().withEnvironment(List.of("PATH")).withCache(RunFolder.PATH);
+    return new ChildSettings(slots, child, WarrenSettings.defaults().maxMessageBytes());
   }
 
   private static ProcessOrders orders() {

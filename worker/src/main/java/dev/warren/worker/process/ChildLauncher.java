@@ -32,12 +32,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts children. Thread-safe.
  *
- * <p>A child inherits only the variables of {@link ChildSettings#environment} and no open files,
- * and its standard input is empty. Its socket is in a folder that only this user can open. The
- * folder is deleted with the child; if a worker was killed, the next worker deletes its folders. If
- * the system has {@code setsid} and {@code setpriv} (util-linux), a child leads its own process
- * group. The whole group is killed with the child, and when this worker dies. On other systems a
- * child ends when its socket closes.
+ * <p>A child inherits only the variables of {@link ChildSettings#child} and no open files, and its
+ * standard input is empty. Its socket is in a folder that only this user can open. The folder is
+ * deleted with the child; if a worker was killed, the next worker deletes its folders. If the
+ * system has {@code setsid} and {@code setpriv} (util-linux), a child leads its own process group.
+ * The whole group is killed with the child, and when this worker dies. On other systems a child
+ * ends when its socket closes.
  */
 final class ChildLauncher implements AutoCloseable {
 
@@ -98,7 +98,7 @@ final class ChildLauncher implements AutoCloseable {
     if (setpriv != null) {
       prefix.addAll(List.of(setpriv.toString(), "--pdeathsig", "KILL"));
     }
-    this.code = ChildClassPath.of(settings.cache());
+    this.code = ChildClassPath.of(settings.child().cache());
     this.java = JvmCommand.of(MAIN, jvmArgs(settings), code.classPath());
     this.folder = new ChildRunDirectory();
   }
@@ -115,7 +115,7 @@ final class ChildLauncher implements AutoCloseable {
   static List<String> jvmArgs(ChildSettings settings) {
     List<String> all = new ArrayList<>();
     all.add("-XX:+ExitOnOutOfMemoryError"); // a JVM is not reliable after that
-    if (settings.jvmArgs().stream().noneMatch(ChildLauncher::choosesCollector)) {
+    if (settings.child().jvmArgs().stream().noneMatch(ChildLauncher::choosesCollector)) {
       all.add("-XX:+UseSerialGC"); // one task at a time: a small heap, few threads
     }
     double share = 50.0 / settings.most(); // half of the memory for all
@@ -127,7 +127,7 @@ final class ChildLauncher implements AutoCloseable {
     all.add("-XX:-CreateCoredumpOnCrash");
     all.add("-XX:+DisableAttachMechanism");
     all.add("-XX:-UsePerfData");
-    all.addAll(settings.jvmArgs());
+    all.addAll(settings.child().jvmArgs());
     return all;
   }
 
@@ -166,9 +166,9 @@ final class ChildLauncher implements AutoCloseable {
     @Nullable Child child = null;
     try {
       child = launch(ChildClassPath.making(fresh));
-      child.ready().get(settings.startTimeout().toMillis(), TimeUnit.MILLISECONDS);
+      child.ready().get(settings.child().startTimeout().toMillis(), TimeUnit.MILLISECONDS);
       child.end();
-      if (child.awaitOver(settings.startTimeout()) && Files.isRegularFile(fresh)) {
+      if (child.awaitOver(settings.child().startTimeout()) && Files.isRegularFile(fresh)) {
         Files.move(fresh, archive, StandardCopyOption.ATOMIC_MOVE);
         log.info("children start from an archive of classes from now on: {}", archive);
       }
@@ -233,7 +233,7 @@ final class ChildLauncher implements AutoCloseable {
     command.add(socket.toString());
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     Map<String, String> environment = builder.environment();
-    environment.keySet().retainAll(settings.environment());
+    environment.keySet().retainAll(settings.child().environment());
     environment.put("TMPDIR", System.getenv().getOrDefault("TMPDIR", temporary));
     return builder.start();
   }

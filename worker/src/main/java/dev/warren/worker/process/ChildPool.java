@@ -82,8 +82,8 @@ final class ChildPool implements AutoCloseable {
       ChildSettings settings, ChildStarter.Launcher launcher, ScheduledExecutorService timer) {
     this.settings = settings;
     this.most = settings.most();
-    this.starter = new ChildStarter(launcher, settings.startTimeout(), timer);
-    this.retirement = new ChildRetirement(settings, timer);
+    this.starter = new ChildStarter(launcher, settings.child().startTimeout(), timer);
+    this.retirement = new ChildRetirement(settings.child(), timer);
     timer.scheduleWithFixedDelay(
         this::check, CHECK.toMillis(), CHECK.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -338,11 +338,11 @@ final class ChildPool implements AutoCloseable {
 
   private void check() {
     List<Child> now = locked(() -> List.copyOf(all));
-    now.forEach(child -> child.check(settings.silence()));
+    now.forEach(child -> child.check(settings.child().silence()));
     retireExcess();
     for (Child child : now) {
       if (retirement.isTooOld(child) && locked(() -> idle.remove(child))) {
-        log.info("{} is replaced: it is older than {}", child, settings.maxAge());
+        log.info("{} is replaced: it is older than {}", child, settings.child().maxAge());
         retirement.retire(child);
       }
     }

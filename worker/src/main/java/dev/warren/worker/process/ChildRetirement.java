@@ -2,6 +2,7 @@ package dev.warren.worker.process;
 
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
+import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.event.HostFacts;
 import java.time.Duration;
 import java.util.List;
@@ -18,13 +19,13 @@ final class ChildRetirement {
   private static final Logger log = LoggerFactory.getLogger(ChildRetirement.class);
   private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
-  private final ChildSettings settings;
+  private final ChildProperties settings;
   private final ScheduledExecutorService timer;
 
   /**
    * @param timer kills the children that do not end in time
    */
-  ChildRetirement(ChildSettings settings, ScheduledExecutorService timer) {
+  ChildRetirement(ChildProperties settings, ScheduledExecutorService timer) {
     this.settings = settings;
     this.timer = timer;
   }
@@ -39,9 +40,9 @@ final class ChildRetirement {
     }
     if (settings.maxMemory() != null) {
       Long resident = HostFacts.residentBytes(child.pid());
-      if (resident != null && resident > settings.maxMemory()) {
+      if (resident != null && resident > settings.maxMemory().toBytes()) {
         return "it has %d MB of memory, more than %d"
-            .formatted(resident >> 20, settings.maxMemory() >> 20);
+            .formatted(resident >> 20, settings.maxMemory().toMegabytes());
       }
     }
     return null;

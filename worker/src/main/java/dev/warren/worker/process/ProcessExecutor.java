@@ -76,7 +76,7 @@ public final class ProcessExecutor implements TaskExecutor {
       Supplier<ProcessOrders> orders) {
     this.registry = registry;
     this.frames = new TaskFrames(wire);
-    this.exposesOutput = settings.exposesOutput();
+    this.exposesOutput = settings.child().exposeOutput();
     this.launcher = new ChildLauncher(settings, orders);
     this.pool = new ChildPool(settings, launcher::launch, timer);
     limits.schedule(

@@ -2,7 +2,7 @@ package dev.warren.worker.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import dev.warren.worker.WorkerProperties.ChildProperties;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
@@ -30,8 +30,7 @@ class ChildLauncherTest {
   }
 
   private static ChildSettings settings(int most) {
-    Duration minute = Duration.ofMinutes(1);
     return new ChildSettings(
-        most, null, null, null, minute, minute, List.of("-Xmx64m"), List.of(), 1024, null, false);
+        most, ChildProperties.defaults().withJvmArgs(List.of("-Xmx64m")), 1024);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.warren.rabbit.connection.Threads;
+import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.process.Frame.Type;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -186,16 +187,10 @@ class ChildPoolTest {
     ChildSettings settings =
         new ChildSettings(
             1,
-            null,
-            null,
-            null,
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(30),
-            List.of(),
-            List.of(),
-            MOST_BYTES,
-            null,
-            false);
+            ChildProperties.defaults()
+                .withStartTimeout(Duration.ofSeconds(30))
+                .withSilence(Duration.ofSeconds(30)),
+            MOST_BYTES);
     return new ChildPool(
         settings,
         () -> {

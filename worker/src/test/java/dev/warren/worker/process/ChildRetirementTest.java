@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import dev.warren.worker.WorkerProperties.ChildProperties;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -42,8 +42,7 @@ class ChildRetirementTest {
 
   private static ChildRetirement retirement(@Nullable Integer maxTasks, @Nullable Duration maxAge) {
     return new ChildRetirement(
-        new ChildSettings(
-            1, maxTasks, maxAge, null, HOUR, HOUR, List.of(), List.of(), 1024, null, false),
+        ChildProperties.defaults().withMaxTasks(maxTasks).withMaxAge(maxAge),
         mock(ScheduledExecutorService.class));
   }
 }

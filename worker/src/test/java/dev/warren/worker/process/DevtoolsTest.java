@@ -7,12 +7,12 @@ import dev.warren.process.ProcessOrders;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Task;
+import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskRegistry;
 import java.io.BufferedReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -42,20 +42,9 @@ class DevtoolsTest {
     WireFormat wire = new WireFormat(MOST_BYTES);
     TaskRegistry registry = new TaskRegistry(wire.mapper());
     registry.register("answer", new Application(), Application.class.getMethod("answer"));
-    Duration minute = Duration.ofMinutes(1);
     ChildSettings settings =
         new ChildSettings(
-            1,
-            null,
-            null,
-            null,
-            minute,
-            minute,
-            List.of(),
-            List.of("PATH"),
-            MOST_BYTES,
-            null,
-            false);
+            1, ChildProperties.defaults().withEnvironment(List.of("PATH")), MOST_BYTES);
     ProcessOrders orders =
         new ProcessOrders(Map.of(), Map.of(), List.of(Application.class.getName()));
 
