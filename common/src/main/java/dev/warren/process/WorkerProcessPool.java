@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -178,11 +177,7 @@ public final class WorkerProcessPool implements OwnProcesses {
   }
 
   private void onSupervisor(Runnable action) {
-    try {
-      supervisor.execute(action);
-    } catch (RejectedExecutionException e) {
-      log.debug("The pool's processes have already ended");
-    }
+    Threads.later(supervisor, 0, action);
   }
 
   // --- on the supervisor's thread --------------------------------------------------------------

@@ -37,9 +37,9 @@ final class PendingQuery<R> implements PendingCall {
     answer.whenComplete((found, failure) -> whenAnswered.accept(this));
   }
 
-  /** Tries to find the answer. */
-  void attempt() throws IOException, TimeoutException {
-    answer.complete(work.ask());
+  /** Tries to find the answer. Returns false if the call has ended meanwhile. */
+  boolean attempt() throws IOException, TimeoutException {
+    return answer.complete(work.ask());
   }
 
   boolean isAnswered() {

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -118,11 +117,7 @@ final class QueueChannel implements AutoCloseable {
 
   /** Runs work on the thread, unless this is closed first. */
   void post(Runnable work) {
-    try {
-      thread.execute(work);
-    } catch (RejectedExecutionException e) {
-      log.debug("queue '{}' is closed", queue);
-    }
+    Threads.later(thread, 0, work);
   }
 
   /** Fails all waiting calls, then closes the channel. Takes a few seconds at most. */
@@ -190,12 +185,7 @@ final class QueueChannel implements AutoCloseable {
     if (query.isAnswered()) {
       return;
     }
-    Exception failure =
-        attempt(
-            () -> {
-              query.attempt();
-              return true;
-            });
+    Exception failure = attempt(query::attempt);
     if (failure == null) {
       return;
     }

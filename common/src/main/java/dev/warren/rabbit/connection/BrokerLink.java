@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -375,11 +374,7 @@ public final class BrokerLink implements AutoCloseable {
   }
 
   private void later(Runnable action, Duration pause) {
-    try {
-      supervisor.schedule(action, pause.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      log.debug("{} is closed", name);
-    }
+    Threads.later(supervisor, pause.toMillis(), action);
   }
 
   // --- on the connection's reader thread -------------------------------------------------------

@@ -27,7 +27,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -227,30 +226,21 @@ public final class DelayMover implements AutoCloseable {
   // --- upkeep ------------------------------------------------------------------------------------
 
   private void openOnUpkeep(Connection connection) {
-    try {
-      upkeep.execute(
-          () -> {
-            try {
-              open(connection);
-            } catch (Throwable e) {
-              logOnce("Failed to open the delay levels; trying again: " + ErrorText.of(e));
-              again();
-            }
-          });
-    } catch (RejectedExecutionException e) {
-      log.debug("the mover is stopped");
-    }
+    Threads.later(
+        upkeep,
+        0,
+        () -> {
+          try {
+            open(connection);
+          } catch (Throwable e) {
+            logOnce("Failed to open the delay levels; trying again: " + ErrorText.of(e));
+            again();
+          }
+        });
   }
 
   private void again() {
-    try {
-      timer.schedule(
-          () -> broker.consuming().reopen(opener),
-          failures.next().toMillis(),
-          TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      log.debug("the mover is stopped");
-    }
+    Threads.later(timer, failures.next().toMillis(), () -> broker.consuming().reopen(opener));
   }
 
   private void open(Connection connection) throws IOException, TimeoutException {

@@ -6,6 +6,7 @@ import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.DelayHeaders;
 import dev.warren.rabbit.publish.DelayLevels;
@@ -18,9 +19,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -107,20 +106,17 @@ final class DelayedMessageRouter {
   }
 
   private void later(DelayedMessage one, long millis, boolean tooLong) {
-    try {
-      timer.schedule(
-          () -> {
-            if (tooLong || one.body() == null) {
-              held.requeue(one);
-            } else {
-              move(one);
-            }
-          },
-          millis,
-          TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      log.debug("The mover has stopped; the broker redelivers this message to another worker");
-    }
+    // After a stop, the broker redelivers the message to another worker.
+    Threads.later(
+        timer,
+        millis,
+        () -> {
+          if (tooLong || one.body() == null) {
+            held.requeue(one);
+          } else {
+            move(one);
+          }
+        });
   }
 
   /** Sends a message on. Runs on the timer's thread or the channel's. */

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -140,11 +139,7 @@ public final class EventSender implements AutoCloseable {
   }
 
   private void execute(Runnable work) {
-    try {
-      thread.execute(work);
-    } catch (RejectedExecutionException e) {
-      log.debug("the program has stopped");
-    }
+    Threads.later(thread, 0, work);
   }
 
   // --- on the thread -----------------------------------------------------------------------------
