@@ -31,6 +31,7 @@ import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
+import dev.warren.queue.ItemQueues;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
 import dev.warren.rabbit.connection.QueueState;

@@ -21,23 +21,13 @@ public final class RabbitJoinableQueue<T> extends RabbitQueue<T> implements Join
 
   private final HoldingItemConsumer<T> intake;
 
-  private RabbitJoinableQueue(
+  RabbitJoinableQueue(
       Broker broker,
       WireFormat wire,
       HoldingItemConsumer<T> intake,
       Consumer<? super RabbitQueue<?>> whenClosed) {
     super(broker, wire, intake, whenClosed);
     this.intake = intake;
-  }
-
-  /** Opens an end of a joinable queue, as {@link RabbitQueue#open}. */
-  public static <T> RabbitJoinableQueue<T> open(
-      Broker broker,
-      WireFormat wire,
-      ItemQueue queue,
-      Consumer<? super RabbitQueue<?>> whenClosed) {
-    HoldingItemConsumer<T> intake = new HoldingItemConsumer<>(broker, queue, wire);
-    return new RabbitJoinableQueue<>(broker, wire, intake, whenClosed);
   }
 
   @Override

@@ -1,16 +1,16 @@
 package dev.warren.queue;
 
 import dev.warren.BoundedQueue;
-import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.QueueClosedException;
 import dev.warren.WarrenException.QueueFullException;
 import dev.warren.queue.PendingTake.Taken;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Nanos;
-import dev.warren.rabbit.connection.QueueDeletion;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +30,11 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
   private final Consumer<? super RabbitQueue<?>> whenClosed;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** Declares the queue; closes the intake if that fails. */
+  /**
+   * Declares the queue; closes the intake if that fails.
+   *
+   * @param whenClosed called with the queue each time it is closed, on the closing thread
+   */
   RabbitQueue(
       Broker broker,
       WireFormat wire,
@@ -50,22 +54,6 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
     if (queue.settings().expiry() != null) {
       keepFromExpiring(queue.settings().expiry());
     }
-  }
-
-  /**
-   * Opens an end of a queue; declares the queue if it does not exist, and blocks for that.
-   *
-   * @param whenClosed called with the queue each time it is closed, on the closing thread
-   * @throws WarrenException.TopologyMismatchException if the queue exists with other arguments
-   * @throws WarrenException.BrokerUnavailableException if the broker is unavailable
-   */
-  public static <T> RabbitQueue<T> open(
-      Broker broker,
-      WireFormat wire,
-      ItemQueue queue,
-      Consumer<? super RabbitQueue<?>> whenClosed) {
-    ItemConsumer<T> intake = new PushItemConsumer<>(broker, queue, wire);
-    return new RabbitQueue<>(broker, wire, intake, whenClosed);
   }
 
   @Override
@@ -198,7 +186,8 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
     requireOpen();
     close(); // or this handle would declare the queue again
     try {
-      QueueDeletion.deleteItemQueue(broker.consuming().connection(), queue.name());
+      Channels.delete(
+          broker.consuming().connection(), name(), Topology.dead(name()), Topology.held(name()));
     } catch (IOException | TimeoutException e) {
       throw new BrokerUnavailableException(
           "queue '%s' may still exist: %s".formatted(queue.name(), ErrorText.of(e)), e);

@@ -10,12 +10,13 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.connection.BrokerLink;
+import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.ConnectionProperties;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.QueueCounts;
-import dev.warren.rabbit.connection.QueueDeletion;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.QueueState;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.publish.BrokerClock;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
@@ -277,7 +278,12 @@ public final class Broker implements AutoCloseable {
    */
   public void delete(String queue) throws IOException, TimeoutException {
     queues.forget(queue);
-    QueueDeletion.deleteTaskQueue(consuming.connection(), queue);
+    Channels.delete(
+        consuming.connection(),
+        queue,
+        Topology.due(queue),
+        Topology.delay(queue),
+        Topology.dead(queue));
   }
 
   /**

@@ -54,6 +54,18 @@ public final class Channels {
     open(connection, channel -> channel.queueDeclare(queue, true, false, false, arguments)).close();
   }
 
+  /** Deletes queues with their messages, as far as they exist. */
+  public static void delete(Connection connection, String... queues)
+      throws IOException, TimeoutException {
+    Setup deletion =
+        channel -> {
+          for (String queue : queues) {
+            channel.queueDelete(queue);
+          }
+        };
+    open(connection, deletion).close();
+  }
+
   private static @Nullable Channel create(Connection connection) throws IOException {
     while (true) {
       try {

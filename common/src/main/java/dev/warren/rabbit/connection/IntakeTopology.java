@@ -81,7 +81,7 @@ public final class IntakeTopology {
             "queue '%s' belongs to another store. Give this store an intake of its own (warren.intake=%s.<name>, in its clients too), or delete queue '%s' if the other store is gone"
                 .formatted(intake, intake, owner(intake)));
       }
-      Channels.open(connection, channel -> channel.queueDelete(owner(intake))).close();
+      Channels.delete(connection, owner(intake));
       claim(connection, intake, store, false);
     }
   }

@@ -114,16 +114,8 @@ public final class QueueInspection {
   public static boolean isReplicated(Connection connection, String queue)
       throws IOException, TimeoutException {
     try {
-      Channels.open(
-              connection,
-              channel ->
-                  channel.queueDeclare(
-                      Topology.dead(queue),
-                      true,
-                      false,
-                      false,
-                      QueueArguments.dead(QueueType.CLASSIC)))
-          .close();
+      Channels.declareDurable(
+          connection, Topology.dead(queue), QueueArguments.dead(QueueType.CLASSIC));
       return false;
     } catch (IOException e) {
       return ChannelErrors.isChannelError(e, AMQP.PRECONDITION_FAILED);

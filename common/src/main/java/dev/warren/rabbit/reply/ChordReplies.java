@@ -225,7 +225,7 @@ public final class ChordReplies implements AutoCloseable {
   /** Deletes the replies, after the final end of the callback. Blocks for a few calls. */
   public static void delete(Connection connection, String queue)
       throws IOException, TimeoutException {
-    Channels.open(connection, fresh -> fresh.queueDelete(queue)).close();
+    Channels.delete(connection, queue);
   }
 
   /** Requeues the replies for the next worker. Blocks for a call. */

@@ -1,12 +1,10 @@
-package dev.warren.client;
+package dev.warren.queue;
 
 import dev.warren.BoundedQueue;
 import dev.warren.JoinableQueue;
 import dev.warren.QueueSettings;
+import dev.warren.WarrenException;
 import dev.warren.WarrenSettings;
-import dev.warren.queue.ItemQueue;
-import dev.warren.queue.RabbitJoinableQueue;
-import dev.warren.queue.RabbitQueue;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.WireFormat;
 import java.util.Set;
@@ -14,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JavaType;
 
 /** This process's open handles of item queues. Thread-safe. */
-final class ItemQueues {
+public final class ItemQueues {
 
   private final Broker broker;
   private final WireFormat wire;
@@ -28,25 +26,33 @@ final class ItemQueues {
   /**
    * @param requireOpen throws if the Warren is closed
    */
-  ItemQueues(Broker broker, WireFormat wire, Runnable requireOpen) {
+  public ItemQueues(Broker broker, WireFormat wire, Runnable requireOpen) {
     this.broker = broker;
     this.wire = wire;
     this.requireOpen = requireOpen;
   }
 
   /** Closes all handles, including those that are just being opened. */
-  void close() {
+  public void close() {
     closed = true;
     open.forEach(RabbitQueue::close);
   }
 
-  <T> BoundedQueue<T> open(String name, QueueSettings settings, JavaType type) {
-    return keep(RabbitQueue.open(broker, wire, itemQueue(name, settings, type), open::remove));
+  /**
+   * Opens an end of a queue; declares the queue if it does not exist, and blocks for that.
+   *
+   * @throws WarrenException.TopologyMismatchException if the queue exists with other arguments
+   * @throws WarrenException.BrokerUnavailableException if the broker is unavailable
+   */
+  public <T> BoundedQueue<T> open(String name, QueueSettings settings, JavaType type) {
+    var intake = new PushItemConsumer<T>(broker, itemQueue(name, settings, type), wire);
+    return keep(new RabbitQueue<>(broker, wire, intake, open::remove));
   }
 
-  <T> JoinableQueue<T> openJoinable(String name, QueueSettings settings, JavaType type) {
-    return keep(
-        RabbitJoinableQueue.open(broker, wire, itemQueue(name, settings, type), open::remove));
+  /** Opens an end of a joinable queue, as {@link #open(String, QueueSettings, JavaType)}. */
+  public <T> JoinableQueue<T> openJoinable(String name, QueueSettings settings, JavaType type) {
+    var intake = new HoldingItemConsumer<T>(broker, itemQueue(name, settings, type), wire);
+    return keep(new RabbitJoinableQueue<>(broker, wire, intake, open::remove));
   }
 
   private ItemQueue itemQueue(String name, QueueSettings settings, JavaType type) {
