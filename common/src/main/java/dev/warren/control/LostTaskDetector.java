@@ -105,22 +105,10 @@ public final class LostTaskDetector implements AutoCloseable {
    * this search. Call it once.
    */
   public void start() {
-    ReplyListener own = new ReplyListener(broker, wire, listeningFor(new LateAnswers()));
+    ReplyListener.Handler late = reply -> log.debug("The answer to a probe came too late; ignored");
+    ReplyListener own = new ReplyListener(broker, wire, listeningFor(late));
     ownReplies = own;
     start(own::queue);
-  }
-
-  /** Handles other messages on this search's own queue, which can only be late answers. */
-  private static final class LateAnswers implements ReplyListener.Handler {
-    @Override
-    public void onReply(ReplyMessage reply) {
-      log.debug("The answer to a probe came too late; ignored");
-    }
-
-    @Override
-    public void onRepliesLost(String queue, String why) {
-      log.debug("Lost the answers of workers: {}", why);
-    }
   }
 
   /**

@@ -188,11 +188,6 @@ public final class RemoteControl implements AutoCloseable {
         question.add(reply.worker(), answer);
       }
     }
-
-    @Override
-    public void onRepliesLost(String queue, String why) {
-      log.debug("Lost the answers of workers: {}", why);
-    }
   }
 
   /** Stops listening for answers. Blocks for calls to the broker. */

@@ -405,11 +405,6 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     late = receiver;
   }
 
-  @Override
-  public void onRepliesLost(String queue, String why) {
-    // Each wait for an answer has a timeout.
-  }
-
   /** Whether the broker's messages end with this process. */
   boolean isInProcess() {
     return broker.inProcess() != null;

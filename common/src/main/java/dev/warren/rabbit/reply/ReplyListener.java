@@ -58,11 +58,11 @@ public final class ReplyListener implements AutoCloseable {
 
     /**
      * Reports that a queue was lost, with all replies in it and all replies that were sent to it
-     * meanwhile.
+     * meanwhile. The listener logs the loss, which is enough if each wait has a timeout.
      *
      * @param queue the queue that the tasks name in {@code replyTo}
      */
-    void onRepliesLost(String queue, String why);
+    default void onRepliesLost(String queue, String why) {}
   }
 
   private static final Logger log = LoggerFactory.getLogger(ReplyListener.class);
