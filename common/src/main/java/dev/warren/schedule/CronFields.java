@@ -1,11 +1,11 @@
 package dev.warren.schedule;
 
-import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.ZoneId;
 import java.time.zone.ZoneRulesProvider;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,24 +48,6 @@ public record CronFields(
   private static final Pattern HASHED =
       Pattern.compile("H(?:\\(([0-9]{1,2})-([0-9]{1,2})\\))?(?:/([0-9]{1,2}))?");
 
-  /** A field, with the range of its {@code H}. */
-  private enum Field {
-    SECOND(0, 59),
-    MINUTE(0, 59),
-    HOUR(0, 23),
-    DAY(1, 28), // every month has these
-    MONTH(1, 12),
-    WEEKDAY(0, 6);
-
-    private final int first;
-    private final int last;
-
-    Field(int first, int last) {
-      this.first = first;
-      this.last = last;
-    }
-  }
-
   /** As below, for a schedule that names no dialect. */
   public static CronFields read(String text, String id) {
     return read(text, id, null);
@@ -101,7 +83,7 @@ public record CronFields(
     if (fields.size() == 5) {
       fields.add(0, "0");
     }
-    for (Field field : Field.values()) {
+    for (CronUnit field : EnumSet.range(CronUnit.SECOND, CronUnit.WEEKDAY)) {
       fields.set(field.ordinal(), withoutHash(fields.get(field.ordinal()), field, id, dialect));
     }
     return new CronFields(List.copyOf(fields), zone, dialect, rival);
@@ -137,12 +119,8 @@ public record CronFields(
    * @throws IllegalArgumentException if it is not known
    */
   public static ZoneId zone(String name) {
-    try {
-      if (ZoneRulesProvider.getAvailableZoneIds().contains(name) || name.equals("Z")) {
-        return ZoneId.of(name);
-      }
-    } catch (DateTimeException e) {
-      // refused below
+    if (ZoneRulesProvider.getAvailableZoneIds().contains(name) || name.equals("Z")) {
+      return ZoneId.of(name);
     }
     throw new IllegalArgumentException(
         "must name a time zone of the IANA database, such as Europe/Berlin or UTC");
@@ -174,31 +152,29 @@ public record CronFields(
     return fields.subList(0, 3).stream().anyMatch(field -> PERIODIC.matcher(field).find());
   }
 
-  private static String withoutHash(String field, Field kind, String id, CronDialect dialect) {
+  private static String withoutHash(String field, CronUnit kind, String id, CronDialect dialect) {
     if (field.indexOf('H') < 0) {
       return field;
     }
     return Arrays.stream(field.split(",", -1))
-        .map(
-            part ->
-                hashed(
-                    part, kind, id, kind == Field.WEEKDAY && dialect == CronDialect.QUARTZ ? 1 : 0))
+        .map(part -> hashed(part, kind, id, dialect))
         .collect(Collectors.joining(","));
   }
 
-  /** Replaces an {@code H}; {@code shift} moves the range of the field. */
-  private static String hashed(String part, Field kind, String id, int shift) {
+  /** Replaces an {@code H} by a value that depends on the id. */
+  private static String hashed(String part, CronUnit kind, String id, CronDialect dialect) {
     Matcher matcher = HASHED.matcher(part);
     if (!matcher.matches()) {
       return part;
     }
-    int first = matcher.group(1) == null ? kind.first + shift : Integer.parseInt(matcher.group(1));
-    int last = matcher.group(2) == null ? kind.last + shift : Integer.parseInt(matcher.group(2));
+    int min = kind.first(dialect);
+    int max = kind == CronUnit.DAY ? 28 : min + kind.period() - 1; // every month has 28 days
+    int first = matcher.group(1) == null ? min : Integer.parseInt(matcher.group(1));
+    int last = matcher.group(2) == null ? max : Integer.parseInt(matcher.group(2));
     int step = matcher.group(3) == null ? 0 : Integer.parseInt(matcher.group(3));
-    if (first < kind.first + shift || last > kind.last + shift || first > last) {
+    if (first < min || last > max || first > last) {
       throw new IllegalArgumentException(
-          "has a range of H outside of %d-%d: %s"
-              .formatted(kind.first + shift, kind.last + shift, part));
+          "has a range of H outside of %d-%d: %s".formatted(min, max, part));
     }
     int values = step == 0 ? last - first + 1 : Math.min(step, last - first + 1);
     int value = first + (int) Hash.of(id + "\n" + kind).below(values);

@@ -25,6 +25,11 @@ enum CronUnit {
     this.last = last;
   }
 
+  /** Returns the lowest number that a dialect allows. */
+  int first(CronDialect dialect) {
+    return this == WEEKDAY && dialect == CronDialect.QUARTZ ? 1 : first;
+  }
+
   /** The number of values before the field begins again. */
   int period() {
     return this == WEEKDAY ? WEEK : last - first + 1;
@@ -91,7 +96,7 @@ enum CronUnit {
             : (i + 1) % WEEK + (dialect == CronDialect.QUARTZ ? 1 : 0);
       }
     }
-    return number(text, this == WEEKDAY && dialect == CronDialect.QUARTZ ? 1 : first, last, part);
+    return number(text, first(dialect), last, part);
   }
 
   int number(String text, int least, int most, String part) {
