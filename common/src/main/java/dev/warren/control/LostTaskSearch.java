@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +104,7 @@ final class LostTaskSearch {
     delays = levels;
     silent = tasks.stream().filter(task -> !mayBeDelayed(now, task, levels)).toList();
     before = counts;
-    forgetAllBut(silent);
+    traces.keySet().retainAll(silent.stream().map(Silent::id).collect(Collectors.toSet()));
     if (counts == null || isInconclusive(counts)) {
       forgetMisses();
       return List.of();
@@ -130,12 +131,6 @@ final class LostTaskSearch {
   private static boolean mayBeDelayed(long now, Silent task, DelayQueues.Counts levels) {
     boolean isLongDue = levels.movers() > 0 && now - task.since() >= OVERDUE.toNanos();
     return !isLongDue && (task.delayed() ? levels.ready() : levels.readyShort()) > 0;
-  }
-
-  private void forgetAllBut(List<Silent> tasks) {
-    Set<String> ids = new HashSet<>();
-    tasks.forEach(task -> ids.add(task.id()));
-    traces.keySet().retainAll(ids);
   }
 
   /** Forgets that tasks were missed, because a question had no conclusion. */

@@ -135,12 +135,7 @@ public record ChordMessage(
 
   /** Returns the results, nested in lists as the chord requires. */
   public List<JsonNode> arranged(List<JsonNode> results) {
-    if (shape == null) {
-      return results;
-    }
-    List<JsonNode> arranged = new ArrayList<>();
-    arranged(shape, results.iterator()).forEach(arranged::add);
-    return arranged;
+    return shape == null ? results : new ArrayList<>(arranged(shape, results.iterator()).values());
   }
 
   private static ArrayNode arranged(JsonNode shape, Iterator<JsonNode> results) {

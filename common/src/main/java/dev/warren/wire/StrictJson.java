@@ -3,12 +3,10 @@ package dev.warren.wire;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.JsonLimits;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -171,10 +169,7 @@ public final class StrictJson {
     return switch (parser.getNumberType()) {
       case INT -> NODES.numberNode(parser.getIntValue());
       case LONG -> NODES.numberNode(parser.getLongValue());
-      default -> {
-        BigInteger big = parser.getBigIntegerValue();
-        yield NODES.numberNode(big);
-      }
+      default -> NODES.numberNode(parser.getBigIntegerValue());
     };
   }
 
@@ -217,11 +212,7 @@ public final class StrictJson {
 
   /** Jackson's own decoder guesses UTF-16 and UTF-32, and accepts overlong forms. */
   private static String decode(byte[] text) {
-    CharsetDecoder decoder =
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT);
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder(); // reports malformed input
     CharBuffer chars = CharBuffer.allocate(text.length);
     CoderResult result = decoder.decode(ByteBuffer.wrap(text), chars, true);
     String decoded = chars.flip().toString();

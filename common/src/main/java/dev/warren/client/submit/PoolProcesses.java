@@ -11,9 +11,9 @@ import dev.warren.process.WorkerProcessPool;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.function.IntSupplier;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /** The settings that a pool passes to its worker processes. */
@@ -81,15 +81,11 @@ final class PoolProcesses {
     all.put("warren.worker.name", "");
     all.put("warren.worker.ready-file", "");
     all.put("warren.worker.management.port", "");
-    all.put("warren.worker.max-tasks", text(pool.maxTasksPerChild()));
+    all.put("warren.worker.max-tasks", Objects.toString(pool.maxTasksPerChild(), ""));
     all.put("warren.worker.initializer", initializer == null ? "" : initializer.task().name());
     all.put("warren.worker.initializer-args", initializer == null ? "" : args(warren, initializer));
     List<String> sources = pool.taskClasses().stream().map(Class::getName).toList();
     return new ProcessOrders(all, trust(), sources);
-  }
-
-  private static String text(@Nullable Integer value) {
-    return value == null ? "" : String.valueOf(value);
   }
 
   private static String args(ClientContext warren, TaskCall<?> initializer) {

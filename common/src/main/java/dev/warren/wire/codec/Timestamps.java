@@ -1,11 +1,10 @@
 package dev.warren.wire.codec;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.Month;
 import java.time.OffsetDateTime;
-import java.time.Year;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -158,25 +157,13 @@ public final class Timestamps {
         return null;
       }
     }
-    int nanos = nanos(text, end);
-    int month = two(text, 5);
-    int day = two(text, 8);
-    int hour = two(text, 11);
-    int minute = two(text, 14);
-    int second = two(text, SECONDS_AT);
-    int year = two(text, 0) * 100 + two(text, 2);
-    if (nanos < 0 || month < 1 || month > 12 || day < 1) {
+    try {
+      return LocalDate.of(two(text, 0) * 100 + two(text, 2), two(text, 5), two(text, 8))
+          .atTime(two(text, 11), two(text, 14), two(text, SECONDS_AT), nanos(text, end))
+          .toInstant(ZoneOffset.UTC);
+    } catch (DateTimeException e) { // a field is out of range
       return null;
     }
-    if (day > Month.of(month).length(Year.isLeap(year))) {
-      return null;
-    }
-    if (hour > 23 || minute > 59 || second > 59) {
-      return null;
-    }
-    return LocalDate.of(year, month, day)
-        .atTime(hour, minute, second, nanos)
-        .toInstant(ZoneOffset.UTC);
   }
 
   private static int two(String text, int at) {
