@@ -35,12 +35,8 @@ final class RabbitSettings {
 
   private final Binder binder;
 
-  private RabbitSettings(Binder binder) {
-    this.binder = binder;
-  }
-
-  static RabbitSettings of(Environment environment) {
-    return new RabbitSettings(Binder.get(environment));
+  RabbitSettings(Environment environment) {
+    this.binder = Binder.get(environment);
   }
 
   /** Reads {@code addresses} as {@code Warren.connect} does; null if there are none. */

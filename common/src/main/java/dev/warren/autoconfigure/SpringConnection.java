@@ -31,7 +31,7 @@ record SpringConnection(ConnectionFactory factory, List<Address> addresses) {
           "org.springframework.boot.rabbitmq.autoconfigure.RabbitConnectionDetails");
 
   static SpringConnection of(ApplicationContext context) {
-    RabbitSettings settings = RabbitSettings.of(context.getEnvironment());
+    RabbitSettings settings = new RabbitSettings(context.getEnvironment());
     List<Address> ofAService = addressesOfAService(context);
     BrokerUris uris = ofAService == null ? settings.uris() : null;
     CachingConnectionFactory springs =

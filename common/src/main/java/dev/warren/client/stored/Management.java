@@ -67,7 +67,7 @@ record Management(EngineLine line, WireFormat wire, StoredTasks tasks) {
     return page(answer, item -> JsonMapper.shared().treeToValue(item, type));
   }
 
-  private static @Nullable Instant time(JsonNode text) {
+  static @Nullable Instant time(JsonNode text) {
     return text.isString() ? Instant.parse(text.asString()) : null;
   }
 

@@ -182,21 +182,17 @@ public record ReportedStatus<R>(
 
   @Override
   public @Nullable Instant dueAt() {
-    return timestamp("dueAt");
+    return Management.time(json.path("dueAt"));
   }
 
   @Override
   public @Nullable Instant startedAt() {
-    return timestamp("startedAt");
+    return Management.time(json.path("startedAt"));
   }
 
   @Override
   public @Nullable Instant finishedAt() {
-    return timestamp("finishedAt");
-  }
-
-  private @Nullable Instant timestamp(String name) {
-    return json.path(name).isString() ? Instant.parse(json.path(name).asString()) : null;
+    return Management.time(json.path("finishedAt"));
   }
 
   @Override

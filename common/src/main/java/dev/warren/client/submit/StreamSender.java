@@ -105,22 +105,14 @@ final class StreamSender<R> {
 
   private CompletableFuture<List<ItemOutcome<R>>> rest(List<? extends @Nullable Object> items) {
     try {
-      return sendLater(items)
+      // Sending may wait for room, and must not block the thread that receives replies.
+      return CompletableFuture.supplyAsync(() -> sendNow(items), feeders)
+          .thenCompose(outcomes -> outcomes)
           .exceptionally(failure -> ItemOutcome.failures(items.size(), Chunk.failure(failure)));
     } catch (RejectedExecutionException e) {
       return done(
           ItemOutcome.failures(items.size(), new PoolClosedException("this Warren is closed")));
     }
-  }
-
-  /**
-   * Sends items on another thread. Sending may wait for room, and must not block the thread that
-   * receives replies.
-   */
-  private CompletableFuture<List<ItemOutcome<R>>> sendLater(
-      List<? extends @Nullable Object> items) {
-    return CompletableFuture.supplyAsync(() -> sendNow(items), feeders)
-        .thenCompose(outcomes -> outcomes);
   }
 
   private CompletableFuture<List<ItemOutcome<R>>> sendNow(List<? extends @Nullable Object> items) {

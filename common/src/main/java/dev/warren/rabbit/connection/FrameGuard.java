@@ -181,14 +181,14 @@ public final class FrameGuard implements InvocationHandler {
       case "readFrame" -> {
         Frame frame = handler.readFrame();
         if (frame != null && TYPE.getInt(frame) == AMQP.FRAME_METHOD) {
-          closing.read(channelOf(frame), frame.getPayload());
+          closing.read(CHANNEL.getInt(frame), frame.getPayload());
         }
         return frame == null || TYPE.getInt(frame) != AMQP.FRAME_HEADER ? frame : readable(frame);
       }
       case "writeFrame" -> {
         Frame frame = (Frame) Objects.requireNonNull(argument);
         if (TYPE.getInt(frame) == AMQP.FRAME_METHOD) {
-          closing.writes(channelOf(frame), frame.getPayload());
+          closing.writes(CHANNEL.getInt(frame), frame.getPayload());
         }
         handler.writeFrame(frame);
         return null;
@@ -209,7 +209,7 @@ public final class FrameGuard implements InvocationHandler {
   }
 
   /** Returns the frame, or a frame with those of its properties that can be read. */
-  static Frame readable(Frame frame) throws IOException {
+  static Frame readable(Frame frame) throws IOException, IllegalAccessException {
     byte[] payload = frame.getPayload();
     if (PropertiesValidator.makeReadable(payload)) {
       return frame;
@@ -226,17 +226,9 @@ public final class FrameGuard implements InvocationHandler {
     log.warn("Failed to read the headers of a message; it is delivered without them: {}", reason);
     BasicProperties instead =
         withoutHeaders(payload).builder().headers(Map.of(WireFormat.UNREADABLE, payload)).build();
-    int channel = channelOf(frame);
+    int channel = CHANNEL.getInt(frame);
     byte[] replaced = instead.toFrame(channel, bodySize(payload)).getPayload();
     return new Frame(AMQP.FRAME_HEADER, channel, replaced);
-  }
-
-  private static int channelOf(Frame frame) {
-    try {
-      return CHANNEL.getInt(frame);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /** Older clients have a public field where newer ones have a getter. */

@@ -49,19 +49,10 @@ final class ReplyReader {
 
   /** All replies in a message, which may have several. Drops what it cannot read. */
   BatchConsumer.Read<ReplyMessage> replies(WireMessage message) {
-    List<WireMessage> messages = messages(message);
+    List<WireMessage> messages = CoalescedReplies.parts(message);
     List<ReplyMessage> replies =
         messages.stream().map(this::replyOrNull).filter(Objects::nonNull).toList();
     return new BatchConsumer.Read<>(replies, Math.max(1, messages.size()) - replies.size());
-  }
-
-  private static List<WireMessage> messages(WireMessage message) {
-    try {
-      return CoalescedReplies.parts(message);
-    } catch (RuntimeException e) { // no Error: a reply must not be dropped for want of memory
-      log.error("Dropped a reply that cannot be read", e);
-      return List.of();
-    }
   }
 
   private @Nullable ReplyMessage replyOrNull(WireMessage message) {
@@ -71,7 +62,7 @@ final class ReplyReader {
         return null;
       }
       return reply(message);
-    } catch (RuntimeException e) { // as above
+    } catch (RuntimeException e) { // no Error: a reply must not be dropped for want of memory
       log.error("Dropped a reply that cannot be read", e);
       return null;
     }

@@ -9,7 +9,6 @@ import com.rabbitmq.client.impl.Frame;
 import dev.warren.wire.WireFormat;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +20,7 @@ class ForeignHeadersTest {
 
   /** py-amqp names integers as AMQP 0-9-1 does: "L" has 64 bits. */
   @Test
-  void anIntegerOf64BitsWithItsNameInTheSpecificationIsRead() throws IOException {
+  void anIntegerOf64BitsWithItsNameInTheSpecificationIsRead() throws Exception {
     Map<String, Object> headers =
         Map.of("first", new BigDecimal("1.25"), "x", Map.of("x", List.of(-(1L << 40))));
     byte[] payload = payload(new BasicProperties.Builder().headers(headers).build());
@@ -36,7 +35,7 @@ class ForeignHeadersTest {
   }
 
   @Test
-  void anIntegerOf16BitsWithItsNameInTheSpecificationIsRead() throws IOException {
+  void anIntegerOf16BitsWithItsNameInTheSpecificationIsRead() throws Exception {
     byte[] payload = payload(new BasicProperties.Builder().headers(Map.of("x", true)).build());
     payload = Arrays.copyOf(payload, payload.length + 1); // a boolean is one byte shorter
     payload[payload.length - 6]++; // the length of the table
@@ -48,7 +47,7 @@ class ForeignHeadersTest {
   }
 
   @Test
-  void allOtherPropertiesOfAMessageWithUnreadableHeadersAreKept() throws IOException {
+  void allOtherPropertiesOfAMessageWithUnreadableHeadersAreKept() throws Exception {
     Map<String, Object> headers = Map.of("end", 1);
     for (int i = 0; i < 40; i++) {
       headers = Map.of("deeper", headers);
@@ -73,18 +72,18 @@ class ForeignHeadersTest {
   }
 
   @Test
-  void ofPropertiesThatCannotBeReadAtAllTheBytesAreKept() throws IOException {
+  void ofPropertiesThatCannotBeReadAtAllTheBytesAreKept() throws Exception {
     byte[] payload = payload(new BasicProperties.Builder().replyTo("replies").build());
     payload[payload.length - "replies".length() - 1] = 100; // longer than what there is
 
     assertThat(guarded(payload).getHeaders()).containsOnlyKeys(WireFormat.UNREADABLE);
   }
 
-  private static byte[] payload(BasicProperties properties) throws IOException {
+  private static byte[] payload(BasicProperties properties) throws Exception {
     return properties.toFrame(1, 0).getPayload();
   }
 
-  private static BasicProperties guarded(byte[] payload) throws IOException {
+  private static BasicProperties guarded(byte[] payload) throws Exception {
     Frame frame = FrameGuard.readable(new Frame(AMQP.FRAME_HEADER, 1, payload));
     return (BasicProperties)
         AMQImpl.readContentHeaderFrom(
