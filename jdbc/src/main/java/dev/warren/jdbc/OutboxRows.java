@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * MySQL may scan the table, and then waits for rows of open transactions.
  */
 final class OutboxRows {
+  private static final String SELECT_KEYS =
+      "select task_id, nonce, octet_length(message), order_key from warren_outbox ";
+
   /**
    * A row.
    *
@@ -64,8 +67,7 @@ final class OutboxRows {
   /** The rows of a task. */
   static List<RowKey> of(Connection connection, UUID task) throws SQLException {
     try (PreparedStatement select =
-        connection.prepareStatement(
-            "select task_id, nonce, octet_length(message), order_key from warren_outbox where task_id = ?")) {
+        connection.prepareStatement(SELECT_KEYS + "where task_id = ?")) {
       select.setString(1, task.toString());
       return keys(select, Long.MAX_VALUE);
     }
@@ -77,7 +79,7 @@ final class OutboxRows {
     Map<UUID, RowKey> firsts = new HashMap<>();
     try (PreparedStatement select =
         connection.prepareStatement(
-            "select task_id, nonce, octet_length(message), order_key from warren_outbox where order_key = ? order by order_key, place limit 1")) {
+            SELECT_KEYS + "where order_key = ? order by order_key, place limit 1")) {
       for (UUID order : orders) {
         select.setString(1, order.toString());
         keys(select, Long.MAX_VALUE).forEach(row -> firsts.put(order, row));
@@ -132,8 +134,8 @@ final class OutboxRows {
     List<RowKey> keys;
     try (PreparedStatement select =
         connection.prepareStatement(
-            "select task_id, nonce, octet_length(message), order_key from warren_outbox where due_at <= ?"
-                + " order by due_at limit "
+            SELECT_KEYS
+                + "where due_at <= ? order by due_at limit "
                 + most
                 + " for update skip locked")) {
       select.setLong(1, dueBy);
@@ -194,9 +196,7 @@ final class OutboxRows {
   /** The rows that were inserted first. */
   static List<RowKey> oldest(Connection connection, int most) throws SQLException {
     try (PreparedStatement select =
-        connection.prepareStatement(
-            "select task_id, nonce, octet_length(message), order_key from warren_outbox order by place limit "
-                + most)) {
+        connection.prepareStatement(SELECT_KEYS + "order by place limit " + most)) {
       return keys(select, Long.MAX_VALUE);
     }
   }
