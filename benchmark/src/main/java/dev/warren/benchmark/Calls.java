@@ -16,6 +16,9 @@ final class Calls {
   private final TaskExecutor executor;
   private final TaskMessage task;
 
+  /** One round: its tasks a second, and the processor time for each task. */
+  record Measured(double perSecond, double cpuMicros) {}
+
   Calls(TaskExecutor executor, WireFormat wire) {
     this.executor = executor;
     TaskMessage written =
@@ -28,7 +31,7 @@ final class Calls {
   }
 
   /** One round; fails at the first task that does. */
-  Rates.Measured round(int threads, Duration time) throws Exception {
+  Measured round(int threads, Duration time) throws Exception {
     Processes own = new Processes(List.of(ProcessHandle.current()));
     double microsBefore = own.liveMicros();
     long began = System.nanoTime();
@@ -36,7 +39,7 @@ final class Calls {
     long[] counts = Callers.inThreads(threads, () -> LongStream.of(callUntil(end)));
     double seconds = (System.nanoTime() - began) / 1e9;
     double calls = (double) LongStream.of(counts).sum();
-    return new Rates.Measured(calls / seconds, (own.liveMicros() - microsBefore) / calls);
+    return new Measured(calls / seconds, (own.liveMicros() - microsBefore) / calls);
   }
 
   private long callUntil(long end) {

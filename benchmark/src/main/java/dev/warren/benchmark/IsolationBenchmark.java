@@ -1,6 +1,7 @@
 package dev.warren.benchmark;
 
 import dev.warren.WarrenSettings;
+import dev.warren.benchmark.Calls.Measured;
 import dev.warren.process.ProcessOrders;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.WorkerProperties.ChildProperties;
@@ -9,6 +10,7 @@ import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.ProcessExecutor;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -73,14 +75,36 @@ final class IsolationBenchmark {
         inProcesses.round(slots, warmUp);
       }
       for (int callers : slots == 1 ? new int[] {1} : new int[] {1, slots}) {
-        new Rates(report)
-            .with(THREAD, () -> inThreads.round(callers, time))
-            .with(PROCESS, () -> inProcesses.round(callers, time))
-            .measure("calls, " + callers + " at a time", rounds);
+        measure(inThreads, inProcesses, callers);
       }
     } finally {
       timer.shutdownNow();
     }
+  }
+
+  /** Measures in turns, so that a busy moment of the machine meets both, and prints their lines. */
+  private void measure(Calls inThreads, Calls inProcesses, int callers) throws Exception {
+    List<Measured> ofThreads = new ArrayList<>();
+    List<Measured> ofProcesses = new ArrayList<>();
+    for (int i = 0; i < rounds; i++) {
+      ofThreads.add(inThreads.round(callers, time));
+      ofProcesses.add(inProcesses.round(callers, time));
+    }
+    String what = "calls, " + callers + " at a time";
+    print(what, THREAD, ofThreads, ofThreads);
+    print(what, PROCESS, ofProcesses, ofThreads);
+  }
+
+  private void print(String what, String mode, List<Measured> own, List<Measured> base) {
+    Report.Turns turns = new Report.Turns();
+    Report.Figures rates = turns.figures(own.stream().map(Measured::perSecond).toList());
+    Report.Figures micros = turns.figures(own.stream().map(Measured::cpuMicros).toList());
+    double[] ratios = rates.of(turns.figures(base.stream().map(Measured::perSecond).toList()));
+    report.add(what, mode, "tasks/s", rates, ratios);
+    report.add(what, mode, "µs of processor time a task", micros, null);
+    System.out.printf(
+        "| %s | %s | %s | %s | %s |%n",
+        what, mode, rates.text("%.0f"), micros.text("%.1f"), Report.spread("%.2f", ratios));
   }
 
   private ChildSettings children() {

@@ -36,8 +36,7 @@ final class LoadClient {
   private static Load load(String kind, Arguments arguments) throws Exception {
     String broker = arguments.broker();
     return switch (kind) {
-      case "map" -> new PoolLoad(broker, PoolLoad::map);
-      case "imap" -> new PoolLoad(broker, PoolLoad::imapUnordered);
+      case "map", "imap" -> new PoolLoad(broker, kind.equals("imap"));
       case "rest-group" -> new RestGroupLoad(arguments.text("address", ""));
       case StoredLoad.WARREN -> new StoredLoad(arguments, WarrenJobs::new);
       case "db-scheduler" -> new StoredLoad(arguments, DbSchedulerOneJvm::new);

@@ -15,24 +15,18 @@ import org.jspecify.annotations.Nullable;
 final class PoolLoad implements Load {
 
   private final Warren warren;
-  private final Kind kind;
+  private final boolean isStream;
   private List<Integer> integers = List.of();
 
-  /** What a round is. */
-  interface Kind {
-    /** One round. */
-    RemoteClient.Round round(PoolLoad load, WorkerPool pool, int size, Duration time)
-        throws Exception;
-  }
-
-  PoolLoad(String broker, Kind kind) {
+  PoolLoad(String broker, boolean isStream) {
     this.warren = Warren.connect(broker);
-    this.kind = kind;
+    this.isStream = isStream;
   }
 
   @Override
   public RemoteClient.Round round(String queue, int size, Duration time) throws Exception {
-    return kind.round(this, warren.pool(queue), size, time);
+    WorkerPool pool = warren.pool(queue);
+    return isStream ? imapUnordered(pool, size, time) : map(pool, size, time);
   }
 
   /** Maps of so many integers with the default chunk, one after the other; at least one. */

@@ -1,6 +1,5 @@
 package dev.warren.benchmark;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -100,7 +99,10 @@ final class Report {
     all.put("processors", Runtime.getRuntime().availableProcessors());
     all.put("arguments", values);
     all.put("rows", rows);
-    write(file(arguments), all);
+    Path file = file(arguments);
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValue(file, all);
+    System.out.println("\nAll rounds: " + file);
   }
 
   private Path file(Arguments arguments) {
@@ -108,14 +110,6 @@ final class Report {
     return named == null
         ? arguments.root().resolve("benchmark/target/results").resolve(part + ".json")
         : Path.of(named);
-  }
-
-  private static void write(Path file, Map<String, Object> all) throws IOException {
-    Files.createDirectories(file.toAbsolutePath().getParent());
-    Files.writeString(
-        file,
-        JsonMapper.builder().build().writerWithDefaultPrettyPrinter().writeValueAsString(all));
-    System.out.println("\nAll rounds: " + file);
   }
 
   static double median(double[] values) {
