@@ -3,9 +3,7 @@ package dev.warren.benchmark;
 import dev.warren.Warren;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -56,15 +54,10 @@ final class BacklogBenchmark {
   }
 
   private Server worker() throws IOException {
-    Map<String, String> settings = new LinkedHashMap<>();
-    settings.put("spring.rabbitmq.addresses", arguments.broker());
-    settings.put("spring.main.web-application-type", "none");
-    settings.put("warren.default-queue", QUEUE);
-    settings.put("warren.worker.concurrency", arguments.text("slots", "4"));
     return Server.start(
         RunFolder.resolve("worker.log"),
-        List.of("-jar", Server.OWN_JAR, NothingWorker.ROLE),
-        settings);
+        arguments.build().benchmark(NothingWorker.ROLE),
+        Workers.settings(arguments, QUEUE, arguments.number("slots", 4)));
   }
 
   private void drain(Backlog backlog, Server worker) throws Exception {

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
@@ -56,9 +55,9 @@ final class FootprintBenchmark {
     try (Warren warren = Warren.connect(arguments.broker())) {
       WorkerPool pool = warren.pool(QUEUE);
       for (int round = 0; round <= rounds; round++) {
-        for (Path home : homes()) {
+        for (String home : arguments.list("java", Server.JDK.toString())) {
           for (Build build : arguments.builds()) {
-            round(pool, new Side(home, build));
+            round(pool, new Side(Path.of(home), build));
           }
         }
         if (round == 0) { // it fills the file system's cache, declares, and makes archives
@@ -76,12 +75,6 @@ final class FootprintBenchmark {
           report.add("footprint", what, what.contains("MB") ? "MB" : "ms", figures, null);
         });
     report.write(arguments);
-  }
-
-  private List<Path> homes() {
-    return Stream.of(arguments.text("java", System.getProperty("java.home")).split(","))
-        .map(Path::of)
-        .toList();
   }
 
   /** A build on a JDK. */

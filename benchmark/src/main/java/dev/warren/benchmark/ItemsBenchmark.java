@@ -130,7 +130,7 @@ final class ItemsBenchmark {
     }
     return Server.start(
         RunFolder.resolve(build.name("producer") + ".log"),
-        Server.java(Path.of(System.getProperty("java.home")), Workers.JVM),
+        Workers.JAVA,
         build.producer(),
         settings);
   }

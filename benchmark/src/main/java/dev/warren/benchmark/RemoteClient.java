@@ -72,8 +72,7 @@ final class RemoteClient implements AutoCloseable {
 
   static RemoteClient java(List<String> program, Path log, String kind, List<String> more)
       throws IOException {
-    List<String> command =
-        new ArrayList<>(Server.java(Path.of(System.getProperty("java.home")), Workers.JVM));
+    List<String> command = new ArrayList<>(Workers.JAVA);
     command.addAll(program);
     command.add(kind);
     command.addAll(more);

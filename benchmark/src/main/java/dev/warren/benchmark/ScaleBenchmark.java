@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
@@ -50,7 +49,8 @@ final class ScaleBenchmark {
     Duration time = Duration.ofSeconds(arguments.number("seconds", 10));
     Map<Integer, Load> loads = new LinkedHashMap<>();
     try (Warren warren = Warren.connect(arguments.broker())) {
-      for (int workers : numbers()) {
+      for (String number : arguments.list("workers", "1,2,4,8")) {
+        int workers = Integer.parseInt(number);
         loads.put(workers, load(warren, workers));
       }
       Duration warmUp = Duration.ofSeconds(arguments.number("warm-up", 5));
@@ -73,15 +73,12 @@ final class ScaleBenchmark {
     }
   }
 
-  private int[] numbers() {
-    return Stream.of(arguments.text("workers", "1,2,4,8").split(","))
-        .mapToInt(Integer::parseInt)
-        .toArray();
-  }
-
   private Load load(Warren warren, int workers) throws IOException {
+    List<String> program = arguments.build().benchmark(NothingWorker.ROLE);
     for (int i = 1; i <= workers; i++) {
-      started.add(worker(QUEUE + workers, RunFolder.resolve(workers + "-" + i + ".log")));
+      Path log = RunFolder.resolve(workers + "-" + i + ".log");
+      Map<String, String> settings = Workers.settings(arguments, QUEUE + workers, slots);
+      started.add(Server.start(log, Server.java(Server.JDK, SMALL), program, settings));
     }
     WorkerPool pool = warren.pool(QUEUE + workers);
     Caller caller = (queue, done) -> done.after(pool.applyAsync(NothingWorker.SLEEP, millis));
@@ -94,26 +91,10 @@ final class ScaleBenchmark {
     return (double) round.tasks() / round.seconds();
   }
 
-  private Server worker(String queue, Path log) throws IOException {
-    return Server.start(
-        log,
-        Server.java(Path.of(System.getProperty("java.home")), SMALL),
-        List.of("-jar", Server.OWN_JAR, NothingWorker.ROLE),
-        Map.of(
-            "spring.rabbitmq.addresses",
-            arguments.broker(),
-            "spring.main.web-application-type",
-            "none",
-            "warren.default-queue",
-            queue,
-            "warren.worker.concurrency",
-            String.valueOf(slots)));
-  }
-
   private void print(Map<Integer, double[]> rates, int rounds, Duration time) throws Exception {
     Report report = new Report("scale");
     Report.Turns turns = new Report.Turns();
-    Report.Figures one = figures(turns, rates.values().iterator().next());
+    Report.Figures one = new Report.Figures(turns, rates.values().iterator().next());
     int fewest = rates.keySet().iterator().next();
     System.out.printf(
         "%nTasks that sleep %d ms, %d slots a worker, %d rounds of %d s, in turns:"
@@ -125,7 +106,7 @@ final class ScaleBenchmark {
         (workers, rate) -> {
           double ideal = workers * slots * 1000.0 / millis;
           double[] ofIdeal = DoubleStream.of(rate).map(each -> each / ideal).toArray();
-          Report.Figures figures = figures(turns, rate);
+          Report.Figures figures = new Report.Figures(turns, rate);
           double[] times = figures.of(one);
           report.add("scale-out", workers + " workers", "tasks/s", figures, times);
           System.out.printf(
@@ -136,9 +117,5 @@ final class ScaleBenchmark {
               Report.spread("%.2f", times));
         });
     report.write(arguments);
-  }
-
-  private static Report.Figures figures(Report.Turns turns, double[] rates) {
-    return turns.figures(DoubleStream.of(rates).boxed().toList());
   }
 }

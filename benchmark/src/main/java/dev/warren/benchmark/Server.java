@@ -16,6 +16,9 @@ final class Server implements AutoCloseable {
   /** Of a program that is started with {@code -jar} the class path is its jar. */
   static final String OWN_JAR = System.getProperty("java.class.path");
 
+  /** The JDK that runs the benchmark. */
+  static final Path JDK = Path.of(System.getProperty("java.home"));
+
   private static final String DEMO_WORKER = "examples/demo-worker/target/warren-demo-worker.jar";
 
   private static final long START_SECONDS = 90;
@@ -31,8 +34,7 @@ final class Server implements AutoCloseable {
   /** Starts a jar; its output goes to a file. */
   static Server start(Path log, List<String> program, Map<String, String> settings)
       throws IOException {
-    Path home = Path.of(System.getProperty("java.home"));
-    return start(log, java(home, List.of("-Xmx512m", "-XX:+UseSerialGC")), program, settings);
+    return start(log, java(JDK, List.of("-Xmx512m", "-XX:+UseSerialGC")), program, settings);
   }
 
   /** The program of the demo worker. */

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredStack implements AutoCloseable {
 
-  private static final List<String> JAVA =
-      Server.java(Path.of(System.getProperty("java.home")), Workers.JVM);
-
   private final Arguments arguments;
   private final Build build;
   private final String name;
@@ -73,7 +70,8 @@ final class StoredStack implements AutoCloseable {
     settings.putAll(Build.postgres(arguments.text("postgres", ""), name));
     settings.put("warren.producer.max-tasks", "5000000");
     settings.putAll(more);
-    Server engine = Server.start(log("engine" + engines.size()), JAVA, build.producer(), settings);
+    Server engine =
+        Server.start(log("engine" + engines.size()), Workers.JAVA, build.producer(), settings);
     engines.add(engine);
     return engine.awaitAnswer("/api/v1/queues");
   }
@@ -87,7 +85,8 @@ final class StoredStack implements AutoCloseable {
   Server addWorker(int slots, Map<String, String> more) throws IOException {
     Map<String, String> settings = workerSettings(slots);
     settings.putAll(more);
-    worker = Server.start(log("worker"), JAVA, build.benchmark(NothingWorker.ROLE), settings);
+    worker =
+        Server.start(log("worker"), Workers.JAVA, build.benchmark(NothingWorker.ROLE), settings);
     return worker;
   }
 
@@ -110,10 +109,9 @@ final class StoredStack implements AutoCloseable {
   }
 
   private Map<String, String> workerSettings(int slots) {
-    Map<String, String> settings = new HashMap<>(settings(arguments, name));
-    settings.put("spring.main.web-application-type", "none");
+    Map<String, String> settings = Workers.settings(arguments, queue(name), slots);
+    settings.putAll(settings(arguments, name));
     settings.putAll(Workers.telemetry(Workers.Kind.THREAD));
-    settings.put("warren.worker.concurrency", String.valueOf(slots));
     return settings;
   }
 

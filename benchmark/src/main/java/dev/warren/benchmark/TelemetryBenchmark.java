@@ -61,12 +61,7 @@ final class TelemetryBenchmark {
     RemoteClient load =
         RemoteClient.java(arguments.build(), RunFolder.resolve("client-" + kind + ".log"), client);
     clients.add(load);
-    return new SideRounds(
-        title,
-        load,
-        workers.queue(arguments.build(), kind, "classic"),
-        arguments.brokerProcess(),
-        List.of(workers.start(arguments.build(), kind, "classic")));
+    return workers.side(title, load, arguments.build(), kind, "classic");
   }
 
   private void print(int window, List<SideRounds> sides) {

@@ -138,12 +138,7 @@ final class ThroughputBenchmark {
       Build build = one.getKey().build;
       sides.put(
           one.getKey(),
-          new SideRounds(
-              build.title(side.title),
-              one.getValue(),
-              workers.queue(build, side.worker, type),
-              arguments.brokerProcess(),
-              List.of(workers.start(build, side.worker, type))));
+          workers.side(build.title(side.title), one.getValue(), build, side.worker, type));
     }
     return sides;
   }

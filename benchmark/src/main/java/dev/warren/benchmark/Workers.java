@@ -1,7 +1,6 @@
 package dev.warren.benchmark;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,8 +12,14 @@ import java.util.Map;
 final class Workers implements AutoCloseable {
 
   /** The same heap and collector for all. Compiler threads stay, so that their time can be read. */
-  static final List<String> JVM =
-      List.of("-Xms512m", "-Xmx512m", "-XX:+UseSerialGC", "-XX:-UseDynamicNumberOfCompilerThreads");
+  static final List<String> JAVA =
+      Server.java(
+          Server.JDK,
+          List.of(
+              "-Xms512m",
+              "-Xmx512m",
+              "-XX:+UseSerialGC",
+              "-XX:-UseDynamicNumberOfCompilerThreads"));
 
   /** Celery's worker and client. */
   static final String CELERY_SCRIPT = "celery_side.py";
@@ -69,6 +74,14 @@ final class Workers implements AutoCloseable {
     return worker;
   }
 
+  /** Returns a client with its worker, which is started if there was none. */
+  SideRounds side(String title, RemoteClient client, Build build, Kind kind, String type)
+      throws IOException {
+    List<Server> worker = List.of(start(build, kind, type));
+    return new SideRounds(
+        title, client, queue(build, kind, type), arguments.brokerProcess(), worker);
+  }
+
   /** Waits until the workers take tasks. */
   void awaitAll() throws Exception {
     for (String queue : all.keySet()) {
@@ -102,11 +115,19 @@ final class Workers implements AutoCloseable {
     }
     return Server.start(
         RunFolder.resolve("worker-" + queue + ".log"),
-        kind == Kind.CELERY
-            ? List.of()
-            : Server.java(Path.of(System.getProperty("java.home")), JVM),
+        kind == Kind.CELERY ? List.of() : JAVA,
         program(build, kind),
         settings);
+  }
+
+  /** Returns the settings of a worker on one queue, in a map that the caller may change. */
+  static Map<String, String> settings(Arguments arguments, String queue, int slots) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    settings.put(Server.BROKER, arguments.broker());
+    settings.put("spring.main.web-application-type", "none");
+    settings.put("warren.default-queue", queue);
+    settings.put("warren.worker.concurrency", String.valueOf(slots));
+    return settings;
   }
 
   /** What would be measured and traced otherwise, because the libraries are there. */
