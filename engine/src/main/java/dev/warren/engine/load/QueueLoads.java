@@ -92,9 +92,8 @@ public final class QueueLoads implements AutoCloseable {
 
   /** The last known load of a queue; null if it is unknown. Never blocks. */
   public @Nullable QueueLoad latest(String queue, Duration target, int max) {
-    Map<String, QueueStatus> all = queues.latest();
+    QueueStatus status = status(queue);
     Stored database = stored.latest();
-    QueueStatus status = all == null ? null : all.get(queue);
     return status == null || database == null
         ? null
         : QueueLoad.of(reading(status, database), target, max);

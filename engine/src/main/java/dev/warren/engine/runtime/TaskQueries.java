@@ -57,7 +57,7 @@ public final class TaskQueries implements QueryStore {
 
   @Override
   public boolean isRetried(UUID id) {
-    return database.read(() -> !new Identity(database).retries(List.of(id)).isEmpty());
+    return database.read(() -> !identity.retries(List.of(id)).isEmpty());
   }
 
   @Override

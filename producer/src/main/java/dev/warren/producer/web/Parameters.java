@@ -93,8 +93,7 @@ public final class Parameters {
     String name = parameter.getParameter().getName();
     Min min = Objects.requireNonNull(parameter.getParameterAnnotation(Min.class));
     Max max = Objects.requireNonNull(parameter.getParameterAnnotation(Max.class));
-    return invalid("%s must be a number from %d to %d".formatted(name, min.value(), max.value()))
-        .with("parameter", name);
+    return invalid(name, "must be a number from %d to %d".formatted(min.value(), max.value()));
   }
 
   /**
@@ -119,8 +118,7 @@ public final class Parameters {
    */
   public static @Nullable String name(String parameter, @Nullable String text) {
     if (text != null && !NAME.matcher(text).matches()) {
-      throw invalid(parameter + " must have 1 to 255 characters, none of them a control character")
-          .with("parameter", parameter);
+      throw invalid(parameter, "must have 1 to 255 characters, none of them a control character");
     }
     return text;
   }
@@ -158,12 +156,11 @@ public final class Parameters {
     Duration duration = DurationText.parse(text, ChronoUnit.SECONDS);
     if (duration == null || duration.compareTo(least) < 0 || duration.compareTo(most) > 0) {
       throw invalid(
-              "%s must be a number of seconds, as 10 or 10s, %sat most %ds"
-                  .formatted(
-                      parameter,
-                      least.isZero() ? "and " : "at least %ds and ".formatted(least.toSeconds()),
-                      most.toSeconds()))
-          .with("parameter", parameter);
+          parameter,
+          "must be a number of seconds, as 10 or 10s, %sat most %ds"
+              .formatted(
+                  least.isZero() ? "and " : "at least %ds and ".formatted(least.toSeconds()),
+                  most.toSeconds()));
     }
     return duration;
   }
