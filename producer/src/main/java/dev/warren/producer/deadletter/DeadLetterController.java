@@ -277,8 +277,7 @@ public final class DeadLetterController {
     try {
       return call.get();
     } catch (DeadLetters.BusyException e) {
-      throw new ProblemException(Problem.DEAD_LETTERS_BUSY, String.valueOf(e.getMessage()))
-          .retryAfter(ProblemAdvice.SOON);
+      throw new ProblemException(Problem.DEAD_LETTERS_BUSY, String.valueOf(e.getMessage()));
     }
   }
 

@@ -5,7 +5,6 @@ import dev.warren.producer.deadletter.DeadLetterController.DeadLetterListView;
 import dev.warren.producer.deadletter.DeadLetterController.DoneView;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.Problem;
-import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.QueryParam;
 import io.swagger.v3.oas.annotations.Operation;
@@ -93,8 +92,7 @@ record QuarantineController(DeadLetterController letters) {
       return call.get();
     } catch (ProblemException e) {
       if (e.type().equals(Problem.DEAD_LETTERS_BUSY.type())) {
-        throw new ProblemException(Problem.QUARANTINE_BUSY, String.valueOf(e.getMessage()))
-            .retryAfter(ProblemAdvice.SOON);
+        throw new ProblemException(Problem.QUARANTINE_BUSY, String.valueOf(e.getMessage()));
       }
       throw e;
     }

@@ -8,7 +8,6 @@ import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.EventStreams;
 import dev.warren.producer.web.Problem;
-import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -117,10 +116,9 @@ final class GroupStreams {
   private void acquire() {
     if (!free.tryAcquire()) {
       throw new ProblemException(
-              Problem.TOO_MANY_WAITERS,
-              "%d groups are being streamed, which is the limit (warren.producer.max-group-streams)"
-                  .formatted(max))
-          .retryAfter(ProblemAdvice.SOON);
+          Problem.TOO_MANY_WAITERS,
+          "%d groups are being streamed, which is the limit (warren.producer.max-group-streams)"
+              .formatted(max));
     }
   }
 

@@ -8,7 +8,6 @@ import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.Problem;
-import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.RequestBody;
 import dev.warren.producer.web.SubmitsWork;
@@ -82,7 +81,6 @@ final class GroupSubmitController {
               Problem.OVERLOADED,
               "%d groups are being posted, which is the limit (warren.producer.max-group-uploads)"
                   .formatted(properties.maxGroupUploads()))
-          .retryAfter(ProblemAdvice.SOON)
           .closingConnection();
     }
     try {

@@ -4,7 +4,6 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.engine.api.QueuesApi;
 import dev.warren.producer.web.Problem;
-import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.codec.OneLine;
@@ -99,9 +98,8 @@ public final class QueueController {
     broker.requireConnected();
     if (!questions.tryAcquire()) {
       throw new ProblemException(
-              Problem.OVERLOADED,
-              "%d calls already wait for the broker, which is the limit".formatted(MAX_QUESTIONS))
-          .retryAfter(ProblemAdvice.SOON);
+          Problem.OVERLOADED,
+          "%d calls already wait for the broker, which is the limit".formatted(MAX_QUESTIONS));
     }
     try {
       return question.get();

@@ -45,7 +45,6 @@ public final class InflightBytes {
                 Problem.OVERLOADED,
                 "posted tasks with %d bytes are in progress (warren.producer.max-inflight-bytes)"
                     .formatted(all - free.availablePermits()))
-            .retryAfter(ProblemAdvice.SOON)
             .closingConnection();
       }
       taken += bytes;

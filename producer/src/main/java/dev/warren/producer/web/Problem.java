@@ -1,5 +1,6 @@
 package dev.warren.producer.web;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -104,6 +105,29 @@ public enum Problem {
 
   public String type() {
     return URN + slug;
+  }
+
+  /** Returns when to retry. A full queue soon has room again; a broker needs longer to recover. */
+  Optional<Duration> retryAfter() {
+    return switch (this) {
+      case IN_PROGRESS,
+          DEAD_LETTERS_BUSY,
+          QUARANTINE_BUSY,
+          QUEUE_FULL,
+          OVERLOADED,
+          NO_SUCH_QUEUE,
+          TOO_MANY_WAITERS ->
+          Optional.of(Duration.ofSeconds(1));
+      case DB_UNAVAILABLE,
+          BROKER_UNAVAILABLE,
+          BROKER_BLOCKED,
+          STORE_FULL,
+          DRAINING,
+          IDENTITY_UNAVAILABLE ->
+          Optional.of(Duration.ofSeconds(5));
+      case TOO_MANY_OPERATIONS -> Optional.of(Duration.ofSeconds(10));
+      default -> Optional.empty();
+    };
   }
 
   /** The end of the type and the title, for the API's document. */

@@ -31,12 +31,6 @@ import org.springframework.web.util.DisconnectedClientHelper;
 @RestControllerAdvice
 public final class ProblemAdvice {
 
-  /**
-   * When to retry after a full queue, which soon has room again. A broker needs longer to recover.
-   */
-  public static final Duration SOON = Duration.ofSeconds(1);
-
-  private static final Duration LATER = Duration.ofSeconds(5);
   private static final Logger log = LoggerFactory.getLogger(ProblemAdvice.class);
 
   /** Returns null if the client has gone, or has its answer. */
@@ -75,7 +69,7 @@ public final class ProblemAdvice {
       log.debug("A queue is missing on the broker", missing);
       return new ProblemException(
               Problem.NO_SUCH_QUEUE, "a queue that is configured does not exist on the broker")
-          .retryAfter(LATER);
+          .retryAfter(Duration.ofSeconds(5)); // longer than for a post, which declares it again
     }
     if (failure instanceof EncodingException tooLarge) {
       return new ProblemException(Problem.PAYLOAD_TOO_LARGE, String.valueOf(tooLarge.getMessage()));
@@ -90,12 +84,10 @@ public final class ProblemAdvice {
     if (failure instanceof StoreUnavailableException unavailable) {
       log.debug("Database unavailable", unavailable);
       return new ProblemException(
-              Problem.DB_UNAVAILABLE, "the database does not answer, or refuses; try again later")
-          .retryAfter(LATER);
+          Problem.DB_UNAVAILABLE, "the database does not answer, or refuses; try again later");
     }
     if (failure instanceof Watch.TooManyWaitersException tooMany) {
-      return new ProblemException(Problem.TOO_MANY_WAITERS, String.valueOf(tooMany.getMessage()))
-          .retryAfter(SOON);
+      return new ProblemException(Problem.TOO_MANY_WAITERS, String.valueOf(tooMany.getMessage()));
     }
     return internal(failure);
   }
@@ -103,11 +95,11 @@ public final class ProblemAdvice {
   private static ProblemException notAccepted(NotAcceptedException refused) {
     String detail = String.valueOf(refused.getMessage());
     return switch (refused.reason()) {
-      case QUEUE_FULL -> new ProblemException(Problem.QUEUE_FULL, detail).retryAfter(SOON);
-      case NO_SUCH_QUEUE -> new ProblemException(Problem.NO_SUCH_QUEUE, detail).retryAfter(SOON);
-      case STORE_FULL -> new ProblemException(Problem.STORE_FULL, detail).retryAfter(LATER);
-      case DRAINING -> new ProblemException(Problem.DRAINING, detail).retryAfter(LATER);
-      case IN_PROGRESS -> new ProblemException(Problem.IN_PROGRESS, detail).retryAfter(SOON);
+      case QUEUE_FULL -> new ProblemException(Problem.QUEUE_FULL, detail);
+      case NO_SUCH_QUEUE -> new ProblemException(Problem.NO_SUCH_QUEUE, detail);
+      case STORE_FULL -> new ProblemException(Problem.STORE_FULL, detail);
+      case DRAINING -> new ProblemException(Problem.DRAINING, detail);
+      case IN_PROGRESS -> new ProblemException(Problem.IN_PROGRESS, detail);
       case DUPLICATE -> new ProblemException(Problem.DUPLICATE, detail);
       case IDEMPOTENCY_MISMATCH -> new ProblemException(Problem.IDEMPOTENCY_MISMATCH, detail);
     };
@@ -126,12 +118,10 @@ public final class ProblemAdvice {
     log.debug("Broker unavailable", unavailable);
     return unavailable.isBlocked()
         ? new ProblemException(
-                Problem.BROKER_BLOCKED,
-                "the broker blocks publishers, because it is short of memory or disk")
-            .retryAfter(LATER)
+            Problem.BROKER_BLOCKED,
+            "the broker blocks publishers, because it is short of memory or disk")
         : new ProblemException(
-                Problem.BROKER_UNAVAILABLE, "the broker is not connected, or does not answer")
-            .retryAfter(LATER);
+            Problem.BROKER_UNAVAILABLE, "the broker is not connected, or does not answer");
   }
 
   public static ProblemException internal(@Nullable Throwable failure) {

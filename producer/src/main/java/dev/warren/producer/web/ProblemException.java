@@ -24,6 +24,7 @@ public final class ProblemException extends WarrenException {
   public ProblemException(Problem problem, String detail) {
     super(detail);
     this.problem = problem;
+    problem.retryAfter().ifPresent(this::retryAfter);
   }
 
   /** Returns the engine's refusal as a problem. */
@@ -36,9 +37,7 @@ public final class ProblemException extends WarrenException {
         new ProblemException(
             Problem.valueOf(refused.refusal().name()), refused.getMessage() + hint);
     problem.members.putAll(refused.members());
-    return problem.problem == Problem.TOO_MANY_OPERATIONS
-        ? problem.retryAfter(Duration.ofSeconds(10))
-        : problem;
+    return problem;
   }
 
   /** Adds a member to the document. */
@@ -47,7 +46,7 @@ public final class ProblemException extends WarrenException {
     return this;
   }
 
-  /** Adds the header {@code Retry-After}. */
+  /** Sets the header {@code Retry-After}, in place of {@link Problem#retryAfter}. */
   public ProblemException retryAfter(Duration time) {
     headers.set(HttpHeaders.RETRY_AFTER, Long.toString(Math.max(1, time.toSeconds())));
     return this;

@@ -30,9 +30,8 @@ public final class ReadLimiter {
   public <T> T call(Supplier<T> read) {
     if (!turn()) {
       throw new ProblemException(
-              Problem.OVERLOADED,
-              "too many calls already use the database (warren.producer.max-reads)")
-          .retryAfter(ProblemAdvice.SOON);
+          Problem.OVERLOADED,
+          "too many calls already use the database (warren.producer.max-reads)");
     }
     try {
       return read.get();

@@ -35,7 +35,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class SecurityProblems implements AuthenticationEntryPoint, AccessDeniedHandler {
 
   private static final String CHALLENGE = "Bearer realm=\"warren\"";
-  private static final Duration LATER = Duration.ofSeconds(5);
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final Logger log = LoggerFactory.getLogger(SecurityProblems.class);
 
@@ -48,9 +47,8 @@ final class SecurityProblems implements AuthenticationEntryPoint, AccessDeniedHa
       log.debug("because of", failure);
       ProblemException unavailable =
           new ProblemException(
-                  Problem.IDENTITY_UNAVAILABLE,
-                  "the token or the session cannot be verified now; try again later")
-              .retryAfter(LATER);
+              Problem.IDENTITY_UNAVAILABLE,
+              "the token or the session cannot be verified now; try again later");
       if (!EventStreams.askToReconnect(request, response)) {
         write(response, unavailable);
       }

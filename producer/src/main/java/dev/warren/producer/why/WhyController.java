@@ -4,7 +4,6 @@ import dev.warren.engine.api.WhyApi;
 import dev.warren.engine.api.WhyApi.WhyView;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Problem;
-import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.Deadline;
@@ -54,9 +53,8 @@ public final class WhyController {
     }
     if (!calls.tryAcquire()) {
       throw new ProblemException(
-              Problem.OVERLOADED,
-              "%d calls already ask workers, which is the limit".formatted(MOST_CALLS))
-          .retryAfter(ProblemAdvice.SOON);
+          Problem.OVERLOADED,
+          "%d calls already ask workers, which is the limit".formatted(MOST_CALLS));
     }
     try {
       WhyView view = api.why(tasks.known(task).orElseGet(() -> tasks.observed(task)));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.wire.RefusalException;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ProblemExceptionTest {
@@ -17,5 +18,12 @@ class ProblemExceptionTest {
     assertThat(problem.response().getBody())
         .hasEntrySatisfying("detail", detail -> assertThat(detail).asString().startsWith("why"))
         .containsEntry("line", 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"OVERLOADED,1", "DB_UNAVAILABLE,5", "TOO_MANY_OPERATIONS,10", "DUPLICATE,"})
+  void theKindOfProblemDecidesWhenToRetry(Problem kind, String seconds) {
+    assertThat(new ProblemException(kind, "why").response().getHeaders().getFirst("Retry-After"))
+        .isEqualTo(seconds);
   }
 }
