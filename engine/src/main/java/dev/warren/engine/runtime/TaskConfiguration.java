@@ -50,7 +50,6 @@ import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.BrokerNode;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Threads;
@@ -156,7 +155,7 @@ class TaskConfiguration {
     }
     TaskSender sender = new TaskSender(broker, wire);
     WarrenTelemetry spans =
-        telemetry.getIfAvailable(() -> WarrenTelemetry.NONE).on(() -> BrokerNode.address(broker));
+        telemetry.getIfAvailable(() -> WarrenTelemetry.NONE).on(broker.consuming()::node);
     return new TaskPublisher(
         new PlanSender(
             (queue, message) -> spans.send(queue, message, traced -> sender.send(queue, traced)),
