@@ -108,6 +108,6 @@ public final class RefreshedValue<T> implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    thread.shutdown(); // an interrupt would close H2's file, even in a read
   }
 }
