@@ -1,7 +1,9 @@
 package dev.warren.engine.api;
 
 import dev.warren.QueueStatus;
+import dev.warren.engine.console.ProducerInstance;
 import dev.warren.engine.console.ProducerInstances;
+import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.history.TaskSeries;
@@ -16,6 +18,7 @@ import dev.warren.engine.problem.Situation;
 import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.HostName;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
@@ -27,8 +30,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Sums up what the engine knows of queues, workers and problems. Thread-safe. */
 public final class OverviewApi implements AutoCloseable {
@@ -43,7 +48,7 @@ public final class OverviewApi implements AutoCloseable {
           .thenComparing(TaskVersionView::queue);
 
   private final ProblemList problems;
-  private final Producers producers;
+  private final ProducerInstances instances;
   private final Clock clock;
   private final boolean isEmbedded;
   private final Periodic thread = new Periodic("warren-overview");
@@ -131,15 +136,27 @@ public final class OverviewApi implements AutoCloseable {
       Broker broker,
       Clock clock) {
     this.problems = problems;
-    this.producers = new Producers(instances, clock);
+    this.instances = instances;
     this.clock = clock;
     this.isEmbedded = broker.inProcess() != null;
     this.failures = RefreshedValue.ofStore(() -> series.failures(clock.instant().minus(HOUR)));
   }
 
+  /** Reports this producer to the others. */
   @PostConstruct
   void start() {
-    thread.now(producers::report).every(REPORTS, producers::report);
+    // The name of the host may take long, so the thread asks for it.
+    SingletonSupplier<ProducerInstance> self = SingletonSupplier.of(this::describe);
+    thread.nowAndEvery(REPORTS, () -> instances.report(self.obtain(), clock.instant()));
+  }
+
+  private ProducerInstance describe() {
+    String version = OverviewApi.class.getPackage().getImplementationVersion();
+    return new ProducerInstance(
+        UUID.randomUUID(),
+        version == null ? "dev" : version,
+        HostName.get(),
+        DatabaseTime.micros(clock.instant()));
   }
 
   /**

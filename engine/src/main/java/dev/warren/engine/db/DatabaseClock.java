@@ -1,12 +1,9 @@
 package dev.warren.engine.db;
 
 import dev.warren.rabbit.connection.ReferenceClock;
-import dev.warren.rabbit.connection.Threads;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,7 +30,7 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
   private static final Logger log = LoggerFactory.getLogger(DatabaseClock.class);
 
   private final Supplier<Instant> database;
-  private final ScheduledExecutorService asking = Threads.scheduler("warren-database-clock");
+  private final Periodic asking = new Periodic("warren-database-clock");
   private boolean isSet; // used by the thread that asks
 
   /**
@@ -51,8 +48,7 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
   /** Queries now and then periodically. If the database is unavailable, a later query succeeds. */
   void start() {
     ask();
-    asking.scheduleWithFixedDelay(
-        this::ask, ASK_EVERY.toMillis(), ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    asking.every(ASK_EVERY, this::ask);
   }
 
   /** Queries the database. */
@@ -89,6 +85,6 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
 
   @Override
   public void close() {
-    asking.shutdown(); // no interrupt: in the middle of a statement it would close H2's file
+    asking.close();
   }
 }

@@ -44,6 +44,12 @@ public final class Periodic implements AutoCloseable {
     return whileBusy(period, once(job));
   }
 
+  /** Adds a job, which first runs as soon as the thread is free. */
+  public Periodic nowAndEvery(Duration period, Runnable job) {
+    Threads.later(thread, 0, () -> turn(period, once(job)));
+    return this;
+  }
+
   /**
    * Adds a job that returns whether it has more to do. It then takes its next turn without a pause.
    */

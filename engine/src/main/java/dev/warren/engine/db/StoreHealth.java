@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,7 +30,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   public static final String READ_ONLY = "25006";
 
   private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
-  private static final long CHECK_SECONDS = 5;
+  private static final Duration CHECK = Duration.ofSeconds(5);
   private static final long ANSWER_MILLIS = 2000;
 
   private final JdbcTemplate jdbc;
@@ -39,7 +38,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
 
   private final HikariDataSource pool;
   private final IdleState idle;
-  private final ScheduledExecutorService timer = Threads.scheduler("warren-store-check");
+  private final Periodic timer = new Periodic("warren-store-check");
   private final OncePerMinute logLimit = new OncePerMinute();
   private volatile @Nullable String refusal; // written by the one thread that asks
   private volatile @Nullable Deadline due; // the same; null between checks
@@ -55,15 +54,13 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
    */
   @SuppressWarnings("FutureReturnValueIgnored") // a check logs its own failure
   void start() {
-    timer.scheduleWithFixedDelay(
+    timer.every(
+        CHECK,
         () -> {
           if (refusal != null || !idle.isIdle()) {
             question();
           }
-        },
-        CHECK_SECONDS,
-        CHECK_SECONDS,
-        TimeUnit.SECONDS);
+        });
   }
 
   /** Why the database refused the last check; null if it accepted it. Never blocks. */
@@ -79,7 +76,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    timer.close();
   }
 
   @Override

@@ -2,17 +2,16 @@ package dev.warren.engine.load;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.IdleState;
+import dev.warren.engine.db.Periodic;
 import dev.warren.engine.flow.FlowReads;
-import dev.warren.rabbit.connection.Threads;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FlowMeters implements AutoCloseable {
 
-  private static final int PERIOD_SECONDS = 5;
+  private static final Duration PERIOD = Duration.ofSeconds(5);
   private static final int MOST_KEYS = 10;
 
   /** Else the keys of a healthy queue would pass through the list, and each leave a series. */
@@ -42,7 +41,7 @@ final class FlowMeters implements AutoCloseable {
   private final GaugeRows concurrent;
   private final GaugeRows keys;
   private final RefreshedValue<Reading> reading = RefreshedValue.ofStore(this::readCached);
-  private final ScheduledExecutorService thread = Threads.scheduler("warren-flow-meters");
+  private final Periodic thread = new Periodic("warren-flow-meters");
 
   FlowMeters(MeterRegistry registry, FlowReads reads, Database database, Clock clock) {
     this.idle = database.idle();
@@ -58,7 +57,7 @@ final class FlowMeters implements AutoCloseable {
   /** Begins to read. */
   @PostConstruct
   void start() {
-    var unused = thread.scheduleWithFixedDelay(this::refresh, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
+    thread.nowAndEvery(PERIOD, this::refresh);
   }
 
   private void refresh() {
@@ -105,7 +104,7 @@ final class FlowMeters implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    thread.close();
     reading.close();
   }
 }

@@ -1,10 +1,10 @@
 package dev.warren.engine.load;
 
 import dev.warren.QueueStatus;
+import dev.warren.engine.db.Periodic;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.QueueInspection;
-import dev.warren.rabbit.connection.Threads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -14,8 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadMeters implements AutoCloseable {
 
-  private static final int PERIOD_SECONDS = 5;
+  private static final Duration PERIOD = Duration.ofSeconds(5);
   private static final Duration TARGET = Duration.ofMinutes(1);
   private static final int MOST_SLOTS = 1_000;
   private static final String SECONDS = "seconds";
@@ -37,7 +35,7 @@ final class LoadMeters implements AutoCloseable {
   private final Clock clock;
   private final Set<String> queues;
   private final Set<String> registered = ConcurrentHashMap.newKeySet();
-  private final ScheduledExecutorService thread = Threads.scheduler("warren-load-meters");
+  private final Periodic thread = new Periodic("warren-load-meters");
 
   LoadMeters(MeterRegistry registry, QueueLoads loads, Broker broker, Clock clock) {
     this.registry = registry;
@@ -64,14 +62,12 @@ final class LoadMeters implements AutoCloseable {
   /** Begins to read. */
   @PostConstruct
   void start() {
-    thread.scheduleWithFixedDelay(
+    thread.nowAndEvery(
+        PERIOD,
         () -> {
           registerNew();
           loads.refresh();
-        },
-        0,
-        PERIOD_SECONDS,
-        TimeUnit.SECONDS);
+        });
   }
 
   private void registerNew() {
@@ -167,6 +163,6 @@ final class LoadMeters implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    thread.close();
   }
 }

@@ -1,15 +1,13 @@
 package dev.warren.engine.observe;
 
+import dev.warren.engine.db.Periodic;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.celery.ControlRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -28,7 +26,7 @@ final class EventSwitch implements AutoCloseable {
   private final Supplier<List<KnownWorker>> workers;
   private final Consumer<ControlRequest> control;
   private final LongSupplier nanoTime;
-  private final ScheduledExecutorService thread = Threads.scheduler("warren-enable-events");
+  private final Periodic thread = new Periodic("warren-enable-events");
 
   // used by the thread only
   private Set<String> asked = Set.of();
@@ -50,7 +48,7 @@ final class EventSwitch implements AutoCloseable {
   }
 
   void start() {
-    thread.scheduleWithFixedDelay(this::check, 0, CHECK.toMillis(), TimeUnit.MILLISECONDS);
+    thread.nowAndEvery(CHECK, this::check);
   }
 
   /** Sends the command if it is time. */
@@ -65,6 +63,6 @@ final class EventSwitch implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdown();
+    thread.close();
   }
 }

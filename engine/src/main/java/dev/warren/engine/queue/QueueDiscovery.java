@@ -1,19 +1,17 @@
 package dev.warren.engine.queue;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Threads;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +35,7 @@ public final class QueueDiscovery implements AutoCloseable {
   private final QueueNames store;
   private final WorkerRegistry workers;
   private final Clock clock;
-  private final ScheduledExecutorService thread = Threads.scheduler("warren-queues");
+  private final Periodic thread = new Periodic("warren-queues");
   private Set<String> stored = Set.of(); // these four are the thread's
   private Set<String> asked = Set.of();
   private Deadline compare = Deadline.in(Duration.ZERO);
@@ -56,9 +54,7 @@ public final class QueueDiscovery implements AutoCloseable {
    */
   void start() {
     round();
-    var unused =
-        thread.scheduleWithFixedDelay(
-            this::round, ROUND.toMillis(), ROUND.toMillis(), TimeUnit.MILLISECONDS);
+    thread.every(ROUND, this::round);
   }
 
   private void round() {
@@ -110,6 +106,6 @@ public final class QueueDiscovery implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdown(); // an interrupt would close a file of H2
+    thread.close();
   }
 }

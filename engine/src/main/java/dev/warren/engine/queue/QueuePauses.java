@@ -4,10 +4,9 @@ import dev.warren.WarrenException;
 import dev.warren.control.ControlSender;
 import dev.warren.control.PauseLog;
 import dev.warren.control.RemoteControl;
-import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.db.Periodic;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.celery.ControlRequest;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
@@ -18,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,9 +53,9 @@ public final class QueuePauses implements AutoCloseable {
   private final RemoteControl commands;
   private final ControlSender control;
   private volatile List<QueuePause> latest = List.of(); // outlasts an outage of the database
-  private final ScheduledExecutorService repeating = Threads.scheduler("warren-pauses-repeat");
+  private final Periodic repeating = new Periodic("warren-pauses-repeat");
   private final Clock clock;
-  private final ScheduledExecutorService thread = Threads.scheduler("warren-pauses");
+  private final Periodic thread = new Periodic("warren-pauses");
 
   QueuePauses(
       Pauses store,
@@ -80,28 +77,11 @@ public final class QueuePauses implements AutoCloseable {
   /** Reads the pauses once a second, and announces them until the broker has them. */
   @PostConstruct
   void start() {
-    repeat(REFRESH, this::refresh);
-    repeat(UPKEEP, this::announceMissing);
-    long every = PauseLog.REPEATED_EVERY.toMillis();
-    repeating.scheduleAtFixedRate(
-        () -> latest.forEach(this::broadcast), 0, every, TimeUnit.MILLISECONDS);
-    repeat(REPEAT, () -> store.all().stream().filter(QueuePause::paused).forEach(this::write));
-  }
-
-  private void repeat(Duration pause, Runnable action) {
-    thread.scheduleWithFixedDelay(
-        () -> {
-          try {
-            action.run();
-          } catch (StoreUnavailableException e) {
-            log.debug("Database unavailable; the last known pauses stay in force", e);
-          } catch (RuntimeException e) {
-            log.error("failed to keep the pauses of queues up to date; trying again", e);
-          }
-        },
-        0,
-        pause.toMillis(),
-        TimeUnit.MILLISECONDS);
+    thread.nowAndEvery(REFRESH, this::refresh);
+    thread.nowAndEvery(UPKEEP, this::announceMissing);
+    repeating.nowAndEvery(PauseLog.REPEATED_EVERY, () -> latest.forEach(this::broadcast));
+    thread.nowAndEvery(
+        REPEAT, () -> store.all().stream().filter(QueuePause::paused).forEach(this::write));
   }
 
   /**
@@ -253,7 +233,7 @@ public final class QueuePauses implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
-    repeating.shutdownNow();
+    thread.close();
+    repeating.close();
   }
 }

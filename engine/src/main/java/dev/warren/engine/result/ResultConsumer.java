@@ -4,15 +4,13 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.engine.FailPoint;
+import dev.warren.engine.db.Periodic;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ResultConsumer implements AutoCloseable {
 
-  private static final long PAUSE_MILLIS = 500;
+  private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration LONGEST_DRAIN = Duration.ofSeconds(10);
   private static final Duration DRAIN_POLL = Duration.ofMillis(5);
   private static final Logger log = LoggerFactory.getLogger(ResultConsumer.class);
@@ -34,7 +32,7 @@ public final class ResultConsumer implements AutoCloseable {
   private final boolean drains;
   private final Function<String, ReplyBatches> consumer;
   private final Function<ReplyBatches, LostTaskDetector> search;
-  private final ScheduledExecutorService starter = Threads.scheduler("warren-results-start");
+  private final Periodic starter = new Periodic("warren-results-start");
   private boolean closed; // guarded by this, as are the next two
   private volatile @Nullable ReplyBatches results;
   private @Nullable LostTaskDetector lost;
@@ -63,20 +61,17 @@ public final class ResultConsumer implements AutoCloseable {
    */
   void start() {
     if (!started()) {
-      starter.scheduleWithFixedDelay(
-          this::startLater, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      starter.every(PAUSE, this::startLater);
     }
   }
 
   private void startLater() {
     try {
       if (started()) {
-        starter.shutdown();
+        starter.close();
       }
     } catch (WarrenException e) {
       log.error("Failed to consume results: {}", e.getMessage());
-    } catch (Throwable e) {
-      log.error("Failed to consume results; retrying", e);
     }
   }
 
@@ -138,7 +133,7 @@ public final class ResultConsumer implements AutoCloseable {
 
   @Override
   public void close() {
-    starter.shutdownNow();
+    starter.close();
     synchronized (this) {
       closed = true;
       if (lost != null) {

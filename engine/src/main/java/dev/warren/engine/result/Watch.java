@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -262,7 +261,7 @@ public abstract class Watch<V> implements SmartLifecycle {
       timeouts = Threads.scheduler("warren-" + name);
       ScheduledExecutorService polling = Threads.scheduler("warren-" + name + "-poll");
       polls = polling;
-      pollAfter(POLL_MILLIS, polling);
+      Threads.later(polling, POLL_MILLIS, () -> pollAndRepeat(polling));
     }
   }
 
@@ -286,14 +285,6 @@ public abstract class Watch<V> implements SmartLifecycle {
     return timeouts != null;
   }
 
-  private void pollAfter(long millis, ScheduledExecutorService polling) {
-    try {
-      polling.schedule(() -> pollAndRepeat(polling), millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      log.debug("The watch of {} has stopped", name);
-    }
-  }
-
   private void pollAndRepeat(ScheduledExecutorService polling) {
     long pause = POLL_MILLIS;
     try {
@@ -306,7 +297,7 @@ public abstract class Watch<V> implements SmartLifecycle {
     } catch (Throwable e) {
       log.error("Failed to read watched {}; retrying in {} ms", name, pause, e);
     }
-    pollAfter(pause, polling);
+    Threads.later(polling, pause, () -> pollAndRepeat(polling));
   }
 
   private synchronized List<Registration> of(UUID id) {

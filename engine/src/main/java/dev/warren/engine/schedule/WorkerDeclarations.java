@@ -2,12 +2,12 @@ package dev.warren.engine.schedule;
 
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.SchedulesProperties;
+import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.connection.OncePerMinute;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
@@ -24,8 +24,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +46,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   private final CodeDeclarations declarations;
   private final boolean isEnabled;
   private final OncePerMinute logLimit = new OncePerMinute();
-  private final ScheduledExecutorService thread = Threads.scheduler("warren-declarations");
+  private final Periodic thread = new Periodic("warren-declarations");
 
   /** The answers of workers by hash. Written by the thread. */
   private final Map<String, Declared> answers = new ConcurrentHashMap<>();
@@ -86,15 +84,13 @@ public final class WorkerDeclarations implements AutoCloseable {
   @PostConstruct
   public void start() {
     if (isEnabled) {
-      var unused =
-          thread.scheduleWithFixedDelay(
-              this::check, LOOK_EVERY.toMillis(), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+      thread.every(LOOK_EVERY, this::check);
     }
   }
 
   @Override
   public void close() {
-    thread.shutdown(); // no interrupt: in the middle of a write it would close H2's file
+    thread.close();
   }
 
   /** The schedules in the code of running workers that cannot work, by id. Never blocks. */

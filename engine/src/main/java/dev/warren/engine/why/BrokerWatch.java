@@ -1,12 +1,11 @@
 package dev.warren.engine.why;
 
+import dev.warren.engine.db.Periodic;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Threads;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Remembers since when the broker is in its state, to the second. Thread-safe. */
@@ -14,7 +13,7 @@ public final class BrokerWatch implements AutoCloseable {
 
   private final Supplier<Broker.State> broker;
   private final Clock clock;
-  private final ScheduledExecutorService thread = Threads.scheduler("warren-broker-watch");
+  private final Periodic thread = new Periodic("warren-broker-watch");
   private Broker.State state; // guarded by this
   private Instant since; // guarded by this
 
@@ -27,7 +26,7 @@ public final class BrokerWatch implements AutoCloseable {
 
   @PostConstruct
   void start() {
-    thread.scheduleWithFixedDelay(this::since, 1, 1, TimeUnit.SECONDS);
+    thread.every(Duration.ofSeconds(1), this::since);
   }
 
   /** When the broker's current state began, as far as this producer knows. */
@@ -42,6 +41,6 @@ public final class BrokerWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    thread.close();
   }
 }
