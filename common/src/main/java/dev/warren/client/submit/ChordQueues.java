@@ -6,6 +6,7 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
+import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.reply.ChordReplies;
@@ -57,7 +58,7 @@ public final class ChordQueues {
                 try {
                   attempt(
                       "not deleted within %s: %s",
-                      () -> true, connection -> ChordReplies.delete(connection, replies));
+                      () -> true, connection -> Channels.delete(connection, replies));
                 } catch (WarrenException e) {
                   log.info("queue '{}' stays until it expires: {}", replies, e.getMessage());
                 } catch (InterruptedException e) {

@@ -222,12 +222,6 @@ public final class ChordReplies implements AutoCloseable {
     return replies.get(id);
   }
 
-  /** Deletes the replies, after the final end of the callback. Blocks for a few calls. */
-  public static void delete(Connection connection, String queue)
-      throws IOException, TimeoutException {
-    Channels.delete(connection, queue);
-  }
-
   /** Requeues the replies for the next worker. Blocks for a call. */
   @Override
   public void close() {

@@ -88,8 +88,7 @@ final class LocalPool implements OwnProcesses {
             ChildProperties.defaults()
                 .withMaxTasks(settings.maxTasksPerChild())
                 .withJvmArgs(settings.jvmArgs())
-                .withStartTimeout(settings.startTimeout())
-                .withCache(null));
+                .withStartTimeout(settings.startTimeout()));
   }
 
   @Override

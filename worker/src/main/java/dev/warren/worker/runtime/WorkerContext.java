@@ -1,7 +1,6 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.BrokerNode;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.LamportClock;
@@ -44,7 +43,7 @@ record WorkerContext(
         properties.consumed(broker.settings().defaultQueue()),
         timer,
         new LamportClock(),
-        telemetry.on(() -> BrokerNode.address(broker)));
+        telemetry.on(broker.consuming()::node));
   }
 
   /** Creates the sender of the worker's events, each of which carries these fields. */

@@ -4,6 +4,7 @@ import dev.warren.QueueType;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.ChannelErrors;
+import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ChordReplies;
@@ -297,7 +298,7 @@ public final class Chords {
     Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
     while (true) {
       try {
-        ChordReplies.delete(broker.consuming().connection(), queue);
+        Channels.delete(broker.consuming().connection(), queue);
         return;
       } catch (IOException | TimeoutException | RuntimeException e) {
         if (deadline.hasPassed() || ChannelErrors.isRefused(e)) {
