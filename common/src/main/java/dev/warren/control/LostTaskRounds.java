@@ -7,6 +7,7 @@ import dev.warren.control.LostTaskDetector.Silent;
 import dev.warren.control.LostTaskDetector.Tracked;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.DeferredInterrupts;
 import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.publish.DelayQueues;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -34,7 +36,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the rounds of a {@link LostTaskDetector}. A round inspects the queues of the silent tasks,
  * asks the workers, inspects the queues again, and reports the lost tasks. One thread runs the
- * rounds; answers may arrive on any thread.
+ * rounds; answers may arrive on any thread. An interrupt waits while the tracked tasks are read or
+ * changed, because it would close an engine's H2 file.
  */
 final class LostTaskRounds {
 
@@ -116,9 +119,10 @@ final class LostTaskRounds {
     }
   }
 
-  private void round(String replyQueue) throws InterruptedException {
+  private void round(String replyQueue) throws Exception {
     Map<String, List<Silent>> silent =
-        tracked.silentFor(silence).stream().collect(Collectors.groupingBy(Silent::queue));
+        DeferredInterrupts.deferDuring(() -> tracked.silentFor(silence)).stream()
+            .collect(Collectors.groupingBy(Silent::queue));
     searches.keySet().retainAll(silent.keySet());
     List<WorkerInspection> asked = new ArrayList<>();
     if (!silent.isEmpty()) {
@@ -146,7 +150,8 @@ final class LostTaskRounds {
     DelayQueues.Counts delays = broker.countDelays();
     boolean allHeard = !tracked.hasUnheardReplies();
     for (WorkerInspection call : asked) {
-      conclude(call, allHeard ? countsByQueue.get(call.queue()) : null, delays);
+      QueueCounts counts = allHeard ? countsByQueue.get(call.queue()) : null;
+      DeferredInterrupts.deferDuring(Executors.callable(() -> conclude(call, counts, delays)));
     }
     countsByQueue.keySet().forEach(queue -> probe(queue, replyQueue));
   }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -48,10 +49,12 @@ class TrackedTasksTest {
     private final AtomicInteger asked = new AtomicInteger();
     private volatile boolean unheard;
     private volatile int failures;
+    private volatile Runnable reading = () -> {};
 
     @Override
     public Collection<Silent> silentFor(Duration time) {
       assertThat(time).isEqualTo(Pace.of(LostTaskDetector.SILENCE));
+      reading.run();
       if (failures > 0) {
         failures--; // by the only thread that calls this
         throw new IllegalStateException("the database is away");
@@ -115,6 +118,20 @@ class TrackedTasksTest {
     tracker.unheard = false;
 
     Deadline.await("it is told", Deadline.HEALED, () -> !tracker.lost.isEmpty());
+  }
+
+  @Test
+  void closingInterruptsNoReadOfTheStore() {
+    CompletableFuture<Boolean> isInterrupted = new CompletableFuture<>();
+    tracker.reading =
+        () -> {
+          search.close();
+          isInterrupted.complete(Thread.currentThread().isInterrupted());
+        };
+
+    search.start();
+
+    assertThat(isInterrupted).succeedsWithin(Deadline.TASK).isEqualTo(false);
   }
 
   @Test

@@ -58,7 +58,8 @@ final class H2Shield implements BeanPostProcessor {
   private static @Nullable Object invoke(Object target, Method method, Object[] arguments)
       throws Throwable {
     try {
-      Object result = DeferredInterrupts.deferDuring(() -> method.invoke(target, arguments));
+      Object result =
+          DeferredInterrupts.<@Nullable Object>deferDuring(() -> method.invoke(target, arguments));
       return result != null && Wrapper.class.isAssignableFrom(method.getReturnType())
           ? shield(result, method.getReturnType())
           : result;

@@ -7,7 +7,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interrupts the threads of tasks, except during calls that an interrupt would damage. Thread-safe.
+ * Interrupts the threads of tasks and jobs, except during calls that an interrupt would damage.
+ * Thread-safe.
  *
  * <ul>
  *   <li>I1: A deferring call sees no interrupt of {@link #send}, and none from before it began.
@@ -36,7 +37,7 @@ public final class DeferredInterrupts {
   }
 
   /** Runs a call in this thread, and defers interrupts until it ends. */
-  public static @Nullable Object deferDuring(Callable<@Nullable Object> call) throws Exception {
+  public static <T extends @Nullable Object> T deferDuring(Callable<T> call) throws Exception {
     Thread thread = Thread.currentThread();
     if (DEFERRING.containsKey(thread)) {
       return call.call();

@@ -215,7 +215,7 @@ final class SerialScheduler extends AbstractExecutorService implements Scheduled
     ready.clear();
     shutdown();
     if (thread != null) {
-      thread.interrupt();
+      DeferredInterrupts.send(thread);
     }
     return unrun;
   }
