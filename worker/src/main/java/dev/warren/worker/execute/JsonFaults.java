@@ -1,9 +1,7 @@
 package dev.warren.worker.execute;
 
-import java.util.ArrayList;
 import java.util.EventObject;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -117,16 +115,7 @@ public final class JsonFaults {
       var unused =
           mapper.writeValueAsString(mapper.readValue("{}", type)); // throws if it shows nothing
     }
-    List<JavaType> parts = new ArrayList<>();
-    reader
-        .properties()
-        .forEachRemaining(
-            property -> {
-              if (SealedTypes.isPlain(property)) {
-                parts.add(property.getType());
-              }
-            });
-    return first(parts.stream());
+    return first(SealedTypes.plainTypes(reader));
   }
 
   private @Nullable String first(Stream<JavaType> types) {

@@ -104,17 +104,18 @@ public final class RoundTrip {
           one -> collect(one.type, owner + one.writer.getName(), seen, losses));
       if (shape.hasTypeId) {
         subtypes(type.getRawClass())
+            .filter(type.getRawClass()::isAssignableFrom)
             .forEach(one -> collect(narrow(type, one), place, seen, losses));
       }
     }
   }
 
-  private static Stream<Class<?>> subtypes(Class<?> type) {
+  /** The classes that a type permits, or names in {@code @JsonSubTypes}. */
+  static Stream<Class<?>> subtypes(Class<?> type) {
     JsonSubTypes named = type.getAnnotation(JsonSubTypes.class);
     return Stream.concat(
-            type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty(),
-            named == null ? Stream.empty() : Stream.of(named.value()).map(JsonSubTypes.Type::value))
-        .filter(type::isAssignableFrom);
+        type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty(),
+        named == null ? Stream.empty() : Stream.of(named.value()).map(JsonSubTypes.Type::value));
   }
 
   /** Returns why a value would arrive as another one, with the remedy; else null. */

@@ -55,13 +55,7 @@ final class SealedTypes {
     if (type.getContentType() != null) {
       parts.add(type.getContentType());
     } else if (reader instanceof BeanDeserializerBase bean) {
-      bean.properties()
-          .forEachRemaining(
-              property -> {
-                if (isPlain(property)) {
-                  parts.add(property.getType());
-                }
-              });
+      plainTypes(bean).forEach(parts::add);
     } else if (reader instanceof AbstractDeserializer && type.getRawClass().isSealed()) {
       if (context.findTypeDeserializer(type) == null) {
         return type.getRawClass();
@@ -76,6 +70,13 @@ final class SealedTypes {
     return !property.isIgnorable()
         && Stream.of(JsonTypeInfo.class, JsonDeserialize.class, JsonIgnore.class)
             .allMatch(annotation -> property.getAnnotation(annotation) == null);
+  }
+
+  /** The types of those properties of a bean that are {@linkplain #isPlain plain}. */
+  static Stream<JavaType> plainTypes(BeanDeserializerBase bean) {
+    List<SettableBeanProperty> all = new ArrayList<>();
+    bean.properties().forEachRemaining(all::add);
+    return all.stream().filter(SealedTypes::isPlain).map(SettableBeanProperty::getType);
   }
 
   private List<JavaType> subtypes(Class<?> sealed) {

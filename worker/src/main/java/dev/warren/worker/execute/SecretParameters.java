@@ -1,7 +1,6 @@
 package dev.warren.worker.execute;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.Secret;
@@ -231,23 +230,9 @@ public final class SecretParameters {
           parts.add(mapper.constructType(field.getGenericType()));
         }
       }
-      relatives(raw).forEach(relative -> parts.add(mapper.constructType(relative)));
+      Stream.concat(Stream.ofNullable(raw.getSuperclass()), RoundTrip.subtypes(raw))
+          .forEach(relative -> parts.add(mapper.constructType(relative)));
     }
     return parts.stream().anyMatch(part -> hasSecret(mapper, part, names, seen));
-  }
-
-  private static List<Class<?>> relatives(Class<?> type) {
-    List<Class<?>> all = new ArrayList<>();
-    if (type.getSuperclass() != null) {
-      all.add(type.getSuperclass());
-    }
-    if (type.isSealed()) {
-      all.addAll(List.of(type.getPermittedSubclasses()));
-    }
-    JsonSubTypes named = type.getAnnotation(JsonSubTypes.class);
-    if (named != null) {
-      Stream.of(named.value()).forEach(subtype -> all.add(subtype.value()));
-    }
-    return all;
   }
 }
