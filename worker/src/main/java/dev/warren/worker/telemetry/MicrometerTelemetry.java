@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -40,22 +41,19 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
     this.registry = registry;
   }
 
-  /** A meter with its tags; {@code more} is empty for a meter without that tag. */
-  private record Key(String name, String task, String queue, String detail, String more) {}
+  /** A meter with its tags; {@code more} has names and values in turn. */
+  private record Key(String name, String task, String queue, List<String> more) {
+    Tags tags() {
+      return Tags.of("component", "worker", "task", task, "queue", queue)
+          .and(more.toArray(String[]::new));
+    }
+  }
 
   @Override
   public void started(String queue, TaskMessage task, @Nullable Duration waited) {
     if (waited != null) {
-      timers
-          .computeIfAbsent(
-              new Key("warren.task.wait", tasks.of(task.task()), queue, "", ""),
-              key ->
-                  Timer.builder(key.name())
-                      .description("time between the due time of a task and its start")
-                      .tags(tags(key.task(), key.queue()))
-                      .serviceLevelObjectives(BUCKETS)
-                      .register(registry))
-          .record(waited);
+      Key key = new Key("warren.task.wait", tasks.of(task.task()), queue, List.of());
+      timer(key, "time between the due time of a task and its start").record(waited);
     }
   }
 
@@ -64,36 +62,16 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
     String name = tasks.of(task.task());
     String kind = OutcomeWord.of(outcome);
     if (ran != null) {
-      timers
-          .computeIfAbsent(
-              new Key("warren.task.duration", name, queue, kind, ""),
-              key ->
-                  Timer.builder(key.name())
-                      .description("how long an attempt ran")
-                      .tags(tags(key.task(), key.queue()).and("outcome", key.detail()))
-                      .serviceLevelObjectives(BUCKETS)
-                      .register(registry))
-          .record(ran);
+      Key key = new Key("warren.task.duration", name, queue, List.of("outcome", kind));
+      timer(key, "how long an attempt ran").record(ran);
     }
     if (outcome.kind() == Outcome.Kind.RETRY) {
       count(
-          "warren.tasks.retried",
-          "failed attempts that are retried",
-          name,
-          queue,
-          exception(outcome));
+          new Key("warren.tasks.retried", name, queue, List.of("reason", exception(outcome))),
+          "failed attempts that are retried");
     } else if (isFinal(outcome.kind())) {
-      counters
-          .computeIfAbsent(
-              new Key("warren.tasks.finished", name, queue, kind, exception(outcome)),
-              key ->
-                  Counter.builder(key.name())
-                      .description("tasks that have ended for good")
-                      .tags(
-                          tags(key.task(), key.queue())
-                              .and("outcome", key.detail(), "exception", key.more()))
-                      .register(registry))
-          .increment();
+      List<String> how = List.of("outcome", kind, "exception", exception(outcome));
+      count(new Key("warren.tasks.finished", name, queue, how), "tasks that have ended for good");
     }
   }
 
@@ -113,40 +91,41 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
   @Override
   public void redelivered(String queue, @Nullable String task, String reason) {
     count(
-        "warren.tasks.redelivered",
-        "tasks that run again because their worker or process was lost",
-        name(task),
-        queue,
-        reason);
+        new Key("warren.tasks.redelivered", name(task), queue, List.of("reason", reason)),
+        "tasks that run again because their worker or process was lost");
   }
 
   @Override
   public void deadLettered(String queue, @Nullable String task, String reason) {
     count(
-        "warren.tasks.deadlettered",
-        "messages that became dead letters",
-        name(task),
-        queue,
-        reason);
+        new Key("warren.tasks.deadlettered", name(task), queue, List.of("reason", reason)),
+        "messages that became dead letters");
   }
 
   private String name(@Nullable String task) {
     return task == null ? "unknown" : tasks.of(task);
   }
 
-  private void count(String name, String description, String task, String queue, String reason) {
+  private void count(Key meter, String description) {
     counters
         .computeIfAbsent(
-            new Key(name, task, queue, reason, ""),
+            meter,
             key ->
                 Counter.builder(key.name())
                     .description(description)
-                    .tags(tags(key.task(), key.queue()).and("reason", key.detail()))
+                    .tags(key.tags())
                     .register(registry))
         .increment();
   }
 
-  private static Tags tags(String task, String queue) {
-    return Tags.of("component", "worker", "task", task, "queue", queue);
+  private Timer timer(Key meter, String description) {
+    return timers.computeIfAbsent(
+        meter,
+        key ->
+            Timer.builder(key.name())
+                .description(description)
+                .tags(key.tags())
+                .serviceLevelObjectives(BUCKETS)
+                .register(registry));
   }
 }
