@@ -1,9 +1,9 @@
 package dev.warren.worker.slot;
 
+import dev.warren.rabbit.connection.BoundedMaps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -23,7 +23,7 @@ final class RevokedIds {
   private static final int OTHERS_SHARE = 10;
 
   private final int most;
-  private final Set<String> others = new LinkedHashSet<>();
+  private final Set<String> others;
   private long[] high = new long[FIRST_SIZE];
   private long[] low = new long[FIRST_SIZE];
   private int[] table = new int[FIRST_SIZE * 4];
@@ -39,6 +39,7 @@ final class RevokedIds {
           "the capacity is too small or not a power of two: " + most);
     }
     this.most = most;
+    this.others = Collections.newSetFromMap(BoundedMaps.fifo(most / OTHERS_SHARE));
   }
 
   synchronized void add(String id) {
@@ -46,9 +47,6 @@ final class RevokedIds {
     if (uuid == null) {
       others.remove(id);
       others.add(id);
-      if (others.size() > most / OTHERS_SHARE) {
-        others.remove(others.iterator().next());
-      }
       return;
     }
     if (used == high.length && used < most) {
