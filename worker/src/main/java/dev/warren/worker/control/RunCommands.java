@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The commands that look into a running task. Its process has a second to answer. */
 @NullMarked
+@SuppressWarnings("FutureReturnValueIgnored") // the dispatcher awaits an answer that is a future
 final class RunCommands {
 
   private static final long TIMEOUT_MILLIS = 1_000;
