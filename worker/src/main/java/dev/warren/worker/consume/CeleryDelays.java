@@ -64,17 +64,8 @@ public final class CeleryDelays {
    * always refuse.
    */
   private void declare(Connection connection) throws IOException, TimeoutException {
-    Channel channel = connection.createChannel();
-    if (channel == null) {
-      throw new IOException("no channel is left");
-    }
     try {
-      declareLevels(channel);
-      for (String queue : queues) {
-        channel.exchangeDeclare(queue, TOPIC, true);
-        channel.queueBind(queue, queue, "#." + queue); // delayed messages keep their digits
-        channel.exchangeBind(queue, DELIVERY, "#." + queue);
-      }
+      Channels.abortQuietly(Channels.open(connection, this::declareRoutes));
     } catch (IOException e) {
       if (!(e.getCause() instanceof ShutdownSignalException refusal
           && refusal.getReason() instanceof AMQP.Channel.Close reason
@@ -85,12 +76,10 @@ public final class CeleryDelays {
           "Failed to declare Celery's delayed delivery; tasks that Celery delays there are lost:"
               + " {}",
           reason.getReplyText());
-    } finally {
-      Channels.abortQuietly(channel);
     }
   }
 
-  private void declareLevels(Channel channel) throws IOException {
+  private void declareRoutes(Channel channel) throws IOException {
     channel.exchangeDeclare(DELIVERY, TOPIC, true);
     for (int level = 0; level <= LONGEST; level++) {
       String next = level == 0 ? DELIVERY : name(level - 1);
@@ -107,6 +96,11 @@ public final class CeleryDelays {
       channel.queueDeclare(name(level), true, false, false, arguments);
       channel.queueBind(name(level), name(level), before + "1.#");
       channel.exchangeBind(next, name(level), before + "0.#");
+    }
+    for (String queue : queues) {
+      channel.exchangeDeclare(queue, TOPIC, true);
+      channel.queueBind(queue, queue, "#." + queue); // delayed messages keep their digits
+      channel.exchangeBind(queue, DELIVERY, "#." + queue);
     }
   }
 
