@@ -99,6 +99,7 @@ public record StepRequest(
    * @param life the {@link Life} in the message; null from a worker that knows no lives
    * @param attempt the attempt of a task without steps; null for a durable one, whose store counts
    * @param code null for a task without steps, and from a worker of an earlier release
+   * @param publication the number in {@link Ticket#CLAIM}, or null
    */
   public record RunClaim(
       Ticket ticket,
@@ -108,7 +109,8 @@ public record StepRequest(
       Instant at,
       @Nullable Long life,
       @Nullable Integer attempt,
-      @Nullable CodeVersion code) {
+      @Nullable CodeVersion code,
+      @Nullable Integer publication) {
     public RunClaim(
         Ticket ticket,
         int losses,
@@ -117,7 +119,7 @@ public record StepRequest(
         Instant at,
         @Nullable Long life,
         @Nullable Integer attempt) {
-      this(ticket, losses, name, worker, at, life, attempt, null);
+      this(ticket, losses, name, worker, at, life, attempt, null, null);
     }
 
     /** The claim of a durable task, without a life. */

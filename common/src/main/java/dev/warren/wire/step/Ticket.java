@@ -13,7 +13,10 @@ public record Ticket(int dispatch, int turn) {
   /** The header with the dispatch; left out for 0. */
   public static final String DISPATCH = "warren_dispatch";
 
-  /** The header of a task that holds an order or a limit: each of its runs must claim it. */
+  /**
+   * The header of a task whose runs must claim it. With an order or a limit, its value is a random
+   * number for each publication by an engine, which workers' copies keep.
+   */
   public static final String CLAIM = "warren_claim";
 
   /**

@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -125,11 +126,9 @@ public final class TaskMessages {
     if (losses > 0) {
       more.put(WireFormat.LOST_ATTEMPTS, losses);
     }
-    if (claimsAll
-        || options.flow().order() != Flow.Order.NONE
-        || !options.flow().limits().isEmpty()
-        || task.steps().isStepless()
-        || task.task().equals(PlanFormat.ERASE)) {
+    if (options.flow().order() != Flow.Order.NONE || !options.flow().limits().isEmpty()) {
+      more.put(Ticket.CLAIM, ThreadLocalRandom.current().nextInt());
+    } else if (claimsAll || task.steps().isStepless() || task.task().equals(PlanFormat.ERASE)) {
       more.put(Ticket.CLAIM, true);
     }
     long current = epoch.getAsLong();

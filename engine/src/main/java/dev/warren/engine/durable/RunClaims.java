@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Within one transaction; not thread-safe.
  *
  * <p>A claim is granted if it names the task's life, its dispatch is current and its turn the
- * highest so far, or if its run is the owner already.
+ * highest so far, or if its run is the owner already. A task with an order or a limit stays with
+ * the publication that has claimed first.
  */
 final class RunClaims {
   private final StepTables tables;
@@ -136,7 +137,13 @@ final class RunClaims {
     if (!run.equals(before.owner())) {
       boolean isOverdue =
           !task.steps().isClaimed() && claim.attempt() != null && claim.attempt() < task.attempts();
+      // The turns of two publications rise apart, so a higher one does not prove the owner gone.
+      boolean isDuplicate =
+          before.publication() != null
+              && claim.publication() != null
+              && !before.publication().equals(claim.publication());
       if (isAsleep
+          || isDuplicate
           || isOverdue
           || claim.ticket().dispatch() != task.steps().current()
           || claim.ticket().turn() <= before.turn()) {
@@ -220,7 +227,13 @@ final class RunClaims {
     draft.steps =
         new StepState(
             task.steps().current(),
-            new Run(claim.ticket().turn(), run, claim.losses(), before.forgiven(), null),
+            new Run(
+                claim.ticket().turn(),
+                run,
+                claim.losses(),
+                before.forgiven(),
+                null,
+                claim.publication()),
             task.steps().parent(),
             claim.attempt() != null,
             claim.attempt() == null

@@ -232,7 +232,7 @@ public final class StepEnds {
       tables.released(StepMachine.woken(parent, now));
     } else {
       Wait rest = new Wait(null, null, wait.children(), wait.open() - ended);
-      tables.noted(parent.with(parent.steps().with(new Run(-1, null, 0, 0, rest))));
+      tables.noted(parent.with(parent.steps().with(new Run(-1, null, 0, 0, rest, null))));
     }
   }
 

@@ -241,7 +241,9 @@ public final class StepMachine {
     return noted(
         task,
         task.steps()
-            .with(new Run(run.turn(), run.owner(), run.losses(), run.losses(), null))
+            .with(
+                new Run(
+                    run.turn(), run.owner(), run.losses(), run.losses(), null, run.publication()))
             .with(task.steps().durable().advanced(task.retries())));
   }
 

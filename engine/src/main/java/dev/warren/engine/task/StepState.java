@@ -1,5 +1,6 @@
 package dev.warren.engine.task;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.step.Ticket;
 import java.util.Map;
 import java.util.Set;
@@ -33,10 +34,16 @@ public record StepState(
    * @param turn of the highest ticket that has claimed; -1 before the first
    * @param losses the lost workers that this ticket counts
    * @param forgiven how many of them came before the last new step
+   * @param publication that of the owner's message, see {@link Ticket#CLAIM}; or null
    */
   public record Run(
-      int turn, @Nullable UUID owner, int losses, int forgiven, @Nullable Wait waits) {
-    public static final Run NONE = new Run(-1, null, 0, 0, null);
+      int turn,
+      @Nullable UUID owner,
+      int losses,
+      int forgiven,
+      @Nullable Wait waits,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer publication) {
+    public static final Run NONE = new Run(-1, null, 0, 0, null, null);
 
     public static Run read(@Nullable String text) {
       return text == null ? NONE : JsonMapper.shared().readValue(text, Run.class);
@@ -44,7 +51,7 @@ public record StepState(
 
     /** Returns the state for a new dispatch, after the broker of this one is gone. */
     public Run abandoned(boolean isLost) {
-      return new Run(-1, null, losses + (isLost ? 1 : 0), forgiven, waits);
+      return new Run(-1, null, losses + (isLost ? 1 : 0), forgiven, waits, null);
     }
 
     public @Nullable String text() {
@@ -117,7 +124,7 @@ public record StepState(
   /** Returns the next dispatch, which has no owner. */
   public StepState next(@Nullable Wait waits) {
     return new StepState(
-        current() + 1, new Run(-1, null, 0, 0, waits), parent, isStepless, durable);
+        current() + 1, new Run(-1, null, 0, 0, waits, null), parent, isStepless, durable);
   }
 
   /**

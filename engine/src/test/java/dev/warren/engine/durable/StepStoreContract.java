@@ -383,6 +383,30 @@ public abstract class StepStoreContract {
     return ask(request, false);
   }
 
+  private Verdict claimOf(UUID run, @Nullable Integer publication, int turn) {
+    StepRequest.RunClaim claim =
+        new StepRequest.RunClaim(
+            new Ticket(0, turn), 0, "t", "w", NOW, life(task), null, null, publication);
+    return ask(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null)).verdict();
+  }
+
+  @Test
+  protected void onlyACopyOfTheOwnersPublicationTakesATaskOver() {
+    UUID owner = UUID.randomUUID();
+    assertThat(claimOf(owner, 7, 0)).isEqualTo(Verdict.GO_ON);
+    record(task, owner, step("a", 1, Kind.STEP, "1"));
+
+    assertThat(claimOf(UUID.randomUUID(), 8, 5)).isEqualTo(Verdict.RELEASED);
+    assertThat(claimOf(UUID.randomUUID(), 7, 1)).isEqualTo(Verdict.GO_ON);
+  }
+
+  @Test
+  protected void aTaskPassesToAndFromAWorkerThatNamesNoPublication() {
+    assertThat(claimOf(UUID.randomUUID(), 7, 0)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(UUID.randomUUID(), null, 1)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(UUID.randomUUID(), 7, 2)).isEqualTo(Verdict.GO_ON);
+  }
+
   @Test
   protected void whoeverLacksATasksMessageNeitherTakesItOverNorReadsItsSteps() {
     UUID owner = run(0, 0);
