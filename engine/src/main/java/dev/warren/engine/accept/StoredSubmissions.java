@@ -166,7 +166,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
         .thenCompose(
             earlier -> {
               if (earlier.isPresent()) {
-                return repeated(earlier.get(), row);
+                return CompletableFuture.completedFuture(repeated(earlier.get(), row));
               }
               return isLater
                   ? CompletableFuture.completedFuture(new Submitted(task, false))
@@ -207,22 +207,24 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     return row.idempotency() != null && first.fingerprint().equals(row.idempotency().fingerprint());
   }
 
-  private static CompletableFuture<Submitted> repeated(Earlier earlier, NewRow row) {
+  /**
+   * Answers a request with the task of an earlier one.
+   *
+   * @throws NotAcceptedException if that task cannot stand for this request
+   */
+  public static Submitted repeated(Earlier earlier, NewRow row) {
     if (earlier.isDuplicate() && row.task().options().origin().retryOf() != null) {
-      return refused(Reason.DUPLICATE, Resubmission.duplicateOf(earlier.id()));
+      throw new NotAcceptedException(Reason.DUPLICATE, Resubmission.duplicateOf(earlier.id()));
     }
     if (!earlier.isDuplicate() && !isSame(earlier, row)) {
-      return refused(
+      throw new NotAcceptedException(
           Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
     }
     StoredTask task = earlier.task();
-    return earlier.accepted() && task != null
-        ? CompletableFuture.completedFuture(new Submitted(task, true))
-        : refused(
-            Reason.IN_PROGRESS, "another request with this Idempotency-Key has no outcome yet");
-  }
-
-  private static CompletableFuture<Submitted> refused(Reason reason, String message) {
-    return CompletableFuture.failedFuture(new NotAcceptedException(reason, message));
+    if (!earlier.accepted() || task == null) {
+      throw new NotAcceptedException(
+          Reason.IN_PROGRESS, "another request with this Idempotency-Key has no outcome yet");
+    }
+    return new Submitted(task, true);
   }
 }

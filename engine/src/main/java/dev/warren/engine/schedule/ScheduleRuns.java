@@ -1,5 +1,6 @@
 package dev.warren.engine.schedule;
 
+import dev.warren.engine.accept.StoredSubmissions;
 import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.DatabaseTime;
@@ -13,7 +14,6 @@ import dev.warren.engine.schedule.ScheduleStore.ScheduleChange;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
-import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.wire.RefusalException;
@@ -54,20 +54,9 @@ public record ScheduleRuns(
             reader.stored(stored), task, now, stored.progress().lastTick(), now, idempotency);
     Earlier earlier =
         store.submit(id, ScheduleRun.of(now, Kind.MANUAL, now, Outcome.MANUAL, task), row);
-    if (earlier == null) {
-
-      return new Submitted(row.task(), false);
-    }
-    if (!earlier.isDuplicate()
-        && (idempotency == null || !earlier.fingerprint().equals(idempotency.fingerprint()))) {
-      throw new NotAcceptedException(
-          Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
-    }
-    if (earlier.task() == null) {
-      throw new NotAcceptedException(
-          Reason.IN_PROGRESS, "another request with this Idempotency-Key has no outcome yet");
-    }
-    return new Submitted(earlier.task(), true);
+    return earlier == null
+        ? new Submitted(row.task(), false)
+        : StoredSubmissions.repeated(earlier, row);
   }
 
   /**
