@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@link TaskInserts} for callers that must not block. Writes of many callers share a transaction.
@@ -61,10 +60,7 @@ public final class AsyncSubmissionStore implements AutoCloseable {
    *     say
    */
   CompletableFuture<Optional<Earlier>> add(NewRow row) {
-    return adding
-        .add(row)
-        .handle((earlier, failure) -> settled(row.task().id(), earlier, Failures.cause(failure)))
-        .thenCompose(settled -> settled);
+    return adding.add(row).exceptionallyCompose(failure -> settled(row.task().id(), failure));
   }
 
   CompletableFuture<Boolean> knows(Idempotency request) {
@@ -111,12 +107,9 @@ public final class AsyncSubmissionStore implements AutoCloseable {
   }
 
   /** After a commit without an answer the task is in the store, or its outcome is unknown. */
-  private CompletableFuture<Optional<Earlier>> settled(
-      UUID id, @Nullable Optional<Earlier> earlier, @Nullable Throwable failure) {
-    if (earlier != null) {
-      return CompletableFuture.completedFuture(earlier);
-    }
-    if (failure instanceof StoreUnavailableException unavailable && !unavailable.isCertain()) {
+  private CompletableFuture<Optional<Earlier>> settled(UUID id, Throwable failure) {
+    if (Failures.cause(failure) instanceof StoreUnavailableException unavailable
+        && !unavailable.isCertain()) {
       return CompletableFuture.supplyAsync(
           () -> {
             if (isStored(id)) {
@@ -126,8 +119,7 @@ public final class AsyncSubmissionStore implements AutoCloseable {
           },
           blocking);
     }
-    return CompletableFuture.failedFuture(
-        failure == null ? new IllegalStateException("no outcome") : failure);
+    return CompletableFuture.failedFuture(failure);
   }
 
   private boolean isStored(UUID id) {
