@@ -2,7 +2,6 @@ package dev.warren.engine.schedule;
 
 import dev.warren.engine.SchedulesProperties;
 import dev.warren.engine.db.OldRows;
-import dev.warren.wire.WireFormat;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -16,6 +15,7 @@ import org.springframework.context.annotation.Import;
   ScheduleForecast.class,
   ScheduleRuns.class,
   ScheduleMeters.class,
+  TickTasks.class,
   CodeDeclarations.class,
   TimeZoneData.class,
   DueSchedules.class,
@@ -23,11 +23,6 @@ import org.springframework.context.annotation.Import;
   ScheduleLoop.class
 })
 class ScheduleConfiguration {
-
-  @Bean
-  TickTasks tickTasks(WireFormat wire) {
-    return new TickTasks(wire.mapper());
-  }
 
   @Bean
   OldRows oldRuns(ScheduleStore store, SchedulesProperties properties) {

@@ -8,6 +8,7 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOrigin;
+import dev.warren.wire.WireFormat;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,8 @@ public final class TickTasks {
 
   private final JsonMapper json;
 
-  public TickTasks(JsonMapper json) {
-    this.json = json;
+  public TickTasks(WireFormat wire) {
+    this.json = wire.mapper();
   }
 
   /**

@@ -46,7 +46,7 @@ final class ScheduleFixture {
             RequestFixture.BINDER,
             SchedulesProperties.defaults());
     schedules = new Schedules(store, reader, clock);
-    TickTasks tickTasks = new TickTasks(new WireFormat(1_000_000).mapper());
+    TickTasks tickTasks = new TickTasks(new WireFormat(1_000_000));
     TaskCapacity capacity = tasks.capacity(maxTasks);
     runs = new ScheduleRuns(store, schedules, reader, tickTasks, capacity, clock);
     due = new DueSchedules(store, reader, tickTasks, capacity, new ScheduleMeters(meters), clock);
