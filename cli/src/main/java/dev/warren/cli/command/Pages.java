@@ -8,7 +8,6 @@ import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Output;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -46,15 +45,20 @@ final class Pages {
       int size = all ? PAGE : Math.min(PAGE, limit - rows.size());
       List<String> parameters = new ArrayList<>(query);
       parameters.add("limit=" + size);
-      if (!cursor.isEmpty()) {
-        parameters.add("cursor=" + Api.encoded(cursor));
-      }
-      page = api.get(path + parameters.stream().collect(Collectors.joining("&", "?", "")));
+      add(parameters, "cursor", cursor.isEmpty() ? null : cursor);
+      page = api.get(path + "?" + String.join("&", parameters));
       page.json().path(field).forEach(rows::add);
       cursor = page.json().path("next").asString("");
     } while (!cursor.isEmpty() && (all || rows.size() < limit));
     boolean onePage = page.json().path(field).size() == rows.size();
     output.list(rows, onePage ? page.text() : "{\"" + field + "\":" + rows + "}", columns, "id");
     return ExitCode.DONE;
+  }
+
+  /** Adds a parameter to a query, unless its value is null. */
+  static void add(List<String> query, String name, @Nullable String value) {
+    if (value != null) {
+      query.add(name + "=" + Api.encoded(value));
+    }
   }
 }

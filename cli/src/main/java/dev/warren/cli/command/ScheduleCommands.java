@@ -112,12 +112,8 @@ public final class ScheduleCommands {
     @Override
     public Integer call() {
       List<String> query = new ArrayList<>();
-      if (text != null) {
-        query.add("q=" + Api.encoded(text));
-      }
-      if (status != null) {
-        query.add("status=" + Api.encoded(status.toUpperCase(Locale.ROOT)));
-      }
+      Pages.add(query, "q", text);
+      Pages.add(query, "status", status == null ? null : status.toUpperCase(Locale.ROOT));
       return pages.show(this, "schedules", query, "schedules", SCHEDULES);
     }
   }

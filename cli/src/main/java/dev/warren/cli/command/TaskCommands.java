@@ -96,26 +96,20 @@ public final class TaskCommands {
     public Integer call() {
       List<String> query = new ArrayList<>();
       states.forEach(state -> query.add("state=" + Api.encoded(state.toUpperCase(Locale.ROOT))));
-      add(query, "task", task);
-      add(query, "queue", queue);
-      add(query, "group", group);
-      add(query, "q", search == null ? null : ShortId.inSearch(api(), search));
-      add(query, "source", source == null ? null : source.toLowerCase(Locale.ROOT));
+      Pages.add(query, "task", task);
+      Pages.add(query, "queue", queue);
+      Pages.add(query, "group", group);
+      Pages.add(query, "q", search == null ? null : ShortId.inSearch(api(), search));
+      Pages.add(query, "source", source == null ? null : source.toLowerCase(Locale.ROOT));
       List<Column> columns = new ArrayList<>(COLUMNS);
       if (output().isForPeople() && query.contains("state=FAILED")) {
         columns.addAll(Column.of("error"));
       }
       if (arguments) {
-        add(query, "args", "true");
+        Pages.add(query, "args", "true");
         columns.addAll(Column.of("argsBrief"));
       }
       return pages.show(this, "tasks", query, "tasks", columns);
-    }
-
-    private static void add(List<String> query, String name, @Nullable String value) {
-      if (value != null) {
-        query.add(name + "=" + Api.encoded(value));
-      }
     }
   }
 
