@@ -32,7 +32,6 @@ import dev.warren.process.OwnProcesses;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
@@ -41,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -326,7 +326,7 @@ class RabbitWorkerPool implements WorkerPool {
 
   @Override
   public boolean join(Duration timeout) throws InterruptedException {
-    return awaitEnd(Math.max(0, Nanos.of(timeout)));
+    return awaitEnd(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)));
   }
 
   private boolean awaitEnd(long nanos) throws InterruptedException {

@@ -9,7 +9,6 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import java.io.IOException;
@@ -176,7 +175,7 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
    * @throws QueueClosedException if it is closed meanwhile
    */
   final void pause(Duration length) throws InterruptedException {
-    if (closed.await(Nanos.of(length), TimeUnit.NANOSECONDS)) {
+    if (closed.await(TimeUnit.NANOSECONDS.convert(length), TimeUnit.NANOSECONDS)) {
       requireOpen();
     }
   }

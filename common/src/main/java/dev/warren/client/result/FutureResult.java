@@ -4,7 +4,6 @@ import dev.warren.AsyncResult;
 import dev.warren.Callbacks;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskFailedException;
-import dev.warren.rabbit.connection.Nanos;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -136,7 +135,7 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
   public final @Nullable R get(Duration timeout) throws InterruptedException, TimeoutException {
     isAskedFor = true;
     try {
-      return result.get(Math.max(0, Nanos.of(timeout)), TimeUnit.NANOSECONDS);
+      return result.get(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       throw unwrapped(e);
     } catch (TimeoutException e) {
@@ -148,7 +147,7 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
   public final boolean await(Duration timeout) throws InterruptedException {
     isAskedFor = true;
     try {
-      result.get(Math.max(0, Nanos.of(timeout)), TimeUnit.NANOSECONDS);
+      result.get(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), TimeUnit.NANOSECONDS);
       return true;
     } catch (ExecutionException e) {
       return true;

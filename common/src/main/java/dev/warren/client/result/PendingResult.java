@@ -8,7 +8,6 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenException.WorkerLostException;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.ReplyMessage;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -132,7 +132,7 @@ public final class PendingResult<R> extends FutureResult<R> {
    */
   public void silentUntil(@Nullable Instant timestamp) {
     if (timestamp != null) {
-      long nanos = Nanos.of(Duration.between(Instant.now(), timestamp));
+      long nanos = TimeUnit.NANOSECONDS.convert(Duration.between(Instant.now(), timestamp));
       quietUntil = System.nanoTime() + Math.max(0, Math.min(nanos, LONGEST_QUIET));
     }
   }

@@ -4,7 +4,6 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.client.result.OpenHandles;
 import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import java.time.Duration;
@@ -87,7 +86,8 @@ public final class InputFeeders implements Executor {
     inputs.add(end);
     done.whenComplete((nothing, failure) -> inputs.remove(end));
     try {
-      if (!mayRead.tryAcquire() && !mayRead.tryAcquire(Nanos.of(timeout), TimeUnit.NANOSECONDS)) {
+      if (!mayRead.tryAcquire()
+          && !mayRead.tryAcquire(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)) {
         end.accept(
             new WarrenException(
                 "the inputs of %d maps and streams of this client are being read, and none ended in time; wait for results, or add workers"

@@ -7,7 +7,6 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.client.result.ItemOutcome;
 import dev.warren.client.result.Revoker;
 import dev.warren.client.result.StreamResults;
-import dev.warren.rabbit.connection.Nanos;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -293,6 +293,6 @@ public final class RabbitResultStream<R> implements ResultStream<R> {
 
   @Override
   public @Nullable R next(Duration timeout) throws TimeoutException, InterruptedException {
-    return results.next(Math.max(0, Nanos.of(timeout)));
+    return results.next(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)));
   }
 }

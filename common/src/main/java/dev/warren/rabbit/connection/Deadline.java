@@ -1,6 +1,7 @@
 package dev.warren.rabbit.connection;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -36,7 +37,7 @@ public final class Deadline {
    * @param nanoTime a clock that behaves like {@link System#nanoTime}
    */
   public static Deadline in(Duration timeout, LongSupplier nanoTime) {
-    return inNanos(Nanos.of(timeout), nanoTime);
+    return inNanos(TimeUnit.NANOSECONDS.convert(timeout), nanoTime);
   }
 
   /** As {@link #in(Duration)}; {@link Long#MAX_VALUE} nanoseconds never pass. */
@@ -60,7 +61,7 @@ public final class Deadline {
 
   /** A deadline that is later by this time. */
   public Deadline plus(Duration more) {
-    return new Deadline(nanoTime, begin + Nanos.of(more), length);
+    return new Deadline(nanoTime, begin + TimeUnit.NANOSECONDS.convert(more), length);
   }
 
   /** Whether no time remains. */

@@ -2,7 +2,6 @@ package dev.warren.rabbit.publish;
 
 import dev.warren.QueueSettings;
 import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +47,7 @@ public final class QueueFullCheck implements AutoCloseable {
 
   private record Verdict(long since, CompletableFuture<PublishOutcome> outcome) {
     boolean isBelieved(long now) {
-      return !outcome.isDone() || now - since < Nanos.of(BELIEVED);
+      return !outcome.isDone() || now - since < BELIEVED.toNanos();
     }
   }
 

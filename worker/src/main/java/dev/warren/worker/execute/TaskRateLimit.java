@@ -1,11 +1,11 @@
 package dev.warren.worker.execute;
 
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.schedule.RateText;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +77,7 @@ public final class TaskRateLimit {
   /** Begins anew with the time of a test, in which no caller takes a silent task for lost. */
   synchronized void follow(Clock clock) {
     Instant start = clock.instant();
-    nanoTime = () -> Nanos.of(Duration.between(start, clock.instant()));
+    nanoTime = () -> TimeUnit.NANOSECONDS.convert(Duration.between(start, clock.instant()));
     longestWait = Long.MAX_VALUE;
     nextAt = 0;
   }

@@ -2,7 +2,6 @@ package dev.warren.worker.execute;
 
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.DeferredInterrupts;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
 import java.time.Duration;
@@ -69,7 +68,7 @@ final class TimeLimits {
       limits.schedule(timer, () -> limits.passHard(timer, hard), hard);
     }
     if (first != null && stackAt > 0) {
-      Duration age = Duration.ofNanos((long) (Nanos.of(first) * stackAt));
+      Duration age = Duration.ofNanos((long) (TimeUnit.NANOSECONDS.convert(first) * stackAt));
       limits.schedule(timer, () -> limits.logStack(age), age);
     }
     return limits;
@@ -78,7 +77,7 @@ final class TimeLimits {
   private synchronized void schedule(
       ScheduledExecutorService timer, Runnable pass, Duration limit) {
     try {
-      timers.add(timer.schedule(pass, Nanos.of(limit), TimeUnit.NANOSECONDS));
+      timers.add(timer.schedule(pass, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS));
     } catch (RejectedExecutionException e) {
       log.debug("task {} runs without a time limit: the worker has stopped", task.id());
     }

@@ -6,7 +6,6 @@ import dev.warren.client.result.OpenHandles;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
@@ -275,7 +274,8 @@ public final class ProcessExecutor implements TaskExecutor {
         return null;
       }
       try {
-        return limits.schedule(this::pass, Nanos.of(limit), TimeUnit.NANOSECONDS);
+        return limits.schedule(
+            this::pass, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
       } catch (RejectedExecutionException e) {
         return null; // the worker has stopped, and kills the child anyway
       }

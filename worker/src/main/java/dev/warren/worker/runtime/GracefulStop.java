@@ -1,11 +1,11 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +50,7 @@ final class GracefulStop {
 
   /** A task that has begun since {@link #expect} still gets the whole timeout. */
   private long nanosLeft() {
-    long whole = Nanos.of(drainTimeout);
+    long whole = TimeUnit.NANOSECONDS.convert(drainTimeout);
     long ofNewest = Math.max(0, whole - slot.threads().newestAge().toNanos());
     return Math.max(ofNewest, Math.min(whole, drain.leftNanos()));
   }

@@ -1,7 +1,6 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.worker.consume.Consumers;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
@@ -54,7 +53,7 @@ public final class WorkerHealth {
     }
 
     boolean isTurning() {
-      return nanoTime.getAsLong() - turned < Nanos.of(LONGEST_TURN);
+      return nanoTime.getAsLong() - turned < LONGEST_TURN.toNanos();
     }
   }
 

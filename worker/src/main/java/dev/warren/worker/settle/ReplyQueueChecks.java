@@ -1,7 +1,6 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.BoundedMaps;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
@@ -73,7 +72,7 @@ final class ReplyQueueChecks implements AutoCloseable {
   private boolean isKnownGone(String queue) {
     synchronized (goneAt) {
       Long at = goneAt.get(queue);
-      return at != null && nanos.getAsLong() - at < Nanos.of(BELIEVED);
+      return at != null && nanos.getAsLong() - at < BELIEVED.toNanos();
     }
   }
 

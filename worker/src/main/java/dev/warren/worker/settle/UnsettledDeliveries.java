@@ -1,7 +1,6 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.BoundedMaps;
-import dev.warren.rabbit.connection.Nanos;
 import dev.warren.wire.WireFormat;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -85,13 +84,13 @@ public final class UnsettledDeliveries {
   public int awaitSettled(
       Duration longest, Duration confirms, IntSupplier running, BooleanSupplier isOverdue)
       throws InterruptedException {
-    long deadline = System.nanoTime() + Nanos.of(longest);
+    long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(longest);
     boolean ended = false;
     for (Delivery next = anyUnsettled(); next != null; next = anyUnsettled()) {
       long now = System.nanoTime();
       if (!ended && running.getAsInt() == 0) {
         ended = true;
-        deadline = now + Math.min(deadline - now, Nanos.of(confirms));
+        deadline = now + Math.min(deadline - now, TimeUnit.NANOSECONDS.convert(confirms));
       }
       if (deadline - now <= 0 || isOverdue.getAsBoolean()) {
         break;
