@@ -15,6 +15,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Decoded;
+import dev.warren.wire.codec.OneLine;
 import dev.warren.worker.execute.Outcome;
 import java.io.IOException;
 import java.time.Duration;
@@ -94,7 +95,7 @@ public final class Chords {
     ChordMessage chord = decoded.value();
     if (chord == null || !ChordReplies.isOne(chord.queue())) {
       settlement.deadLetter(
-          delivery, Decoded.failed(Decoded.Reason.BAD_SHAPE, String.valueOf(decoded.detail())));
+          delivery, Decoded.Reason.BAD_SHAPE.code(), OneLine.of(String.valueOf(decoded.detail())));
       return null;
     }
     try {

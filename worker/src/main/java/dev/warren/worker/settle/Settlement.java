@@ -167,13 +167,6 @@ public final class Settlement {
     }
   }
 
-  /** Dead-letters a message that is not a task, and replies if the message names a reply queue. */
-  void deadLetter(Delivery delivery, Decoded<TaskMessage> undecodable) {
-    Decoded.Reason reason = undecodable.reason();
-    deadLetter(
-        delivery, reason == null ? "unknown" : reason.code(), String.valueOf(undecodable.detail()));
-  }
-
   /**
    * Settles a delivery that this worker failed to handle because of a bug in Warren. The first
    * time, the message is requeued for another worker. After that it is dead-lettered, so that it
@@ -183,7 +176,7 @@ public final class Settlement {
     if (delivery.history().lostAttempts() == 0 && !delivery.isRedelivered()) {
       delivery.requeue();
     } else {
-      deadLetter(delivery, Decoded.failed(Decoded.Reason.CANNOT_BE_HANDLED, fault.toString()));
+      deadLetter(delivery, Decoded.Reason.CANNOT_BE_HANDLED.code(), OneLine.of(fault.toString()));
     }
   }
 
