@@ -15,10 +15,15 @@ import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.Isolation;
 import dev.warren.worker.Rehearsal;
+import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.execute.IsolationRouter;
 import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.runtime.WorkerRuntime;
+import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,7 +110,7 @@ public final class Rig implements AutoCloseable {
           Rig rig = new Rig(Site.borrow(settings), wire, isInline);
           rig.isBorrowed = true;
           try {
-            WorkerRuntime runtime = PlainWorker.of(rig.broker, wire, tasks, queues);
+            WorkerRuntime runtime = rig.newWorker(wire, tasks, queues);
             rig.attach(runtime);
             runtime.start();
             rig.begin();
@@ -115,6 +120,25 @@ public final class Rig implements AutoCloseable {
             throw e;
           }
         });
+  }
+
+  /**
+   * Returns a worker that has not started. It runs each task in a thread, whatever the task asks
+   * for.
+   */
+  private WorkerRuntime newWorker(WireFormat wire, TaskRegistry tasks, List<String> queues) {
+    WorkerProperties properties =
+        WorkerProperties.defaults().withConcurrency(SLOTS).withQueues(queues);
+
+    return new WorkerRuntime(
+        broker,
+        wire,
+        tasks,
+        properties,
+        Threads.named("warren-test-slot"),
+        timer -> IsolationRouter.only(tasks, Isolation.THREAD, new ThreadExecutor(tasks, timer)),
+        WorkerTelemetry.NONE,
+        WarrenTelemetry.NONE);
   }
 
   /** Runs work on a daemon thread that has no transaction. */

@@ -148,7 +148,7 @@ final class ReplySending {
         .whenComplete(
             (state, failure) -> {
               if (state == QueueState.GONE) {
-                parts.unavailable().gone(reply.queue());
+                parts.unavailable().remove(reply.queue());
                 finished.complete(null);
                 return;
               }

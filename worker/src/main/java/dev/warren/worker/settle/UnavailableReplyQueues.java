@@ -82,12 +82,8 @@ final class UnavailableReplyQueues {
     }
   }
 
-  /** Records that a queue no longer exists. */
-  void gone(String queue) {
-    remove(queue);
-  }
-
-  private boolean remove(String queue) {
+  /** Forgets a queue that is available or no longer exists; returns whether it was listed. */
+  boolean remove(String queue) {
     if (!any) {
       return false;
     }
