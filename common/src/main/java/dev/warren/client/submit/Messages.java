@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts calls to messages of their own, or to steps in the message of another task. */
@@ -77,16 +78,17 @@ public final class Messages {
     TaskCall<?> call = link.call();
     requireDirect(call);
     Map<String, @Nullable Object> options = new LinkedHashMap<>();
-    put(options, "headers", call.headers().isEmpty() ? null : headers(call));
-    put(options, "task_id", id);
-    put(options, "reply_to", replyTo);
-    put(options, "queue", queue);
-    put(options, "eta", call.eta() == null ? null : Timestamps.forCelery(call.eta()));
-    put(options, "expires", call.expires() == null ? null : Timestamps.forCelery(call.expires()));
-    put(options, "soft_time_limit", seconds(call.softTimeLimit()));
-    put(options, "time_limit", seconds(call.timeLimit()));
-    put(options, "priority", call.priority());
-    put(options, "link_error", call.followUp() == null ? null : errbacks(call));
+    options.put("headers", call.headers().isEmpty() ? null : headers(call));
+    options.put("task_id", id);
+    options.put("reply_to", replyTo);
+    options.put("queue", queue);
+    options.put("eta", call.eta() == null ? null : Timestamps.forCelery(call.eta()));
+    options.put("expires", call.expires() == null ? null : Timestamps.forCelery(call.expires()));
+    options.put("soft_time_limit", seconds(call.softTimeLimit()));
+    options.put("time_limit", seconds(call.timeLimit()));
+    options.put("priority", call.priority());
+    options.put("link_error", call.followUp() == null ? null : errbacks(call));
+    options.values().removeIf(Objects::isNull);
     return new Signature(
         call.task().name(), args(call), call.kwargs(), options, null, !link.takesResult());
   }
@@ -115,13 +117,6 @@ public final class Messages {
                   call.storedOptions().isEmpty()
                       ? "an id or an idempotency key"
                       : call.storedOptions().keySet()));
-    }
-  }
-
-  private static void put(
-      Map<String, @Nullable Object> options, String name, @Nullable Object value) {
-    if (value != null) {
-      options.put(name, value);
     }
   }
 
