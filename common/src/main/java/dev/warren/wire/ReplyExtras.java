@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  *     final unless it is due again
  * @param ticket the number of the ticket of a claimed task's message, or null
  * @param life the life in a stored task's message, or null
+ * @param publication which publication of a task with an order or a limit this answers, or null
  */
 public record ReplyExtras(
     @Nullable Instant dueAt,
     List<LogLine> log,
     boolean isDecided,
     @Nullable Long ticket,
-    @Nullable Long life) {
+    @Nullable Long life,
+    @Nullable Long publication) {
 
   /** No extras. */
   public static final ReplyExtras NONE = new ReplyExtras(null, List.of());
@@ -32,11 +34,11 @@ public record ReplyExtras(
 
   /** Creates the extras of a reply without a ticket. */
   public ReplyExtras(@Nullable Instant dueAt, List<LogLine> log, boolean isDecided) {
-    this(dueAt, log, isDecided, null, null);
+    this(dueAt, log, isDecided, null, null, null);
   }
 
-  /** Returns these extras with the ticket and the life of the task's message. */
-  public ReplyExtras about(@Nullable Long itsTicket, @Nullable Long itsLife) {
-    return new ReplyExtras(dueAt, log, isDecided, itsTicket, itsLife);
+  /** Returns these extras with the ticket, life and publication of the task's message. */
+  public ReplyExtras about(@Nullable Long ticket, @Nullable Long life, @Nullable Long publication) {
+    return new ReplyExtras(dueAt, log, isDecided, ticket, life, publication);
   }
 }

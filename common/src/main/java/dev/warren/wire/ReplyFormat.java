@@ -42,6 +42,7 @@ final class ReplyFormat {
   private static final String DECIDED = "warren_decided";
 
   private static final String TICKET = "warren_ticket";
+  private static final String PUBLICATION = "warren_publication";
 
   /** The Java name of a failure that has another name in Python. */
   private static final String JAVA_TYPE = "warren_type";
@@ -92,6 +93,9 @@ final class ReplyFormat {
     }
     if (reply.extras().ticket() != null) {
       json.writeNumberProperty(TICKET, reply.extras().ticket());
+    }
+    if (reply.extras().publication() != null) {
+      json.writeNumberProperty(PUBLICATION, reply.extras().publication());
     }
     if (!reply.extras().log().isEmpty()) {
       json.writeName(LOG);
@@ -169,7 +173,8 @@ final class ReplyFormat {
                 LogLine.list(body.path(LOG)),
                 body.path(DECIDED).asBoolean(false),
                 number(body.path(TICKET)),
-                number(body.path(CustomHeaders.LIFE)))));
+                number(body.path(CustomHeaders.LIFE)),
+                number(body.path(PUBLICATION)))));
   }
 
   /** A worker of Celery names itself only in the result of a STARTED. */

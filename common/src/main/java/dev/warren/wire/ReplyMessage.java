@@ -51,7 +51,8 @@ public record ReplyMessage(
   /** Returns this reply without the log. */
   ReplyMessage withoutLog() {
     ReplyExtras rest =
-        new ReplyExtras(dueAt(), List.of(), extras.isDecided(), extras.ticket(), extras.life());
+        new ReplyExtras(dueAt(), List.of(), extras.isDecided())
+            .about(extras.ticket(), extras.life(), extras.publication());
     return new ReplyMessage(
         taskId, status, result, error, worker, attempt, startedAt, doneAt, rest);
   }
@@ -71,6 +72,6 @@ public record ReplyMessage(
         attempt,
         startedAt,
         doneAt,
-        ReplyExtras.NONE.about(extras.ticket(), extras.life()));
+        ReplyExtras.NONE.about(extras.ticket(), extras.life(), extras.publication()));
   }
 }

@@ -110,7 +110,7 @@ public record StepRequest(
       @Nullable Long life,
       @Nullable Integer attempt,
       @Nullable CodeVersion code,
-      @Nullable Integer publication) {
+      @Nullable Long publication) {
     public RunClaim(
         Ticket ticket,
         int losses,

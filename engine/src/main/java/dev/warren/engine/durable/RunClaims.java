@@ -137,13 +137,8 @@ final class RunClaims {
     if (!run.equals(before.owner())) {
       boolean isOverdue =
           !task.steps().isClaimed() && claim.attempt() != null && claim.attempt() < task.attempts();
-      // The turns of two publications rise apart, so a higher one does not prove the owner gone.
-      boolean isDuplicate =
-          before.publication() != null
-              && claim.publication() != null
-              && !before.publication().equals(claim.publication());
       if (isAsleep
-          || isDuplicate
+          || before.isOfAnother(claim.publication())
           || isOverdue
           || claim.ticket().dispatch() != task.steps().current()
           || claim.ticket().turn() <= before.turn()) {

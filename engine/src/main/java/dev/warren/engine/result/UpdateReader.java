@@ -52,7 +52,8 @@ public final class UpdateReader {
             log(reply),
             reply.extras().isDecided(),
             reply.extras().ticket(),
-            reply.extras().life()));
+            reply.extras().life(),
+            reply.extras().publication()));
   }
 
   /**

@@ -42,7 +42,7 @@ public record StepState(
       int losses,
       int forgiven,
       @Nullable Wait waits,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer publication) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long publication) {
     public static final Run NONE = new Run(-1, null, 0, 0, null, null);
 
     public static Run read(@Nullable String text) {
@@ -52,6 +52,14 @@ public record StepState(
     /** Returns the state for a new dispatch, after the broker of this one is gone. */
     public Run abandoned(boolean isLost) {
       return new Run(-1, null, losses + (isLost ? 1 : 0), forgiven, waits, null);
+    }
+
+    /**
+     * Whether the owner's message is known to be of another publication. The turns of two
+     * publications rise apart, so a higher one does not prove that the owner is gone.
+     */
+    public boolean isOfAnother(@Nullable Long other) {
+      return publication != null && other != null && !publication.equals(other);
     }
 
     public @Nullable String text() {

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  *       arrives. For that, the message of a retry must count higher than every attempt before: its
  *       header {@code retries} is the task's {@link StoredTask#attempts}.
  *   <li><b>I3</b> A failed task with retries left is due again at {@link StoredTask#dueAt}.
- *   <li><b>I4</b> Of a claimed task, only replies with the highest ticket count, and the engine's
- *       own. {@link StepMachine} takes it back from STARTED to SCHEDULED while it waits.
+ *   <li><b>I4</b> Of a claimed task, only replies with the highest ticket of its owner's
+ *       publication count, and the engine's own. {@link StepMachine} takes it back from STARTED to
+ *       SCHEDULED while it waits.
  *   <li><b>I5</b> A failure that a durable task has not asked for holds it: it waits for a repair.
  * </ol>
  *
@@ -69,7 +70,8 @@ public final class TaskStateMachine {
   public static StoredTask after(
       StoredTask task, TaskUpdate update, Instant now, DoubleSupplier jitter, boolean mayRunAgain) {
     GroupPart part = task.part();
-    if (hasEnded(task, update.generation())) {
+    if (hasEnded(task, update.generation())
+        || task.steps().run().isOfAnother(update.extras().publication())) { // I1, I4
       return task;
     }
     if (update.worker() != null && !task.steps().accepts(update.extras().ticket())) { // I4

@@ -44,15 +44,17 @@ public record TaskUpdate(
    *     decides
    * @param ticket the number of the ticket of a claimed task's message, or null
    * @param life the life in the task's message, or null
+   * @param publication see {@link StepState.Run#isOfAnother}
    */
   public record Extras(
       @Nullable Instant dueAt,
       @Nullable String log,
       boolean isDecided,
       @Nullable Long ticket,
-      @Nullable Long life) {
+      @Nullable Long life,
+      @Nullable Long publication) {
     public Extras(@Nullable Instant dueAt, @Nullable String log, boolean isDecided) {
-      this(dueAt, log, isDecided, null, null);
+      this(dueAt, log, isDecided, null, null, null);
     }
 
     public static final Extras NONE = new Extras(null, null, false);

@@ -169,7 +169,8 @@ public abstract class StepStoreContract {
 
   private static TaskUpdate success(UUID id, @Nullable Ticket ticket) {
     TaskUpdate.Extras extras =
-        new TaskUpdate.Extras(null, null, false, ticket == null ? null : ticket.number(), null);
+        new TaskUpdate.Extras(
+            null, null, false, ticket == null ? null : ticket.number(), null, null);
     return new TaskUpdate(id, 0, TaskStatus.SUCCESS, "1", null, "w", 1, NOW, NOW, extras);
   }
 
@@ -184,7 +185,8 @@ public abstract class StepStoreContract {
   private void expire(@Nullable Ticket ticket, @Nullable Instant began) {
     TaskError why = new TaskError("TaskRevokedError", "expired", null);
     TaskUpdate.Extras extras =
-        new TaskUpdate.Extras(null, null, false, ticket == null ? null : ticket.number(), null);
+        new TaskUpdate.Extras(
+            null, null, false, ticket == null ? null : ticket.number(), null, null);
     String worker = ticket == null ? null : "w";
     tasks.apply(
         List.of(
@@ -383,7 +385,7 @@ public abstract class StepStoreContract {
     return ask(request, false);
   }
 
-  private Verdict claimOf(UUID run, @Nullable Integer publication, int turn) {
+  private Verdict claimOf(UUID run, @Nullable Long publication, int turn) {
     StepRequest.RunClaim claim =
         new StepRequest.RunClaim(
             new Ticket(0, turn), 0, "t", "w", NOW, life(task), null, null, publication);
@@ -393,18 +395,18 @@ public abstract class StepStoreContract {
   @Test
   protected void onlyACopyOfTheOwnersPublicationTakesATaskOver() {
     UUID owner = UUID.randomUUID();
-    assertThat(claimOf(owner, 7, 0)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(owner, 7L, 0)).isEqualTo(Verdict.GO_ON);
     record(task, owner, step("a", 1, Kind.STEP, "1"));
 
-    assertThat(claimOf(UUID.randomUUID(), 8, 5)).isEqualTo(Verdict.RELEASED);
-    assertThat(claimOf(UUID.randomUUID(), 7, 1)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(UUID.randomUUID(), 8L, 5)).isEqualTo(Verdict.RELEASED);
+    assertThat(claimOf(UUID.randomUUID(), 7L, 1)).isEqualTo(Verdict.GO_ON);
   }
 
   @Test
   protected void aTaskPassesToAndFromAWorkerThatNamesNoPublication() {
-    assertThat(claimOf(UUID.randomUUID(), 7, 0)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(UUID.randomUUID(), 7L, 0)).isEqualTo(Verdict.GO_ON);
     assertThat(claimOf(UUID.randomUUID(), null, 1)).isEqualTo(Verdict.GO_ON);
-    assertThat(claimOf(UUID.randomUUID(), 7, 2)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(UUID.randomUUID(), 7L, 2)).isEqualTo(Verdict.GO_ON);
   }
 
   @Test
@@ -470,7 +472,7 @@ public abstract class StepStoreContract {
                 1,
                 NOW,
                 NOW,
-                new TaskUpdate.Extras(null, null, false, null, earlier))),
+                new TaskUpdate.Extras(null, null, false, null, earlier, null))),
         NOW);
 
     assertThat(state(task)).isEqualTo(TaskState.QUEUED);

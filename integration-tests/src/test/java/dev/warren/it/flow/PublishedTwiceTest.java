@@ -28,9 +28,9 @@ class PublishedTwiceTest {
   private static final TaskRef<Integer> NOTE = TaskRef.of("f.note", Integer.class);
 
   @ParameterizedTest
-  @ValueSource(strings = {"deferred", "redelivered"})
+  @ValueSource(strings = {"deferred", "redelivered", "expired"})
   @SuppressWarnings("try") // the engine and the worker only have to run
-  void theSecondMessageDoesNotBeginBesideTheRunOfTheFirst(String fate) throws Exception {
+  void theOtherMessageNeitherBeginsBesideARunNorEndsIt(String fate) throws Exception {
     String uri = TestBroker.shared().newVirtualHost();
     String tag = UUID.randomUUID().toString();
     FlowWork.Journal journal = FlowWork.of(tag);
@@ -42,7 +42,7 @@ class PublishedTwiceTest {
         PlainAmqp amqp = PlainAmqp.to(uri);
         Warren warren = Warren.connect(uri)) {
       TaskId<Integer> task = enqueueUnconfirmed(ofEngine, warren, tag);
-      GetResponse second = amqp.awaitOne("tasks", Deadline.TASK);
+      GetResponse other = amqp.awaitOne("tasks", Deadline.TASK);
       ofEngine.toClient(AmqpProxy.UNCHANGED).disconnect();
 
       try (EmbeddedWorker worker =
@@ -60,9 +60,15 @@ class PublishedTwiceTest {
                     frame.text().contains("RELEASED") && refusals.incrementAndGet() <= unreadable
                         ? frame.with(frame.text().replace("RELEASED", "GARBLED!"))
                         : frame));
+        ofWorker.toBroker(
+            (frame, onward) -> {
+              onward.send(frame);
+              if (frame.text().contains("REVOKED")) {
+                refusals.incrementAndGet();
+              }
+            });
 
-        amqp.put(
-            "tasks", fate.equals("deferred") ? second.getProps() : lost(second), second.getBody());
+        amqp.put("tasks", after(fate, other), other.getBody());
 
         Deadline.await(
             "the other is judged",
@@ -81,10 +87,13 @@ class PublishedTwiceTest {
     return warren.stored().enqueue(NOTE.with(tag, 1).key(tag).inOrder());
   }
 
-  /** The properties that a message has after the loss of a worker that had prefetched it. */
-  private static BasicProperties lost(GetResponse message) {
+  /** Unless it is to be deferred, the message has lost a worker that had prefetched it. */
+  private static BasicProperties after(String fate, GetResponse message) {
     Map<String, Object> headers = new HashMap<>(message.getProps().getHeaders());
-    headers.put(WireFormat.LOST_ATTEMPTS, 1);
+    headers.put(WireFormat.LOST_ATTEMPTS, fate.equals("deferred") ? 0 : 1);
+    if (fate.equals("expired")) {
+      headers.put("expires", "2001-01-01T00:00:00+00:00");
+    }
     return message.getProps().builder().headers(headers).build();
   }
 }

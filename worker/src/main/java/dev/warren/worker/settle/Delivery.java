@@ -140,6 +140,11 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
         : null;
   }
 
+  /** The number in {@link Ticket#CLAIM}, or null. */
+  public @Nullable Long publication() {
+    return message.headers().get(Ticket.CLAIM) instanceof Number n ? n.longValue() : null;
+  }
+
   /** Records how many of the losses came before a durable task's last new step. */
   public void forgive(int losses) {
     forgiven = losses;

@@ -261,7 +261,7 @@ public final class Replies {
             (isDecided
                     ? new ReplyExtras(report.extras().dueAt(), report.extras().log(), true)
                     : report.extras())
-                .about(delivery.ticket(), Life.of(task.headers())));
+                .about(delivery.ticket(), Life.of(task.headers()), delivery.publication()));
     return encode(reply, task.correlationId());
   }
 
@@ -295,12 +295,8 @@ public final class Replies {
             0,
             null,
             clock.instant(),
-            new ReplyExtras(
-                null,
-                List.of(),
-                RetryBudget.of(refused.headers()) != null,
-                delivery.ticket(),
-                Life.of(refused.headers())));
+            new ReplyExtras(null, List.of(), RetryBudget.of(refused.headers()) != null)
+                .about(delivery.ticket(), Life.of(refused.headers()), delivery.publication()));
     String correlationId = refused.correlationId() == null ? id : refused.correlationId();
     return send(delivery, replyTo, id, encode(reply, correlationId));
   }

@@ -139,7 +139,7 @@ public final class DurableRuns implements AutoCloseable {
         Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
         registry.isDurable(task.task()) ? null : task.attempt(),
         registry.codeOf(task.task()),
-        delivery.message().headers().get(Ticket.CLAIM) instanceof Integer number ? number : null);
+        delivery.publication());
   }
 
   /** Whether the task is known to have succeeded in its store. Never blocks, and never fails. */
