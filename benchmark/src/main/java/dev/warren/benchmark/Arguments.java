@@ -47,15 +47,10 @@ record Arguments(Map<String, String> values) {
     return List.of(text(name, otherwise).split(","));
   }
 
-  /** The broker's process, if it is on this machine and known. */
-  @Nullable ProcessHandle brokerProcess() {
-    return process("broker-pid");
-  }
-
   /** The process whose id an argument has, if it is on this machine. */
-  @Nullable ProcessHandle process(String name) {
+  List<ProcessHandle> processes(String name) {
     String pid = values.get(name);
-    return pid == null ? null : ProcessHandle.of(Long.parseLong(pid)).orElse(null);
+    return pid == null ? List.of() : ProcessHandle.of(Long.parseLong(pid)).stream().toList();
   }
 
   /** An AMQP URI. It is no argument, because every user of the machine can read arguments. */

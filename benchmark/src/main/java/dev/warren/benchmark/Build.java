@@ -59,10 +59,6 @@ record Build(Path root, boolean isEarlier, Path libraries) {
   }
 
   /** The producer's settings for a schema of its own in PostgreSQL. */
-  Map<String, String> postgres(String url) {
-    return postgres(url, name("warren"));
-  }
-
   static Map<String, String> postgres(String url, String schema) {
     return Map.of(
         "spring.datasource.url",

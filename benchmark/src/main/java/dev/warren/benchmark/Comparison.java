@@ -60,8 +60,8 @@ final class Comparison {
     JdbcTemplate jdbc = new JdbcTemplate(arguments.database(1));
     this.arguments = arguments;
     running = new RunningSides(arguments, jdbc);
-    database = new Processes(StoredStack.database(arguments).processes());
-    broker = new Processes(StoredStack.broker(arguments).processes());
+    database = new Processes(arguments.processes("postgres-pid"));
+    broker = new Processes(arguments.processes("broker-pid"));
     window = Duration.ofSeconds(arguments.number("seconds", 2));
     tables =
         new Tables(

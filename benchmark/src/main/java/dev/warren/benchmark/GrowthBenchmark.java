@@ -1,6 +1,7 @@
 package dev.warren.benchmark;
 
 import dev.warren.Warren;
+import dev.warren.benchmark.SideRounds.Role;
 import dev.warren.benchmark.SideTable.Sized;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,9 +74,7 @@ final class GrowthBenchmark {
         RemoteClient client =
             client("warren-spread", "--queues=" + size.queues, "--pending=" + size.handles);
         sides.add(
-            new Sized(
-                new SideRounds(size.title(), client, name, arguments.brokerProcess(), List.of()),
-                WINDOW));
+            new Sized(new SideRounds(size.title(), client, name, Role.broker(arguments)), WINDOW));
       }
       measure("`applyAsync` with simulated workers", sides);
     }

@@ -1,5 +1,6 @@
 package dev.warren.benchmark;
 
+import dev.warren.benchmark.SideRounds.Role;
 import dev.warren.benchmark.SideTable.Sized;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,8 +110,9 @@ final class ItemsBenchmark {
         RemoteClient.java(build, log, way.client, "--address=" + producer.address());
     clients.add(client);
     String queue = workers.queue(build, way.worker, type);
+    Role serving = Role.of("worker", servers);
     return new Sized(
-        new SideRounds(build.title(way.title), client, queue, arguments.brokerProcess(), servers),
+        new SideRounds(build.title(way.title), client, queue, Role.broker(arguments), serving),
         way.size);
   }
 
@@ -126,7 +128,7 @@ final class ItemsBenchmark {
     if (url == null) {
       settings.put("warren.producer.data", RunFolder.resolve(build.name("h2")).toString());
     } else {
-      settings.putAll(build.postgres(url));
+      settings.putAll(Build.postgres(url, build.name("warren")));
     }
     return Server.start(
         RunFolder.resolve(build.name("producer") + ".log"),

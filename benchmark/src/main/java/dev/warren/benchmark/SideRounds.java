@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One side of a comparison: a client, what serves it, and the rounds that they have done. The first
@@ -15,6 +14,10 @@ final class SideRounds {
 
   /** Processes whose processor time is shown as one figure. */
   record Role(String name, List<ProcessHandle> processes) {
+
+    static Role broker(Arguments arguments) {
+      return new Role("broker", arguments.processes("broker-pid"));
+    }
 
     static Role of(String name, List<Server> servers) {
       return new Role(name, servers.stream().map(Server::process).toList());
@@ -35,30 +38,14 @@ final class SideRounds {
    * A side.
    *
    * @param target the queue or the address that the client uses
-   * @param broker whose processor time is not known if null
-   * @param servers what is neither broker nor client
+   * @param servers the processes beside the client; a role without any is left out
    */
-  SideRounds(
-      String title,
-      RemoteClient client,
-      String target,
-      @Nullable ProcessHandle broker,
-      List<Server> servers) {
-    this(
-        title,
-        client,
-        target,
-        List.of(
-            new Role("broker", Stream.ofNullable(broker).toList()), Role.of("worker", servers)));
-  }
-
-  /** As above, for any processes beside the client. */
-  SideRounds(String title, RemoteClient client, String target, List<Role> servers) {
+  SideRounds(String title, RemoteClient client, String target, Role... servers) {
     this.title = title;
     this.client = client;
     this.target = target;
     this.roles =
-        Stream.concat(servers.stream(), Stream.of(new Role("client", List.of(client.process()))))
+        Stream.concat(Stream.of(servers), Stream.of(new Role("client", List.of(client.process()))))
             .filter(role -> !role.processes.isEmpty())
             .toList();
     roles.forEach(role -> micros.add(new ArrayList<>()));

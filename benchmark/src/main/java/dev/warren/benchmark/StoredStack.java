@@ -139,20 +139,10 @@ final class StoredStack implements AutoCloseable {
         title,
         Objects.requireNonNull(client),
         way,
-        List.of(
-            database(arguments),
-            broker(arguments),
-            SideRounds.Role.of("engine", engines),
-            SideRounds.Role.of("worker", Stream.ofNullable(worker).toList())));
-  }
-
-  static SideRounds.Role broker(Arguments arguments) {
-    return new SideRounds.Role("broker", Stream.ofNullable(arguments.brokerProcess()).toList());
-  }
-
-  static SideRounds.Role database(Arguments arguments) {
-    return new SideRounds.Role(
-        "database", Stream.ofNullable(arguments.process("postgres-pid")).toList());
+        new SideRounds.Role("database", arguments.processes("postgres-pid")),
+        SideRounds.Role.broker(arguments),
+        SideRounds.Role.of("engine", engines),
+        SideRounds.Role.of("worker", Stream.ofNullable(worker).toList()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.warren.benchmark;
 
+import dev.warren.benchmark.SideRounds.Role;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,9 +78,8 @@ final class Workers implements AutoCloseable {
   /** Returns a client with its worker, which is started if there was none. */
   SideRounds side(String title, RemoteClient client, Build build, Kind kind, String type)
       throws IOException {
-    List<Server> worker = List.of(start(build, kind, type));
-    return new SideRounds(
-        title, client, queue(build, kind, type), arguments.brokerProcess(), worker);
+    Role worker = Role.of("worker", List.of(start(build, kind, type)));
+    return new SideRounds(title, client, queue(build, kind, type), Role.broker(arguments), worker);
   }
 
   /** Waits until the workers take tasks. */
