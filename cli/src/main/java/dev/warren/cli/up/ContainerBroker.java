@@ -11,12 +11,10 @@ final class ContainerBroker extends OwnBroker {
   private static final String IMAGE = image();
 
   private final String name;
-  private final int givenPort;
 
   ContainerBroker(int givenPort, Checkout checkout, Ports ports, Log log) {
-    super(checkout, ports, log);
+    super(givenPort, checkout, ports, log);
     this.name = "warren-" + stackId;
-    this.givenPort = givenPort;
   }
 
   /**
@@ -63,24 +61,13 @@ final class ContainerBroker extends OwnBroker {
   @Override
   public List<Service> prepare() throws IOException {
     clean();
-    choosePort(givenPort);
+    choosePort();
     checkout.write(
         "broker.env",
         "RABBITMQ_DEFAULT_USER=%s\nRABBITMQ_DEFAULT_PASS=%s".formatted(user, password));
     BrokerLog brokerLog = new BrokerLog(checkout.file("log/broker.log"), log);
     log.say("the broker is a container of %s (name and data volume: %s)", IMAGE, name);
-    return List.of(
-        new Service(
-            "broker",
-            () -> {
-              clean();
-              brokerLog.starting();
-              return StackProcess.start(
-                  "broker", new Launch(command(), System.getenv(), false), brokerLog);
-            },
-            () -> brokerLog.isStarted() && Ports.isTaken(port),
-            CONSEQUENCE,
-            log));
+    return List.of(service(new Launch(command(), System.getenv(), false), brokerLog, this::clean));
   }
 
   /** The host name stays the same, because the node files its data under it. */

@@ -1,5 +1,6 @@
 package dev.warren.cli.up;
 
+import dev.warren.cli.up.StackProcess.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -10,8 +11,6 @@ import java.util.List;
  */
 abstract class OwnBroker implements StackBroker {
 
-  static final String CONSEQUENCE = "Tasks wait until it is back. ";
-
   static final String PORT = "broker/amqp-port";
 
   final Checkout checkout;
@@ -20,9 +19,11 @@ abstract class OwnBroker implements StackBroker {
   final String stackId;
   final String user;
   final String password;
+  private final int givenPort;
   int port;
 
-  OwnBroker(Checkout checkout, Ports ports, Log log) {
+  OwnBroker(int givenPort, Checkout checkout, Ports ports, Log log) {
+    this.givenPort = givenPort;
     this.checkout = checkout;
     this.ports = ports;
     this.log = log;
@@ -38,8 +39,8 @@ abstract class OwnBroker implements StackBroker {
   }
 
   /** Chooses the port: the given one, or that of the last run if it is free. */
-  void choosePort(int given) throws IOException {
-    int last = given == 0 ? port : given;
+  void choosePort() throws IOException {
+    int last = givenPort == 0 ? port : givenPort;
     if (last != 0 && Ports.isTaken(last)) {
       log.say(
           "port %d is taken by %s: the broker gets another one", last, Machine.listenerOn(last));
@@ -48,6 +49,20 @@ abstract class OwnBroker implements StackBroker {
     port = last == 0 ? ports.next() : ports.reserve(last);
     Files.createDirectories(checkout.file("broker"));
     checkout.write(PORT, String.valueOf(port));
+  }
+
+  /** Returns the broker's process as a service, which is ready once it has started and listens. */
+  Service service(Launch launch, BrokerLog brokerLog, Runnable beforeEachStart) {
+    return new Service(
+        "broker",
+        () -> {
+          beforeEachStart.run();
+          brokerLog.starting();
+          return StackProcess.start("broker", launch, brokerLog);
+        },
+        () -> brokerLog.isStarted() && Ports.isTaken(port),
+        "Tasks wait until it is back. ",
+        log);
   }
 
   @Override

@@ -28,13 +28,11 @@ final class PrivateNode extends OwnBroker {
           + " +sbwt none +sbwtdcpu none +sbwtdio none";
 
   private final Path server;
-  private final int givenPort;
   private @Nullable NodeFolder folder;
 
   PrivateNode(Path server, int givenPort, Checkout checkout, Ports ports, Log log) {
-    super(checkout, ports, log);
+    super(givenPort, checkout, ports, log);
     this.server = server;
-    this.givenPort = givenPort;
   }
 
   /**
@@ -52,7 +50,7 @@ final class PrivateNode extends OwnBroker {
 
   @Override
   public List<Service> prepare() throws IOException {
-    choosePort(givenPort);
+    choosePort();
     int epmdPort = ports.next();
     checkout.write(EPMD_PORT, String.valueOf(epmdPort));
     folder = NodeFolder.open(checkout.file("broker"), Path.of("/tmp"));
@@ -88,15 +86,7 @@ final class PrivateNode extends OwnBroker {
             () -> Ports.isTaken(epmdPort),
             "",
             log),
-        new Service(
-            "broker",
-            () -> {
-              brokerLog.starting();
-              return StackProcess.start("broker", node, brokerLog);
-            },
-            () -> brokerLog.isStarted() && Ports.isTaken(port),
-            CONSEQUENCE,
-            log));
+        service(node, brokerLog, () -> {}));
   }
 
   /**
