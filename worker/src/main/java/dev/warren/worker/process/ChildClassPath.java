@@ -129,9 +129,4 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
   private static List<String> with(String... options) {
     return Stream.concat(WHERE_IT_WAS_MADE_FOR.stream(), Stream.of(options)).toList();
   }
-
-  /** Whether an archive is possible, but does not exist yet. */
-  boolean lacksArchive() {
-    return archive != null && !Files.isRegularFile(archive);
-  }
 }

@@ -159,7 +159,7 @@ final class ChildLauncher implements AutoCloseable {
    */
   void makeArchive() {
     Path archive = code.archive();
-    if (archive == null || !code.lacksArchive()) {
+    if (archive == null || Files.isRegularFile(archive)) {
       return;
     }
     Path fresh = archive.resolveSibling("new-" + ProcessHandle.current().pid());
