@@ -63,7 +63,8 @@ final class ProxiedMethods {
     Object receiver = way.receiver(bean);
     Method invocable = way.invocable(receiver);
     if (invocable == null) {
-      throw way.refused(
+      throw BeanMethod.refused(
+          method,
           Proxy.isProxyClass(receiver.getClass())
               ? "its bean's proxy has only the methods of its interfaces; add it to one of them"
               : "it is final, so its bean's proxy cannot pass the call on; remove final");
@@ -79,10 +80,12 @@ final class ProxiedMethods {
     Object inner = target == null ? null : receiver(target);
     List<Advisor> applying = Arrays.stream(proxy.getAdvisors()).filter(this::applies).toList();
     if (target == null && isAsync() && applying.stream().noneMatch(ProxiedMethods::isAsync)) {
-      throw refused("it is @Async in a scoped bean, so its outcome would be lost; remove @Async");
+      throw BeanMethod.refused(
+          method, "it is @Async in a scoped bean, so its outcome would be lost; remove @Async");
     }
     if (target == null && isStored && applying.stream().noneMatch(ProxiedMethods::isStoring)) {
-      throw refused(
+      throw BeanMethod.refused(
+          method,
           "it is @Stored in a scoped bean, so each run would store it again; move it to a singleton");
     }
     boolean isFit =
@@ -208,12 +211,5 @@ final class ProxiedMethods {
       }
     }
     return false;
-  }
-
-  private ConfigurationException refused(String why) {
-    return new ConfigurationException(
-        "%s.%s cannot be a task: %s"
-            .formatted(method.getDeclaringClass().getName(), method.getName(), why),
-        null);
   }
 }

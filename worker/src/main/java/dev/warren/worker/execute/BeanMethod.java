@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.WarrenException.ConfigurationException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 
@@ -35,5 +36,13 @@ public record BeanMethod(
   /** A method of an object without a proxy. */
   public static BeanMethod of(Object bean, Method method) {
     return new BeanMethod(bean, method, method, bean.getClass(), bean.getClass());
+  }
+
+  /** Returns the error for a method that cannot be a task. */
+  public static ConfigurationException refused(Method method, String why) {
+    return new ConfigurationException(
+        "%s.%s cannot be a task: %s"
+            .formatted(method.getDeclaringClass().getName(), method.getName(), why),
+        null);
   }
 }

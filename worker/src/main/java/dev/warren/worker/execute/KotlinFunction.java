@@ -67,10 +67,7 @@ final class KotlinFunction {
         Arrays.stream(method.getParameterTypes())
             .anyMatch(type -> type.getName().equals(CONTINUATION));
     if (isSuspending) {
-      throw new ConfigurationException(
-          "%s.%s cannot be a task: remove suspend, and call runBlocking inside"
-              .formatted(method.getDeclaringClass().getName(), method.getName()),
-          null);
+      throw BeanMethod.refused(method, "remove suspend, and call runBlocking inside");
     }
     boolean isKotlin = isKotlin(method.getDeclaringClass());
     KFunction<?> function =

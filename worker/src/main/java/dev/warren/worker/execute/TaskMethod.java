@@ -1,7 +1,6 @@
 package dev.warren.worker.execute;
 
 import dev.warren.Shared;
-import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.client.result.OpenHandles;
 import dev.warren.rabbit.connection.OncePerMinute;
@@ -103,15 +102,14 @@ final class TaskMethod implements TaskHandler {
     this.isStored = of.isStored();
     TypeBindings variables = variables(of);
     if (!isStored && isPromise(resolve(method.getGenericReturnType(), variables).getRawClass())) {
-      throw new ConfigurationException(this + " cannot be a task: " + NO_PROMISE, null);
+      throw BeanMethod.refused(method, NO_PROMISE);
     }
     if (!isStored && !Modifier.isPublic(method.getModifiers())) {
-      throw new ConfigurationException(this + " cannot be a task: it must be public", null);
+      throw BeanMethod.refused(method, "it must be public");
     }
     this.kotlin = KotlinFunction.of(invocable);
     if (kotlin != null && kotlin.hasValueClass() && !KotlinFunction.isKnownTo(mapper)) {
-      throw new ConfigurationException(
-          this + " cannot be a task: a value class needs jackson-module-kotlin; add it", null);
+      throw BeanMethod.refused(method, "a value class needs jackson-module-kotlin; add it");
     }
     invocable.setAccessible(true); // a public method of a package-private bean
     this.contextIndex = contextIndex(method);
@@ -157,7 +155,7 @@ final class TaskMethod implements TaskHandler {
       fault = fits ? null : "with @Batch it must return a List with each call's result, or nothing";
     }
     if (fault != null) {
-      throw new ConfigurationException(this + " cannot be a task: " + fault, null);
+      throw BeanMethod.refused(method, fault);
     }
   }
 
@@ -245,8 +243,7 @@ final class TaskMethod implements TaskHandler {
             .toArray();
     if (marked.length > 1
         || (marked.length == 1 && !Map.class.isAssignableFrom(parameters[marked[0]].getType()))) {
-      throw new ConfigurationException(
-          this + " cannot be a task: @Kwargs marks one parameter, which is a Map", null);
+      throw BeanMethod.refused(method, "@Kwargs marks one parameter, which is a Map");
     }
     return marked.length == 0 ? -1 : marked[0];
   }
@@ -255,8 +252,7 @@ final class TaskMethod implements TaskHandler {
     List<Class<?>> types = List.of(of.getParameterTypes());
     int index = types.indexOf(TaskContext.class);
     if (index != types.lastIndexOf(TaskContext.class)) {
-      throw new ConfigurationException(
-          this + " cannot be a task: it has two parameters of type TaskContext; remove one", null);
+      throw BeanMethod.refused(method, "it has two parameters of type TaskContext; remove one");
     }
     return index;
   }
@@ -273,7 +269,7 @@ final class TaskMethod implements TaskHandler {
             || (kotlin != null && kotlin.isOptional(index));
     String fault = optional ? null : SealedTypes.fault(type, mapper); // calls without it work
     if (fault != null) {
-      throw new ConfigurationException(this + " cannot be a task: " + fault, null);
+      throw BeanMethod.refused(method, fault);
     }
     Object omitted =
         declared.hasRawClass(Optional.class)
