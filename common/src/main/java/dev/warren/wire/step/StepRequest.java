@@ -110,23 +110,7 @@ public record StepRequest(
       @Nullable Long life,
       @Nullable Integer attempt,
       @Nullable CodeVersion code,
-      @Nullable Long publication) {
-    public RunClaim(
-        Ticket ticket,
-        int losses,
-        String name,
-        String worker,
-        Instant at,
-        @Nullable Long life,
-        @Nullable Integer attempt) {
-      this(ticket, losses, name, worker, at, life, attempt, null, null);
-    }
-
-    /** The claim of a durable task, without a life. */
-    public RunClaim(Ticket ticket, int losses, String name, String worker, Instant at) {
-      this(ticket, losses, name, worker, at, null, null);
-    }
-  }
+      @Nullable Long publication) {}
 
   /**
    * What a task waits for. Without a signal and children, it sleeps.

@@ -125,7 +125,8 @@ public abstract class StepStoreContract {
 
   private StepAnswer claim(UUID id, UUID run, int dispatch, int losses) {
     StepRequest.RunClaim claim =
-        new StepRequest.RunClaim(new Ticket(dispatch, losses), losses, "t", "w", NOW);
+        new StepRequest.RunClaim(
+            new Ticket(dispatch, losses), losses, "t", "w", NOW, null, null, null, null);
     return ask(new StepRequest(Verb.CLAIM, id, run, claim, List.of(), List.of(), null));
   }
 
@@ -379,7 +380,8 @@ public abstract class StepStoreContract {
 
   /** A claim at an engine that knows no worker of an earlier release. */
   private StepAnswer claimWith(@Nullable Long life, Ticket ticket, @Nullable Integer attempt) {
-    StepRequest.RunClaim claim = new StepRequest.RunClaim(ticket, 0, "t", "w", NOW, life, attempt);
+    StepRequest.RunClaim claim =
+        new StepRequest.RunClaim(ticket, 0, "t", "w", NOW, life, attempt, null, null);
     StepRequest request =
         new StepRequest(Verb.CLAIM, task, UUID.randomUUID(), claim, List.of(), List.of(), null);
     return ask(request, false);
@@ -417,7 +419,8 @@ public abstract class StepStoreContract {
             Verb.CLAIM,
             task,
             owner,
-            new StepRequest.RunClaim(new Ticket(0, 0), 0, "t", "w", NOW, life(task), null),
+            new StepRequest.RunClaim(
+                new Ticket(0, 0), 0, "t", "w", NOW, life(task), null, null, null),
             List.of(),
             List.of(),
             null));
@@ -515,7 +518,8 @@ public abstract class StepStoreContract {
     UUID any = new UUID(7, 7);
     BitSet first = new BitSet();
     first.set(1);
-    StepRequest.RunClaim claim = new StepRequest.RunClaim(new Ticket(0, 1), 1, "t", "w", NOW);
+    StepRequest.RunClaim claim =
+        new StepRequest.RunClaim(new Ticket(0, 1), 1, "t", "w", NOW, null, null, null, null);
     StepRecord failed =
         new StepRecord("f", 2, Kind.ATTEMPT, null, new TaskError("E", "m", null), null, NOW, LATER);
     List<String> valid =
