@@ -11,6 +11,7 @@ import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
@@ -40,7 +41,8 @@ class PublishedTwiceTest {
         EmbeddedProducer engine =
             ProducerProcess.on(ofEngine.before(uri)).queue("tasks").startEmbedded();
         PlainAmqp amqp = PlainAmqp.to(uri);
-        Warren warren = Warren.connect(uri)) {
+        Warren warren = Warren.connect(uri);
+        LogLines log = new LogLines("dev.warren.worker.settle")) {
       TaskId<Integer> task = enqueueUnconfirmed(ofEngine, warren, tag);
       GetResponse other = amqp.awaitOne("tasks", Deadline.TASK);
       ofEngine.toClient(AmqpProxy.UNCHANGED).disconnect();
@@ -77,6 +79,9 @@ class PublishedTwiceTest {
         journal.gate.countDown();
         assertThat(warren.stored().result(task).get(Deadline.TASK)).isEqualTo(1);
         assertThat(journal.order).containsExactly(1);
+        assertThat(log.all)
+            .filteredOn(line -> line.contains("is deferred: its store cannot be asked"))
+            .hasSize(unreadable);
       }
     }
   }
