@@ -41,6 +41,7 @@ class CodeSizeTest {
           Map.entry("ReplyMessage", 9),
           Map.entry("Step", 17),
           Map.entry("StepRequest", 9),
+          Map.entry("StepRequest.RunClaim", 9),
           Map.entry("StoredTask", 18),
           Map.entry("TaskGroup", 10),
           Map.entry("TaskMessage", 21),
