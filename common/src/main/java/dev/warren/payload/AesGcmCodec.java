@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.warren.PayloadCodec;
 import dev.warren.WarrenException.ConfigurationException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -40,6 +41,7 @@ public final class AesGcmCodec implements PayloadCodec {
   private static final int NONCE_BYTES = 12;
   private static final int HEAD_BYTES = SALT_BYTES + NONCE_BYTES;
   private static final int TAG_BYTES = 16;
+  private static final int LARGE_BYTES = 1 << 20;
   private static final byte FOR_CIPHER = 1;
   private static final byte FOR_FINGERPRINT = 2;
   private static final byte FOR_HEAD = 3;
@@ -112,7 +114,8 @@ public final class AesGcmCodec implements PayloadCodec {
     try {
       byte[] head = head(body, owner);
       byte[] encoded = Arrays.copyOf(head, HEAD_BYTES + body.length + TAG_BYTES);
-      cipher(Cipher.ENCRYPT_MODE, active, head).doFinal(body, 0, body.length, encoded, HEAD_BYTES);
+      cipher(Cipher.ENCRYPT_MODE, active, head)
+          .doFinal(input(body), ByteBuffer.wrap(encoded).position(HEAD_BYTES));
       headers.put(KEY, active);
       if (owner.isStored()) {
         headers.put(FINGERPRINT, active + ":" + fingerprint(body, owner.taskId()));
@@ -155,8 +158,10 @@ public final class AesGcmCodec implements PayloadCodec {
       throw new IOException("the value that key '%s' has encrypted is cut off".formatted(id));
     }
     try {
-      return cipher(Cipher.DECRYPT_MODE, id, body)
-          .doFinal(body, HEAD_BYTES, body.length - HEAD_BYTES);
+      byte[] decoded = new byte[body.length - HEAD_BYTES - TAG_BYTES];
+      cipher(Cipher.DECRYPT_MODE, id, body)
+          .doFinal(input(body).position(HEAD_BYTES), ByteBuffer.wrap(decoded));
+      return decoded;
     } catch (AEADBadTagException e) {
       throw new IOException(
           "key '%s' does not fit: the sender has another key with this id, or the value was changed"
@@ -165,6 +170,15 @@ public final class AesGcmCodec implements PayloadCodec {
     } catch (GeneralSecurityException e) {
       throw new IOException("this JDK cannot decrypt with AES-256-GCM: " + e, e);
     }
+  }
+
+  /**
+   * The JDK uses the processor's AES instructions only after thousands of calls. It takes a
+   * read-only buffer in small slices, and so gets there within the first large value.
+   */
+  private static ByteBuffer input(byte[] bytes) {
+    ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    return bytes.length < LARGE_BYTES ? buffer : buffer.asReadOnlyBuffer();
   }
 
   private Cipher cipher(int mode, String id, byte[] head)
