@@ -22,7 +22,7 @@ public final class WaitingTasksLog {
   /**
    * Records the state of a queue in which tasks have been silent for a while.
    *
-   * @param sinceOutage the time since this client last failed to reconnect
+   * @param sinceOutage the time since the last outage that this client has seen
    */
   void silent(String queue, int tasks, QueueCounts counts, Duration sinceOutage) {
     if (counts.consumers() == 0

@@ -17,10 +17,16 @@ import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.worker.Task;
+import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.plain.Worker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +96,44 @@ class BrokerFaultsTest {
   @Test
   void allHandlesCompleteWhenAllConnectionsAreCut() throws Exception {
     allComeBackAfter(() -> broker.ctl("close_all_connections", "maintenance"));
+  }
+
+  /** A task that runs until the test releases it. */
+  public static final class Held {
+    private final AtomicInteger starts = new AtomicInteger();
+    private final CompletableFuture<String> release = new CompletableFuture<>();
+
+    @Task("held")
+    public String run() {
+      starts.incrementAndGet();
+      return release.join();
+    }
+  }
+
+  /** As in a rolling restart of three nodes, the worker is connected again at once. */
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void connectionsThatTheBrokerClosesDoNotUseUpATasksLostAttempts() throws Exception {
+    Held held = new Held();
+    try (Worker own =
+        Worker.builder(broker.uri())
+            .register(held)
+            .properties(WorkerProperties.defaults().withConcurrency(4))
+            .start()) {
+      AsyncResult<String> handle = warren.pool().applyAsync(TaskRef.of("held", String.class));
+      for (int start : List.of(1, 2, 3)) {
+        Deadline.await("start " + start, Deadline.HEALED, () -> held.starts.get() >= start);
+        broker.ctl("close_all_connections", "maintenance");
+      }
+      Deadline.await(
+          "it is judged",
+          Deadline.HEALED,
+          () -> held.starts.get() > 3 || handle.toCompletableFuture().isDone());
+      held.release.complete("done");
+
+      assertThat(handle.get(Deadline.HEALED)).isEqualTo("done");
+    }
+    allIsWell();
   }
 
   /** The broker would throw out the oldest tasks of a full queue, which are those that run. */

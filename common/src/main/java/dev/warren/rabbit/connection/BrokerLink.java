@@ -1,5 +1,6 @@
 package dev.warren.rabbit.connection;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
@@ -79,7 +80,7 @@ public final class BrokerLink implements AutoCloseable {
   private volatile @Nullable Connection current; // written by the supervisor
   private volatile @Nullable String blockedReason; // written by the connection's reader
   private volatile boolean closed;
-  private volatile long lastOutageMillis; // written by the supervisor
+  private volatile long lastOutageMillis;
   private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE); // supervisor only
   private Deadline proven = Deadline.in(Duration.ZERO); // supervisor only: of the connection
   private boolean lostEarly; // supervisor only: the connection before was not proven
@@ -196,7 +197,10 @@ public final class BrokerLink implements AutoCloseable {
     kept.removeIf(entry -> entry.opener == opener);
   }
 
-  /** When this link last failed to replace a lost connection, in epoch milliseconds; 0 if never. */
+  /**
+   * When the broker last closed this link, as a stopping node does, or could not be reached again.
+   * In epoch milliseconds; 0 if never.
+   */
   public long lastOutageMillis() {
     return lastOutageMillis;
   }
@@ -381,6 +385,11 @@ public final class BrokerLink implements AutoCloseable {
 
   private void lost(Connection connection, ShutdownSignalException cause) {
     leaderless.connectionLost(ErrorText.of(cause)); // also if the next connection is open already
+    if (!isInProcess()
+        && cause.getReason() instanceof AMQP.Connection.Close close
+        && close.getReplyCode() == AMQP.CONNECTION_FORCED) {
+      lastOutageMillis = System.currentTimeMillis();
+    }
     if (closed || connection != current) {
       return;
     }
