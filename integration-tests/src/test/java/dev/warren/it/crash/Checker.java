@@ -195,7 +195,7 @@ final class Checker {
     if (isExcused(first, submission)) {
       excused.merge(failure(first), 1, Integer::sum);
     } else if (!first.value().equals("SUCCEEDED " + CrashTasks.result(Long.parseLong(key)))) {
-      wrong.add(key);
+      wrong.add(key + " " + first.value());
     }
     if (first.value().startsWith("SUCCEEDED") && !submission.ended) {
       unrun.add(key);

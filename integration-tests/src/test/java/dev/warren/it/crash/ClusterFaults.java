@@ -141,10 +141,9 @@ final class ClusterFaults {
     site.brokers().start(site.brokers().nodes());
   }
 
+  /** Once, on all nodes: three cuts in a row may use up a task's {@code max-lost-attempts}. */
   private void connectionsClosed() {
-    for (TestBroker node : site.brokers().nodes()) {
-      node.ctl("close_all_connections", "a fault");
-    }
+    site.brokers().nodes().get(0).ctl("close_all_connections", "a fault");
   }
 
   private void alarm(String command, String on, String off) throws InterruptedException {
@@ -199,6 +198,7 @@ final class ClusterFaults {
   private void replyQueuesDeleted() {
     List<String> queues = site.queuesLike("warren.reply.");
     site.onBroker(amqp -> queues.forEach(amqp::delete));
+    callers.awaitFreshResults(); // replies are lost until each has declared its queue again
   }
 
   private static void stayAway() throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.warren.it.crash;
 import dev.warren.it.crash.Event.Kind;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.ClientProcess;
+import dev.warren.it.kit.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,6 +94,20 @@ final class LibraryCallers implements AutoCloseable {
     return all.stream()
         .mapToLong(caller -> events(caller).stream().filter(e -> e.kind() == Kind.ACCEPTED).count())
         .sum();
+  }
+
+  /** Waits until each caller has the result of a task that it has submitted from now on. */
+  void awaitFreshResults() {
+    for (Caller caller : running) {
+      Set<String> earlier = new HashSet<>();
+      events(caller).forEach(event -> earlier.add(event.key()));
+      Deadline.await(
+          "a new result in " + caller.events,
+          Deadline.HEALED,
+          () ->
+              events(caller).stream()
+                  .anyMatch(e -> e.value().startsWith("SUCCEEDED") && !earlier.contains(e.key())));
+    }
   }
 
   /** Those that run. */
