@@ -80,7 +80,7 @@ class PublishedTwiceTest {
         assertThat(warren.stored().result(task).get(Deadline.TASK)).isEqualTo(1);
         assertThat(journal.order).containsExactly(1);
         assertThat(log.all)
-            .filteredOn(line -> line.contains("is deferred: its store cannot be asked"))
+            .filteredOn(line -> line.contains("is deferred: NotStarted: its store cannot be asked"))
             .hasSize(unreadable);
       }
     }

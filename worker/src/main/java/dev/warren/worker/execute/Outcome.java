@@ -241,9 +241,7 @@ public record Outcome(
   /** The task cannot begin now. */
   public static Outcome notStarted(@Nullable String why) {
     return new Outcome(
-        Kind.NOT_STARTED,
-        null,
-        new TaskError(TaskError.WORKER_LOST, bounded(String.valueOf(why)), null));
+        Kind.NOT_STARTED, null, new TaskError("NotStarted", bounded(String.valueOf(why)), null));
   }
 
   /** Children do not start, and no other worker can take the task. */

@@ -127,8 +127,8 @@ public final class Settlement {
             startedAt);
       }
       case NOT_STARTED -> {
-        String why = Objects.requireNonNull(outcome.error()).message();
-        log.warn("task {} {} is deferred: {}", task.task(), task.id(), OneLine.of(why));
+        log.warn(
+            "task {} {} is deferred: {}", task.task(), task.id(), FailureLog.line(outcome.error()));
         republisher.requeueLater(delivery);
       }
     }
