@@ -116,8 +116,8 @@ final class ReplyInbox {
 
   /** Deletes the queue. Blocks for a call to the broker. */
   void delete() {
-    try (Channel channel = link.connection().createChannel()) {
-      channel.queueDelete(queue);
+    try {
+      Channels.delete(link.connection(), queue);
     } catch (IOException | TimeoutException | RuntimeException e) {
       log.debug(
           "Failed to delete reply queue {}; it expires by itself: {}", queue, ErrorText.of(e));
