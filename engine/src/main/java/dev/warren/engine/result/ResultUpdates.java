@@ -348,7 +348,8 @@ public final class ResultUpdates {
 
     private void defer(StoredTask task, TaskUpdate notice) {
       Instant dueAt = TaskStateMachine.timestamp(notice.extras().dueAt());
-      if (dueAt != null && task.steps().accepts(notice.extras().ticket())) {
+      if (dueAt != null
+          && task.steps().accepts(notice.extras().ticket(), notice.extras().publication())) {
         deferred.put(task.id(), dueAt.plus(WAY_BACK));
       }
     }

@@ -139,7 +139,7 @@ public record StepState(
    * Whether a worker's reply counts. One without a ticket is of a first message that has not
    * claimed, or of a task that replaces a stepless one.
    */
-  public boolean accepts(@Nullable Long number) {
+  public boolean accepts(@Nullable Long number, @Nullable Long publication) {
     if (dispatch == null) {
       return true;
     }
@@ -147,6 +147,8 @@ public record StepState(
       return dispatch == 0 || isStepless;
     }
     Ticket ticket = Ticket.of(number);
-    return ticket.dispatch() == dispatch && ticket.turn() >= run.turn();
+    return ticket.dispatch() == dispatch
+        && ticket.turn() >= run.turn()
+        && !run.isOfAnother(publication);
   }
 }

@@ -70,11 +70,11 @@ public final class TaskStateMachine {
   public static StoredTask after(
       StoredTask task, TaskUpdate update, Instant now, DoubleSupplier jitter, boolean mayRunAgain) {
     GroupPart part = task.part();
-    if (hasEnded(task, update.generation())
-        || task.steps().run().isOfAnother(update.extras().publication())) { // I1, I4
+    if (hasEnded(task, update.generation())) { // I1
       return task;
     }
-    if (update.worker() != null && !task.steps().accepts(update.extras().ticket())) { // I4
+    if (update.worker() != null
+        && !task.steps().accepts(update.extras().ticket(), update.extras().publication())) { // I4
       return task;
     }
     return switch (update.status()) {
@@ -103,9 +103,13 @@ public final class TaskStateMachine {
 
   /** Whether {@link #after} would ignore a worker's report that this attempt has failed. */
   public static boolean isStale(
-      StoredTask task, int generation, int attempt, @Nullable Long ticket) {
+      StoredTask task,
+      int generation,
+      int attempt,
+      @Nullable Long ticket,
+      @Nullable Long publication) {
     return hasEnded(task, generation)
-        || !task.steps().accepts(ticket)
+        || !task.steps().accepts(ticket, publication)
         || isOldFailure(task, attempt);
   }
 

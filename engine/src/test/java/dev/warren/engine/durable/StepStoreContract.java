@@ -18,6 +18,7 @@ import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
@@ -402,6 +403,16 @@ public abstract class StepStoreContract {
 
     assertThat(claimOf(UUID.randomUUID(), 8L, 5)).isEqualTo(Verdict.RELEASED);
     assertThat(claimOf(UUID.randomUUID(), 7L, 1)).isEqualTo(Verdict.GO_ON);
+  }
+
+  @Test
+  protected void aMessageOfAnotherPublicationThanTheOwnersIsStale() {
+    claimOf(UUID.randomUUID(), 7L, 0);
+    StoredTask running = tasks.find(task).orElseThrow();
+    long ticket = new Ticket(0, 3).number();
+
+    assertThat(TaskStateMachine.isStale(running, 0, 3, ticket, 8L)).isTrue();
+    assertThat(TaskStateMachine.isStale(running, 0, 3, ticket, 7L)).isFalse();
   }
 
   @Test

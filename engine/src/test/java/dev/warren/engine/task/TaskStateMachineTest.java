@@ -55,9 +55,9 @@ class TaskStateMachineTest {
     StoredTask done = after(started, Updates.success(ID, "5"));
 
     assertThat(List.of(retryable, started, deferred, retrying, done))
-        .filteredOn(task -> TaskStateMachine.isStale(task, 0, 1, null))
+        .filteredOn(task -> TaskStateMachine.isStale(task, 0, 1, null, null))
         .containsExactly(retrying, done);
-    assertThat(TaskStateMachine.isStale(retrying, 0, 2, null)).isFalse();
+    assertThat(TaskStateMachine.isStale(retrying, 0, 2, null, null)).isFalse();
   }
 
   @Test

@@ -162,7 +162,12 @@ public final class DurableRuns implements AutoCloseable {
     Map<String, @Nullable Object> headers = delivery.message().headers();
     return Life.of(headers) != null
         && isStored(task)
-        && beforeRun.ask(() -> engine.isStale(intake(headers), task, delivery.ticket())).join();
+        && beforeRun
+            .ask(
+                () ->
+                    engine.isStale(
+                        intake(headers), task, delivery.ticket(), delivery.publication()))
+            .join();
   }
 
   private CompletableFuture<Boolean> hasSucceeded(Delivery delivery, StateLookup lookup) {
