@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     final unless it is due again
  * @param ticket the number of the ticket of a claimed task's message, or null
  * @param life the life in a stored task's message, or null
- * @param publication which publication of a task with an order or a limit this answers, or null
+ * @param lineage that of the message, if its task has an order or a limit; or null
  */
 public record ReplyExtras(
     @Nullable Instant dueAt,
@@ -22,7 +22,7 @@ public record ReplyExtras(
     boolean isDecided,
     @Nullable Long ticket,
     @Nullable Long life,
-    @Nullable Long publication) {
+    @Nullable String lineage) {
 
   /** No extras. */
   public static final ReplyExtras NONE = new ReplyExtras(null, List.of());
@@ -37,8 +37,8 @@ public record ReplyExtras(
     this(dueAt, log, isDecided, null, null, null);
   }
 
-  /** Returns these extras with the ticket, life and publication of the task's message. */
-  public ReplyExtras about(@Nullable Long ticket, @Nullable Long life, @Nullable Long publication) {
-    return new ReplyExtras(dueAt, log, isDecided, ticket, life, publication);
+  /** Returns these extras with the ticket, life and lineage of the task's message. */
+  public ReplyExtras about(@Nullable Long ticket, @Nullable Long life, @Nullable String lineage) {
+    return new ReplyExtras(dueAt, log, isDecided, ticket, life, lineage);
   }
 }

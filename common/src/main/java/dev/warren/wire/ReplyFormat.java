@@ -42,7 +42,7 @@ final class ReplyFormat {
   private static final String DECIDED = "warren_decided";
 
   private static final String TICKET = "warren_ticket";
-  private static final String PUBLICATION = "warren_publication";
+  private static final String LINEAGE = "warren_lineage";
 
   /** The Java name of a failure that has another name in Python. */
   private static final String JAVA_TYPE = "warren_type";
@@ -94,8 +94,8 @@ final class ReplyFormat {
     if (reply.extras().ticket() != null) {
       json.writeNumberProperty(TICKET, reply.extras().ticket());
     }
-    if (reply.extras().publication() != null) {
-      json.writeNumberProperty(PUBLICATION, reply.extras().publication());
+    if (reply.extras().lineage() != null) {
+      json.writeStringProperty(LINEAGE, reply.extras().lineage());
     }
     if (!reply.extras().log().isEmpty()) {
       json.writeName(LOG);
@@ -174,7 +174,7 @@ final class ReplyFormat {
                 body.path(DECIDED).asBoolean(false),
                 number(body.path(TICKET)),
                 number(body.path(CustomHeaders.LIFE)),
-                number(body.path(PUBLICATION)))));
+                body.path(LINEAGE).stringValue(null))));
   }
 
   /** A worker of Celery names itself only in the result of a STARTED. */

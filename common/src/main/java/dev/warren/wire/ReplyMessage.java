@@ -52,7 +52,7 @@ public record ReplyMessage(
   ReplyMessage withoutLog() {
     ReplyExtras rest =
         new ReplyExtras(dueAt(), List.of(), extras.isDecided())
-            .about(extras.ticket(), extras.life(), extras.publication());
+            .about(extras.ticket(), extras.life(), extras.lineage());
     return new ReplyMessage(
         taskId, status, result, error, worker, attempt, startedAt, doneAt, rest);
   }
@@ -72,6 +72,6 @@ public record ReplyMessage(
         attempt,
         startedAt,
         doneAt,
-        ReplyExtras.NONE.about(extras.ticket(), extras.life(), extras.publication()));
+        ReplyExtras.NONE.about(extras.ticket(), extras.life(), extras.lineage()));
   }
 }

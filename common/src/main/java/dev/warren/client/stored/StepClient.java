@@ -146,16 +146,13 @@ public final class StepClient implements RehearsalSource {
 
   /** As {@link #hasSucceeded}, for whether the store would ignore a failure of this message. */
   public CompletableFuture<Boolean> isStale(
-      @Nullable String intake,
-      TaskMessage task,
-      @Nullable Long ticket,
-      @Nullable Long publication) {
+      @Nullable String intake, TaskMessage task, @Nullable Long ticket, @Nullable String lineage) {
     Map<String, Object> members = new HashMap<>(Map.of("id", task.id(), "attempt", task.attempt()));
     if (ticket != null) {
       members.put("ticket", ticket);
     }
-    if (publication != null) {
-      members.put("publication", publication);
+    if (lineage != null) {
+      members.put("lineage", lineage);
     }
     return find(intake, members).thenApply(answer -> answer.path("stale").asBoolean(false));
   }

@@ -1,8 +1,10 @@
 package dev.warren.rabbit.publish;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.LongString;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.connection.AmqpMessages;
+import dev.warren.wire.step.Ticket;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +54,10 @@ public final class Republishing {
     }
     if (original.getMessageId() != null) {
       headers.put("was-message-id", original.getMessageId()); // the publisher sets its own
+    }
+    Object claim = headers.get(Ticket.CLAIM);
+    if (claim instanceof LongString || claim instanceof String) {
+      headers.put(Ticket.CLAIM, Ticket.descendant(claim.toString()));
     }
     headers.putAll(added);
     return original.builder().expiration(null).userId(null).headers(headers).build();

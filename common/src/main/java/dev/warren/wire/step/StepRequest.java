@@ -99,7 +99,7 @@ public record StepRequest(
    * @param life the {@link Life} in the message; null from a worker that knows no lives
    * @param attempt the attempt of a task without steps; null for a durable one, whose store counts
    * @param code null for a task without steps, and from a worker of an earlier release
-   * @param publication the number in {@link Ticket#CLAIM}, or null
+   * @param lineage the text in {@link Ticket#CLAIM}, or null
    */
   public record RunClaim(
       Ticket ticket,
@@ -110,7 +110,7 @@ public record StepRequest(
       @Nullable Long life,
       @Nullable Integer attempt,
       @Nullable CodeVersion code,
-      @Nullable Long publication) {}
+      @Nullable String lineage) {}
 
   /**
    * What a task waits for. Without a signal and children, it sleeps.

@@ -1,6 +1,8 @@
 package dev.warren.wire.step;
 
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +16,9 @@ public record Ticket(int dispatch, int turn) {
   public static final String DISPATCH = "warren_dispatch";
 
   /**
-   * The header of a task whose runs must claim it. With an order or a limit, its value is a random
-   * number for each publication by an engine, which workers' copies keep.
+   * The header of a task whose runs must claim it. With an order or a limit, its value is the
+   * message's lineage: a random text for each publication by an engine, which each copy extends. So
+   * a message's lineage begins with those of its ancestors.
    */
   public static final String CLAIM = "warren_claim";
 
@@ -37,6 +40,15 @@ public record Ticket(int dispatch, int turn) {
 
   /** The header that counts the copies that are no losses. */
   public static final String COPIES = "warren_copies";
+
+  private static final int MAX_LINEAGE = 512;
+
+  /** Returns the lineage of a copy. Beyond 64 copies, only their turns tell them apart. */
+  public static String descendant(String lineage) {
+    return lineage.length() > MAX_LINEAGE
+        ? lineage
+        : lineage + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+  }
 
   /** Returns the ticket of a message that has lost this many workers. */
   public static Ticket of(Map<String, ? extends @Nullable Object> headers, int losses) {

@@ -27,7 +27,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -127,7 +126,7 @@ public final class TaskMessages {
       more.put(WireFormat.LOST_ATTEMPTS, losses);
     }
     if (options.flow().order() != Flow.Order.NONE || !options.flow().limits().isEmpty()) {
-      more.put(Ticket.CLAIM, ThreadLocalRandom.current().nextInt());
+      more.put(Ticket.CLAIM, Ticket.descendant(""));
     } else if (claimsAll || task.steps().isStepless() || task.task().equals(PlanFormat.ERASE)) {
       more.put(Ticket.CLAIM, true);
     }

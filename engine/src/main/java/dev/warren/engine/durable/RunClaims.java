@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A claim is granted if it names the task's life, its dispatch is current and its turn the
  * highest so far, or if its run is the owner already. A task with an order or a limit stays with
- * the publication that has claimed first.
+ * its owner's message and the copies of that message.
  */
 final class RunClaims {
   private final StepTables tables;
@@ -138,7 +138,7 @@ final class RunClaims {
       boolean isOverdue =
           !task.steps().isClaimed() && claim.attempt() != null && claim.attempt() < task.attempts();
       if (isAsleep
-          || before.isOfAnother(claim.publication())
+          || before.isDuplicate(claim.lineage())
           || isOverdue
           || claim.ticket().dispatch() != task.steps().current()
           || claim.ticket().turn() <= before.turn()) {
@@ -228,7 +228,7 @@ final class RunClaims {
                 claim.losses(),
                 before.forgiven(),
                 null,
-                claim.publication()),
+                claim.lineage()),
             task.steps().parent(),
             claim.attempt() != null,
             claim.attempt() == null

@@ -241,9 +241,7 @@ public final class StepMachine {
     return noted(
         task,
         task.steps()
-            .with(
-                new Run(
-                    run.turn(), run.owner(), run.losses(), run.losses(), null, run.publication()))
+            .with(new Run(run.turn(), run.owner(), run.losses(), run.losses(), null, run.lineage()))
             .with(task.steps().durable().advanced(task.retries())));
   }
 

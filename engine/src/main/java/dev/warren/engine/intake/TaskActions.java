@@ -47,11 +47,11 @@ record TaskActions(
     if (operation == Operation.FIND && request.has("attempt")) {
       int attempt = request.path("attempt").asInt(0);
       Long ticket = request.has("ticket") ? request.path("ticket").asLong(0) : null;
-      Long publication = request.has("publication") ? request.path("publication").asLong(0) : null;
+      String lineage = request.path("lineage").stringValue(null);
       int generation = StoreIds.generation(id);
       return queries
           .find(StoreIds.inStore(id))
-          .map(task -> TaskStateMachine.isStale(task, generation, attempt, ticket, publication))
+          .map(task -> TaskStateMachine.isStale(task, generation, attempt, ticket, lineage))
           .map(isStale -> Map.of("stale", isStale));
     }
     return queries

@@ -349,7 +349,7 @@ public final class ResultUpdates {
     private void defer(StoredTask task, TaskUpdate notice) {
       Instant dueAt = TaskStateMachine.timestamp(notice.extras().dueAt());
       if (dueAt != null
-          && task.steps().accepts(notice.extras().ticket(), notice.extras().publication())) {
+          && task.steps().accepts(notice.extras().ticket(), notice.extras().lineage())) {
         deferred.put(task.id(), dueAt.plus(WAY_BACK));
       }
     }

@@ -53,7 +53,7 @@ public final class UpdateReader {
             reply.extras().isDecided(),
             reply.extras().ticket(),
             reply.extras().life(),
-            reply.extras().publication()));
+            reply.extras().lineage()));
   }
 
   /**

@@ -34,7 +34,7 @@ public record StepState(
    * @param turn of the highest ticket that has claimed; -1 before the first
    * @param losses the lost workers that this ticket counts
    * @param forgiven how many of them came before the last new step
-   * @param publication that of the owner's message, see {@link Ticket#CLAIM}; or null
+   * @param lineage that of the owner's message, see {@link Ticket#CLAIM}; or null
    */
   public record Run(
       int turn,
@@ -42,7 +42,7 @@ public record StepState(
       int losses,
       int forgiven,
       @Nullable Wait waits,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long publication) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String lineage) {
     public static final Run NONE = new Run(-1, null, 0, 0, null, null);
 
     public static Run read(@Nullable String text) {
@@ -55,11 +55,11 @@ public record StepState(
     }
 
     /**
-     * Whether the owner's message is known to be of another publication. The turns of two
-     * publications rise apart, so a higher one does not prove that the owner is gone.
+     * Whether a message is known not to descend from the owner's. The turns of two lineages rise
+     * apart, so a higher one does not prove that the owner is gone.
      */
-    public boolean isOfAnother(@Nullable Long other) {
-      return publication != null && other != null && !publication.equals(other);
+    public boolean isDuplicate(@Nullable String other) {
+      return lineage != null && other != null && !other.startsWith(lineage);
     }
 
     public @Nullable String text() {
@@ -139,7 +139,7 @@ public record StepState(
    * Whether a worker's reply counts. One without a ticket is of a first message that has not
    * claimed, or of a task that replaces a stepless one.
    */
-  public boolean accepts(@Nullable Long number, @Nullable Long publication) {
+  public boolean accepts(@Nullable Long number, @Nullable String lineage) {
     if (dispatch == null) {
       return true;
     }
@@ -149,6 +149,6 @@ public record StepState(
     Ticket ticket = Ticket.of(number);
     return ticket.dispatch() == dispatch
         && ticket.turn() >= run.turn()
-        && !run.isOfAnother(publication);
+        && !run.isDuplicate(lineage);
   }
 }

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  *       arrives. For that, the message of a retry must count higher than every attempt before: its
  *       header {@code retries} is the task's {@link StoredTask#attempts}.
  *   <li><b>I3</b> A failed task with retries left is due again at {@link StoredTask#dueAt}.
- *   <li><b>I4</b> Of a claimed task, only replies with the highest ticket of its owner's
- *       publication count, and the engine's own. {@link StepMachine} takes it back from STARTED to
- *       SCHEDULED while it waits.
+ *   <li><b>I4</b> Of a claimed task, only replies with the highest ticket of its owner's lineage
+ *       count, and the engine's own. {@link StepMachine} takes it back from STARTED to SCHEDULED
+ *       while it waits.
  *   <li><b>I5</b> A failure that a durable task has not asked for holds it: it waits for a repair.
  * </ol>
  *
@@ -74,7 +74,7 @@ public final class TaskStateMachine {
       return task;
     }
     if (update.worker() != null
-        && !task.steps().accepts(update.extras().ticket(), update.extras().publication())) { // I4
+        && !task.steps().accepts(update.extras().ticket(), update.extras().lineage())) { // I4
       return task;
     }
     return switch (update.status()) {
@@ -107,9 +107,9 @@ public final class TaskStateMachine {
       int generation,
       int attempt,
       @Nullable Long ticket,
-      @Nullable Long publication) {
+      @Nullable String lineage) {
     return hasEnded(task, generation)
-        || !task.steps().accepts(ticket, publication)
+        || !task.steps().accepts(ticket, lineage)
         || isOldFailure(task, attempt);
   }
 

@@ -44,7 +44,7 @@ public record TaskUpdate(
    *     decides
    * @param ticket the number of the ticket of a claimed task's message, or null
    * @param life the life in the task's message, or null
-   * @param publication see {@link StepState.Run#isOfAnother}
+   * @param lineage see {@link StepState.Run#isDuplicate}
    */
   public record Extras(
       @Nullable Instant dueAt,
@@ -52,7 +52,7 @@ public record TaskUpdate(
       boolean isDecided,
       @Nullable Long ticket,
       @Nullable Long life,
-      @Nullable Long publication) {
+      @Nullable String lineage) {
     public Extras(@Nullable Instant dueAt, @Nullable String log, boolean isDecided) {
       this(dueAt, log, isDecided, null, null, null);
     }

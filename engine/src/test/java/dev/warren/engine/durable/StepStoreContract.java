@@ -388,38 +388,41 @@ public abstract class StepStoreContract {
     return ask(request, false);
   }
 
-  private Verdict claimOf(UUID run, @Nullable Long publication, int turn) {
+  private Verdict claimOf(UUID run, @Nullable String lineage, int turn) {
     StepRequest.RunClaim claim =
         new StepRequest.RunClaim(
-            new Ticket(0, turn), 0, "t", "w", NOW, life(task), null, null, publication);
+            new Ticket(0, turn), 0, "t", "w", NOW, life(task), null, null, lineage);
     return ask(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null)).verdict();
   }
 
   @Test
-  protected void onlyACopyOfTheOwnersPublicationTakesATaskOver() {
+  protected void onlyACopyOfTheOwnersMessageTakesATaskOver() {
     UUID owner = UUID.randomUUID();
-    assertThat(claimOf(owner, 7L, 0)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(owner, "a", 0)).isEqualTo(Verdict.GO_ON);
     record(task, owner, step("a", 1, Kind.STEP, "1"));
 
-    assertThat(claimOf(UUID.randomUUID(), 8L, 5)).isEqualTo(Verdict.RELEASED);
-    assertThat(claimOf(UUID.randomUUID(), 7L, 1)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(UUID.randomUUID(), "b", 5)).isEqualTo(Verdict.RELEASED);
+    assertThat(claimOf(UUID.randomUUID(), "ax", 1)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(UUID.randomUUID(), "ay", 2)).isEqualTo(Verdict.RELEASED);
+    assertThat(claimOf(UUID.randomUUID(), "a", 2)).isEqualTo(Verdict.RELEASED);
+    assertThat(claimOf(UUID.randomUUID(), "ax", 2)).isEqualTo(Verdict.GO_ON);
   }
 
   @Test
-  protected void aMessageOfAnotherPublicationThanTheOwnersIsStale() {
-    claimOf(UUID.randomUUID(), 7L, 0);
+  protected void aMessageOfAnotherLineageThanTheOwnersIsStale() {
+    claimOf(UUID.randomUUID(), "a", 0);
     StoredTask running = tasks.find(task).orElseThrow();
     long ticket = new Ticket(0, 3).number();
 
-    assertThat(TaskStateMachine.isStale(running, 0, 3, ticket, 8L)).isTrue();
-    assertThat(TaskStateMachine.isStale(running, 0, 3, ticket, 7L)).isFalse();
+    assertThat(TaskStateMachine.isStale(running, 0, 3, ticket, "b")).isTrue();
+    assertThat(TaskStateMachine.isStale(running, 0, 3, ticket, "a")).isFalse();
   }
 
   @Test
-  protected void aTaskPassesToAndFromAWorkerThatNamesNoPublication() {
-    assertThat(claimOf(UUID.randomUUID(), 7L, 0)).isEqualTo(Verdict.GO_ON);
+  protected void aTaskPassesToAndFromAWorkerThatNamesNoLineage() {
+    assertThat(claimOf(UUID.randomUUID(), "a", 0)).isEqualTo(Verdict.GO_ON);
     assertThat(claimOf(UUID.randomUUID(), null, 1)).isEqualTo(Verdict.GO_ON);
-    assertThat(claimOf(UUID.randomUUID(), 7L, 2)).isEqualTo(Verdict.GO_ON);
+    assertThat(claimOf(UUID.randomUUID(), "a", 2)).isEqualTo(Verdict.GO_ON);
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Ticket;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -24,12 +25,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An engine misses a publisher confirm, and publishes an ordered task again. */
+/**
+ * An ordered task has two messages: an engine has missed a publisher confirm, or the broker has
+ * missed the acknowledgement of a message that a worker has copied.
+ */
 class PublishedTwiceTest {
   private static final TaskRef<Integer> NOTE = TaskRef.of("f.note", Integer.class);
 
   @ParameterizedTest
-  @ValueSource(strings = {"deferred", "redelivered", "expired"})
+  @ValueSource(strings = {"deferred", "redelivered", "expired", "copied"})
   @SuppressWarnings("try") // the engine and the worker only have to run
   void theOtherMessageNeitherBeginsBesideARunNorEndsIt(String fate) throws Exception {
     String uri = TestBroker.shared().newVirtualHost();
@@ -46,6 +50,11 @@ class PublishedTwiceTest {
       TaskId<Integer> task = enqueueUnconfirmed(ofEngine, warren, tag);
       GetResponse other = amqp.awaitOne("tasks", Deadline.TASK);
       ofEngine.toClient(AmqpProxy.UNCHANGED).disconnect();
+      if (fate.equals("copied")) {
+        other = amqp.awaitOne("tasks", Deadline.TASK);
+        amqp.put("tasks", other.getProps(), other.getBody());
+        amqp.look("tasks"); // a worker runs only a copy of a redelivery
+      }
 
       try (EmbeddedWorker worker =
           WorkerProcess.on(ofWorker.before(uri))
@@ -96,6 +105,9 @@ class PublishedTwiceTest {
   private static BasicProperties after(String fate, GetResponse message) {
     Map<String, Object> headers = new HashMap<>(message.getProps().getHeaders());
     headers.put(WireFormat.LOST_ATTEMPTS, fate.equals("deferred") ? 0 : 1);
+    if (fate.equals("copied")) {
+      headers.put(Ticket.COPIES, 1); // it outranks the copy that runs
+    }
     if (fate.equals("expired")) {
       headers.put("expires", "2001-01-01T00:00:00+00:00");
     }

@@ -140,9 +140,9 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
         : null;
   }
 
-  /** The number in {@link Ticket#CLAIM}, or null. */
-  public @Nullable Long publication() {
-    return message.headers().get(Ticket.CLAIM) instanceof Number n ? n.longValue() : null;
+  /** The text in {@link Ticket#CLAIM}, or null. */
+  public @Nullable String lineage() {
+    return message.headers().get(Ticket.CLAIM) instanceof String text ? text : null;
   }
 
   /** Records how many of the losses came before a durable task's last new step. */

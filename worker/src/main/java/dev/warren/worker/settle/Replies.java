@@ -261,7 +261,7 @@ public final class Replies {
             (isDecided
                     ? new ReplyExtras(report.extras().dueAt(), report.extras().log(), true)
                     : report.extras())
-                .about(delivery.ticket(), Life.of(task.headers()), delivery.publication()));
+                .about(delivery.ticket(), Life.of(task.headers()), delivery.lineage()));
     return encode(reply, task.correlationId());
   }
 
@@ -296,7 +296,7 @@ public final class Replies {
             null,
             clock.instant(),
             new ReplyExtras(null, List.of(), RetryBudget.of(refused.headers()) != null)
-                .about(delivery.ticket(), Life.of(refused.headers()), delivery.publication()));
+                .about(delivery.ticket(), Life.of(refused.headers()), delivery.lineage()));
     String correlationId = refused.correlationId() == null ? id : refused.correlationId();
     return send(delivery, replyTo, id, encode(reply, correlationId));
   }

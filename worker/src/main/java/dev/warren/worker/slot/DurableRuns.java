@@ -139,7 +139,7 @@ public final class DurableRuns implements AutoCloseable {
         Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
         registry.isDurable(task.task()) ? null : task.attempt(),
         registry.codeOf(task.task()),
-        delivery.publication());
+        delivery.lineage());
   }
 
   /** Whether the task is known to have succeeded in its store. Never blocks, and never fails. */
@@ -163,10 +163,7 @@ public final class DurableRuns implements AutoCloseable {
     return Life.of(headers) != null
         && isStored(task)
         && beforeRun
-            .ask(
-                () ->
-                    engine.isStale(
-                        intake(headers), task, delivery.ticket(), delivery.publication()))
+            .ask(() -> engine.isStale(intake(headers), task, delivery.ticket(), delivery.lineage()))
             .join();
   }
 
