@@ -302,7 +302,8 @@ public final class Json {
 
   private EncodingException tooLarge(String what) {
     return new EncodingException(
-        "%s has more bytes than warren.max-message-bytes allows (%d)".formatted(what, maxBytes),
+        "%s, once encoded, would have more bytes than warren.max-message-bytes allows (%d); send less, or raise it in all processes"
+            .formatted(what, maxBytes),
         null);
   }
 

@@ -325,7 +325,10 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
           if (failure == null) {
             ack();
           } else {
-            log.error("Failed to publish the reply or the copy of a task; requeuing it", failure);
+            log.error(
+                "Failed to publish the reply or the copy of task {}; requeuing it",
+                WireFormat.taskId(message),
+                failure);
             requeue();
           }
         });
