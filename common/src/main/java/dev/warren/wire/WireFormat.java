@@ -50,6 +50,9 @@ public final class WireFormat {
   /** Header of a last attempt whose start cannot be recorded, so that each redelivery counts. */
   public static final String UNRECORDED = "warren_unrecorded";
 
+  /** Header with the running queue whose record counted the latest loss; empty if none did. */
+  public static final String RECORDED_IN = "warren_recorded_in";
+
   /** The header with the time since when no worker knows the task, as ISO-8601. */
   public static final String UNKNOWN_SINCE = "warren_unknown_since";
 

@@ -3,27 +3,32 @@ package dev.warren.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.AsyncResult;
+import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
+import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.plain.Worker;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +37,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -108,6 +115,11 @@ class BrokerFaultsTest {
       starts.incrementAndGet();
       return release.join();
     }
+
+    @Durable("held.durable")
+    public String runDurably(TaskContext context) {
+      return run();
+    }
   }
 
   /** As in a rolling restart of three nodes, the worker is connected again at once. */
@@ -115,25 +127,85 @@ class BrokerFaultsTest {
   @SuppressWarnings("try") // the worker only has to run
   void connectionsThatTheBrokerClosesDoNotUseUpATasksLostAttempts() throws Exception {
     Held held = new Held();
-    try (Worker own =
-        Worker.builder(broker.uri())
-            .register(held)
-            .properties(WorkerProperties.defaults().withConcurrency(4))
-            .start()) {
+    try (Worker own = workerOf(held, broker.uri());
+        LogLines log = new LogLines("dev.warren.worker")) {
       AsyncResult<String> handle = warren.pool().applyAsync(TaskRef.of("held", String.class));
-      for (int start : List.of(1, 2, 3)) {
-        Deadline.await("start " + start, Deadline.HEALED, () -> held.starts.get() >= start);
+      Deadline.await("it runs", Deadline.TASK, () -> held.starts.get() == 1);
+      for (int close = 0; close < 3; close++) {
+        log.all.clear();
         broker.ctl("close_all_connections", "maintenance");
+        Deadline.await(
+            "it comes again",
+            Deadline.HEALED,
+            () -> held.starts.get() > 1 || has(log, handle.id() + " still runs"));
+        assertThat(log.all).noneMatch(line -> line.contains("lost its worker"));
       }
-      Deadline.await(
-          "it is judged",
-          Deadline.HEALED,
-          () -> held.starts.get() > 3 || handle.toCompletableFuture().isDone());
       held.release.complete("done");
 
       assertThat(handle.get(Deadline.HEALED)).isEqualTo("done");
+      Deadline.await(
+          "its copy is settled",
+          Deadline.TASK,
+          () -> held.starts.get() > 1 || has(log, "redelivery is dropped"));
+      assertThat(held.starts).hasValue(1);
     }
     allIsWell();
+  }
+
+  /** The worker that gets the task next has seen nothing of the close. */
+  @ParameterizedTest
+  @ValueSource(strings = {"held", "held.durable"})
+  @SuppressWarnings("try") // the workers only have to run
+  void aLastAttemptOutlivesTheCloseOfItsOwnWorkersConnections(String name) throws Exception {
+    String uri = broker.newVirtualHost();
+    broker.ctl("add_user", name, "secret");
+    broker.ctl(
+        "set_permissions", "-p", URI.create(uri).getPath().substring(1), name, ".*", ".*", ".*");
+    Held held = new Held();
+    try (EmbeddedProducer engine = ProducerProcess.on(uri).queue("tasks").startEmbedded();
+        Warren client = Warren.connect(uri);
+        AmqpProxy toLost = new AmqpProxy(broker);
+        AmqpProxy toClosed = new AmqpProxy(broker);
+        Worker lost = workerOf(held, toLost.before(uri));
+        LogLines log = new LogLines("dev.warren.worker")) {
+      TaskId<String> id = client.stored().enqueue(TaskRef.of(name, String.class).with());
+      Deadline.await("it runs", Deadline.TASK, () -> held.starts.get() == 1);
+      toLost.close();
+      try (Worker closed =
+          workerOf(held, toClosed.before(uri).replaceFirst("//(.*@)?", "//" + name + ":secret@"))) {
+        Deadline.await("its last attempt runs", Deadline.TASK, () -> held.starts.get() == 2);
+        try (Worker next = workerOf(held, uri)) {
+          toClosed.toBroker(
+              (frame, onward) -> {
+                if (frame.text().contains("PLAIN")) { // it logs in again
+                  Deadline.await("the next has it", Deadline.TASK, () -> has(log, "lost its last"));
+                }
+                onward.send(frame);
+              });
+
+          broker.ctl("close_all_user_connections", name, "maintenance");
+
+          Deadline.await(
+              "it is judged",
+              Deadline.TASK,
+              () -> held.starts.get() > 2 || has(log, "still runs") || has(log, "2 times"));
+          held.release.complete("done");
+          assertThat(log.all).noneMatch(line -> line.contains("2 times"));
+          assertThat(client.stored().result(id).get(Deadline.TASK)).isEqualTo("done");
+        }
+      }
+    }
+  }
+
+  private static Worker workerOf(Held held, String uri) {
+    return Worker.builder(uri)
+        .register(held)
+        .properties(WorkerProperties.defaults().withConcurrency(4).withMaxLostAttempts(2))
+        .start();
+  }
+
+  private static boolean has(LogLines log, String text) {
+    return log.all.toString().contains(text);
   }
 
   /** The broker would throw out the oldest tasks of a full queue, which are those that run. */

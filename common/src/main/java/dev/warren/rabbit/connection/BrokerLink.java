@@ -205,6 +205,13 @@ public final class BrokerLink implements AutoCloseable {
     return lastOutageMillis;
   }
 
+  /** Whether a node that stops, or an operator, has closed the connection. */
+  public boolean isClosedByBroker(ShutdownSignalException cause) {
+    return !isInProcess()
+        && cause.getReason() instanceof AMQP.Connection.Close close
+        && close.getReplyCode() == AMQP.CONNECTION_FORCED;
+  }
+
   /** The queues that must not be used now. */
   public LeaderlessQueues leaderless() {
     return leaderless;
@@ -385,9 +392,7 @@ public final class BrokerLink implements AutoCloseable {
 
   private void lost(Connection connection, ShutdownSignalException cause) {
     leaderless.connectionLost(ErrorText.of(cause)); // also if the next connection is open already
-    if (!isInProcess()
-        && cause.getReason() instanceof AMQP.Connection.Close close
-        && close.getReplyCode() == AMQP.CONNECTION_FORCED) {
+    if (isClosedByBroker(cause)) {
       lastOutageMillis = System.currentTimeMillis();
     }
     if (closed || connection != current) {

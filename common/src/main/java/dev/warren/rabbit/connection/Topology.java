@@ -109,6 +109,9 @@ public final class Topology {
   private static final Duration RUNNING_QUEUE_EXPIRY = Duration.ofMinutes(5);
   private static final String RUNNING = "warren.running.";
 
+  /** The task may wait for a free slot before a worker looks for the marker. */
+  private static final Duration CLOSE_MARKER_EXPIRY = Duration.ofDays(1);
+
   /**
    * RabbitMQ from 4.0 on drops a message after 20 deliveries, and a reply is redelivered while its
    * receiver cannot handle it. Older versions have no "unlimited".
@@ -284,6 +287,23 @@ public final class Topology {
     Map<String, Object> arguments = QueueArguments.waiting(LOST_AFTER.toMillis(), due(taskQueue));
     arguments.put("x-expires", RUNNING_QUEUE_EXPIRY.toMillis());
     channel.queueDeclare(queue, true, false, false, arguments);
+  }
+
+  /**
+   * The empty queue whose existence says that the broker closed the connection of a running queue,
+   * and that its worker lives. Returns the name of such a marker unchanged.
+   */
+  public static String closeMarker(String runningQueue) {
+    return runningQueue.endsWith(".closed") ? runningQueue : runningQueue + ".closed";
+  }
+
+  /** Declares a {@link #closeMarker}. */
+  public static void declareCloseMarker(Connection connection, String runningQueue)
+      throws IOException, TimeoutException {
+    Channels.declareDurable(
+        connection,
+        closeMarker(runningQueue),
+        Map.of("x-queue-type", "classic", "x-expires", CLOSE_MARKER_EXPIRY.toMillis()));
   }
 
   /** Declares the stream of revocations. An existing stream keeps its arguments. */

@@ -141,9 +141,9 @@ final class ClusterFaults {
     site.brokers().start(site.brokers().nodes());
   }
 
-  /** Once, on all nodes: three cuts in a row may use up a task's {@code max-lost-attempts}. */
+  /** Each call reaches all nodes, so every connection is closed three times in a row. */
   private void connectionsClosed() {
-    site.brokers().nodes().get(0).ctl("close_all_connections", "a fault");
+    site.brokers().nodes().forEach(node -> node.ctl("close_all_connections", "a fault"));
   }
 
   private void alarm(String command, String on, String off) throws InterruptedException {

@@ -2,9 +2,11 @@ package dev.warren.worker.consume;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
@@ -143,6 +145,7 @@ public final class DeliveryRenewals {
     String ticket = UUID.randomUUID().toString();
     Map<String, Object> headers = delivery.lossHeaders(1);
     headers.put(TICKET, ticket);
+    headers.put(WireFormat.RECORDED_IN, own.name());
     Move move = new Move(delivery, own.channel(), new CompletableFuture<>());
     expected.put(ticket, move);
     broker
@@ -194,7 +197,27 @@ public final class DeliveryRenewals {
               Topology.declareRunning(fresh, name, taskQueue);
               fresh.basicConsume(name, false, new Arrivals(fresh));
             });
+    channel.addShutdownListener(
+        cause -> {
+          if (broker.consuming().isClosedByBroker(cause)) {
+            declareCloseMarker(name);
+          }
+        });
     return new OwnQueue(name, channel);
+  }
+
+  /** Tells the other workers, on the next connection, that this one is not lost. Never blocks. */
+  private void declareCloseMarker(String runningQueue) {
+    BrokerLink link = broker.consuming();
+    var unused =
+        link.keepOpen(
+            new BrokerLink.Opener() {
+              @Override
+              public void open(Connection connection) throws IOException, TimeoutException {
+                Topology.declareCloseMarker(connection, runningQueue);
+                link.forget(this);
+              }
+            });
   }
 
   private static @Nullable String taskId(Delivery delivery) {

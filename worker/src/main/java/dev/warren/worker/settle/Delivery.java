@@ -161,7 +161,8 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
       return copy(headers);
     }
     Map<String, Object> raised = new LinkedHashMap<>(headers);
-    raised.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + 1);
+    int copies = Ticket.count(message.headers(), Ticket.COPIES);
+    raised.put(Ticket.COPIES, Math.max(copies, Ticket.count(headers, Ticket.COPIES)) + 1);
     return copy(raised);
   }
 
@@ -236,17 +237,32 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     return redelivered || isExcused;
   }
 
-  /** The headers with which a copy counts this delivery's losses, and some more. */
+  /** The headers with which a copy counts this delivery's losses, and some more or fewer. */
   public Map<String, Object> lossHeaders(int more) {
     Map<String, Object> headers = new LinkedHashMap<>();
-    if (more > 0 || needsRecount()) {
+    if (more != 0 || needsRecount()) {
       headers.put(WireFormat.LOST_ATTEMPTS, countLost() + more);
       headers.put(WireFormat.COUNTED_AT, System.currentTimeMillis());
     }
-    if (isExcused) { // the ticket still has to rise
-      headers.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + 1);
+    int uncounted = (isExcused ? 1 : 0) + Math.max(0, -more);
+    if (uncounted > 0) { // the ticket still has to rise
+      headers.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + uncounted);
+    }
+    if (message.headers().containsKey(WireFormat.RECORDED_IN)
+        && (more != 0 || recordedIn() == null)) {
+      headers.put(WireFormat.RECORDED_IN, "");
     }
     return headers;
+  }
+
+  /** As {@link WireFormat#RECORDED_IN}; null if no record counted the latest loss. */
+  public @Nullable String recordedIn() {
+    return message.headers().get(WireFormat.RECORDED_IN) instanceof String name
+            && Topology.isRunningQueue(name)
+            && name.matches("[\\w.-]{1,99}") // any sender can write the header
+            && countLost() == history().lostAttempts()
+        ? name
+        : null;
   }
 
   /** Records that the task fails if it loses one more worker. */
@@ -358,7 +374,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   }
 
   /** Whether some worker receives the task again after this delivery is settled. */
-  boolean comesAgain() {
+  public boolean comesAgain() {
     return comesAgain;
   }
 

@@ -65,7 +65,11 @@ public final class Republisher {
 
   /** Requeues a task for any worker after a pause. */
   public void requeueAfter(Duration pause, Delivery delivery) {
-    Map<String, Object> headers = delivery.lossHeaders(0);
+    requeueAfter(pause, delivery, delivery.lossHeaders(0));
+  }
+
+  /** As above, with these headers in the copy. */
+  public void requeueAfter(Duration pause, Delivery delivery, Map<String, Object> headers) {
     requeue(delivery, () -> publishLater(delivery, pause, headers));
   }
 

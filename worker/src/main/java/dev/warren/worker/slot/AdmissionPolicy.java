@@ -92,7 +92,9 @@ public final class AdmissionPolicy {
 
   /** The record of a start counts the loss of that very attempt, and not of an earlier one. */
   private static TaskMessage asLastRun(Delivery delivery, TaskMessage task) {
-    return delivery.isExcused() || delivery.history().isFromRunningQueue()
+    return delivery.isExcused()
+            || delivery.history().isFromRunningQueue()
+            || delivery.recordedIn() != null
         ? task.withLostAttempts(task.lostAttempts() - 1)
         : task;
   }

@@ -1,8 +1,11 @@
 package dev.warren.worker.slot;
 
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
+import dev.warren.rabbit.connection.QueueState;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.settle.Delivery;
@@ -31,6 +34,8 @@ import org.slf4j.LoggerFactory;
  *       several connections within seconds, while the workers that held the task still live.
  *   <li>L5: if the headers have no room for a count, the count of a quorum queue is used. A classic
  *       queue has no count, so there the task ends at the first loss.
+ *   <li>L6: a record ends no task if the broker closed its connection. Only its own worker knows
+ *       that, and has {@link #PAUSE} to reconnect and declare a {@link Topology#closeMarker}.
  * </ul>
  */
 public final class LostAttempts {
@@ -138,6 +143,40 @@ public final class LostAttempts {
     } else {
       republisher.requeue(delivery);
     }
+  }
+
+  /**
+   * Requeues a task that would fail as lost, if its last worker lives or may yet say so (L6).
+   * Returns whether it does. Blocks for a call to the broker.
+   */
+  public boolean requeueIfWorkerMayLive(Delivery delivery) {
+    String recordedIn = delivery.recordedIn();
+    if (recordedIn == null || !delivery.canBeCopied()) {
+      return false;
+    }
+    String id = WireFormat.taskId(delivery.message());
+    String marker = Topology.closeMarker(recordedIn);
+    if (!marker.equals(recordedIn)) { // the copy names the marker, and so waits only once
+      log.info(
+          "task {} lost its last worker; waiting {} s to learn whether the broker closed that connection",
+          id,
+          pause.toSeconds());
+      Map<String, Object> headers = delivery.lossHeaders(0);
+      headers.put(WireFormat.RECORDED_IN, marker);
+      republisher.requeueAfter(pause, delivery, headers);
+      return true;
+    }
+    try {
+      QueueState state = broker.queueState(marker);
+      if (state == QueueState.GONE || state == QueueState.HIDDEN) {
+        return false;
+      }
+      log.info("the last loss of task {} does not count: the broker closed that connection", id);
+      republisher.requeue(delivery, delivery.lossHeaders(most - 1 - delivery.countCharged()));
+    } catch (BrokerUnavailableException e) {
+      republisher.requeueLater(delivery);
+    }
+    return true;
   }
 
   /**

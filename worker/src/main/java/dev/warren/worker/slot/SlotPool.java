@@ -160,7 +160,11 @@ public final class SlotPool {
       case SETTLE ->
           runner.endUnrun(
               delivery, Objects.requireNonNull(task), Objects.requireNonNull(admission.outcome()));
-      case SETTLE_LOST -> runner.endLost(delivery, Objects.requireNonNull(task));
+      case SETTLE_LOST -> {
+        if (!lostAttempts.requeueIfWorkerMayLive(delivery)) {
+          runner.endLost(delivery, Objects.requireNonNull(task));
+        }
+      }
       case DEFER -> settlement.delay(delivery, Objects.requireNonNull(admission.until()));
       case REQUEUE_LOST -> requeueLost(delivery);
       case FORWARD -> settlement.forward(delivery);

@@ -6,6 +6,7 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.ChunkRecovery;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
@@ -19,6 +20,7 @@ import dev.warren.worker.settle.Settlement;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -180,12 +182,18 @@ public final class TaskRunner {
   /** Fails a task that was lost too often, unless a run that was cut off has replied. Blocks. */
   void endLost(Delivery delivery, TaskMessage task) {
     if (durable.isStale(delivery, task)) {
-      log.info(
-          "a run of task {} {} has ended, so its redelivery is dropped", task.task(), task.id());
-      delivery.ack();
+      dropRedelivery(delivery);
     } else {
       settlement.workerLost(delivery, task);
     }
+  }
+
+  private static void dropRedelivery(Delivery delivery) {
+    log.info(
+        "a run of task {} {} has ended, so its redelivery is dropped",
+        WireFormat.taskName(delivery.message()),
+        WireFormat.taskId(delivery.message()));
+    delivery.ack();
   }
 
   /** Runs a task and settles its delivery. Blocks until the task has ended. */
@@ -256,13 +264,14 @@ public final class TaskRunner {
   }
 
   /**
-   * Holds the delivery of a task with an order or a limit while it still runs here from before a
-   * lost channel, so that no worker begins it, or ends it and frees its key. Returns whether it
-   * does.
+   * Holds the delivery of a task while it still runs here from before a lost channel, so that no
+   * worker begins it, or ends it and frees its key. Returns whether it does.
    */
   boolean holdBehindEarlierRun(Delivery delivery) {
+    Map<String, @Nullable Object> headers = delivery.message().headers();
     String id = WireFormat.taskId(delivery.message());
-    if (id == null || !delivery.message().headers().containsKey(Turn.HEADER)) {
+    if (id == null
+        || !(headers.containsKey(Turn.HEADER) || headers.containsKey(WireFormat.COUNTED_AT))) {
       return false;
     }
     for (Delivery earlier : running.values()) {
@@ -273,12 +282,23 @@ public final class TaskRunner {
             "task {} {} still runs here, so its redelivery waits",
             WireFormat.taskName(earlier.message()),
             id);
-        // The pause lets the store read that run's reply, and refuse the next claim.
-        var unused = earlier.done().thenRun(() -> settlement.requeueLater(delivery));
+        var unused = earlier.done().thenRun(() -> release(delivery, earlier));
         return true;
       }
     }
     return false;
+  }
+
+  /** The final reply of a direct task stands. Only its store knows that of a stored task. */
+  private void release(Delivery held, Delivery earlier) {
+    if (!earlier.comesAgain()
+        && earlier.ticket() == null
+        && Life.of(earlier.message().headers()) == null
+        && Arrays.equals(held.message().body(), earlier.message().body())) {
+      dropRedelivery(held);
+    } else {
+      settlement.requeueLater(held); // the pause lets the store read that run's reply
+    }
   }
 
   private void claimAndBegin(Delivery delivery, TaskMessage task, boolean isRevoked) {

@@ -1,12 +1,15 @@
 package dev.warren.worker.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerLink;
+import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
@@ -19,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.ArgumentCaptor;
 
 class LostAttemptsTest {
 
@@ -95,6 +101,31 @@ class LostAttemptsTest {
     assertThat(
             attempts.mayRunAgain(classified(TestDeliveries.delivery("q", true, null, 1, record))))
         .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"THERE, true", "UNAVAILABLE, true", "GONE, false", "HIDDEN, false"})
+  void aRecordWaitsOnceAndCountsUnlessItsWorkerHasLeftAMarker(QueueState marker, boolean lives) {
+    String running = Topology.newRunningQueue();
+    when(broker.queueState(running + ".closed")).thenReturn(marker);
+    Map<String, Object> headers =
+        new HashMap<>(Map.of(WireFormat.LOST_ATTEMPTS, MOST, WireFormat.RECORDED_IN, running));
+    ArgumentCaptor<Map<String, Object>> added = ArgumentCaptor.captor();
+
+    assertThat(attempts.requeueIfWorkerMayLive(redelivered(headers))).isTrue();
+    verify(republisher).requeueAfter(eq(Duration.ofSeconds(10)), any(), added.capture());
+    headers.putAll(added.getValue());
+    Delivery waited = TestDeliveries.delivery("q", true, null, 1, Map.copyOf(headers));
+
+    assertThat(attempts.requeueIfWorkerMayLive(waited)).isEqualTo(lives);
+    if (lives) {
+      verify(republisher).requeue(eq(waited), added.capture());
+      headers.putAll(added.getValue());
+      Delivery next = classified(TestDeliveries.delivery("q", true, null, 1, headers));
+      assertThat(next.isLastAttempt()).isTrue();
+      assertThat(next.recordedIn()).as("the marker excuses no further loss").isNull();
+      assertThat(next.claims().turn()).isEqualTo(waited.claims().turn());
+    }
   }
 
   @Test
