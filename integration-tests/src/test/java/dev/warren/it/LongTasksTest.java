@@ -87,6 +87,7 @@ class LongTasksTest {
       result.get(Deadline.HEALED);
 
       assertThat(journal.begun()).containsExactly("long", "long");
+      assertThat(lost.log() + other.log()).contains("loss 1 of 3").doesNotContain("loss 2");
     }
   }
 

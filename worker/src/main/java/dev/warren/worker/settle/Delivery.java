@@ -234,7 +234,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
 
   /** Whether the headers must be brought up to date, by a copy, before the task may run. */
   public boolean needsRecount() {
-    return redelivered || isExcused;
+    return redelivered || isExcused || history().isFromRunningQueue();
   }
 
   /** The headers with which a copy counts this delivery's losses, and some more or fewer. */
@@ -244,7 +244,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
       headers.put(WireFormat.LOST_ATTEMPTS, countLost() + more);
       headers.put(WireFormat.COUNTED_AT, System.currentTimeMillis());
     }
-    int uncounted = (isExcused ? 1 : 0) + Math.max(0, -more);
+    int uncounted = countExcused() + Math.max(0, -more);
     if (uncounted > 0) { // the ticket still has to rise
       headers.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + uncounted);
     }
@@ -260,7 +260,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     return message.headers().get(WireFormat.RECORDED_IN) instanceof String name
             && Topology.isRunningQueue(name)
             && name.matches("[\\w.-]{1,99}") // any sender can write the header
-            && countLost() == history().lostAttempts()
+            && countLost() <= history().lostAttempts()
         ? name
         : null;
   }
@@ -276,7 +276,16 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
 
   /** How often the task's worker was lost, including the loss that a redelivery implies. */
   public int countLost() {
-    return countWithExcused() - (isExcused ? 1 : 0);
+    return countWithExcused() - countExcused();
+  }
+
+  /**
+   * A message from a running queue has counted its loss, yet a quorum queue marks it as
+   * redelivered. It is copied before it runs, so its mark never means a further loss.
+   */
+  private int countExcused() {
+    boolean isCounted = redelivered && history().isFromRunningQueue() && canBeCopied();
+    return (isExcused ? 1 : 0) + (isCounted ? 1 : 0);
   }
 
   private int countWithExcused() {

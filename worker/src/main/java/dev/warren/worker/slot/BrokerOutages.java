@@ -34,6 +34,9 @@ final class BrokerOutages {
     if (outage == 0) {
       return false;
     }
+    if (delivery.history().isFromRunningQueue()) {
+      return delivery.history().isOlderThan(outage);
+    }
     EndOfMarks end = bySource.get(delivery.source());
     if (delivery.isRedelivered()) {
       return (end == null || end.outage != outage || !end.deadline.hasPassed())
@@ -42,6 +45,6 @@ final class BrokerOutages {
     if (end == null || end.outage != outage) {
       bySource.put(delivery.source(), new EndOfMarks(outage, Deadline.in(REORDERING)));
     }
-    return delivery.history().isFromRunningQueue() && delivery.history().isOlderThan(outage);
+    return false;
   }
 }

@@ -74,13 +74,13 @@ public final class LostAttempts {
   /** Decides whether the loss of a new delivery counts, and whether it is a last attempt. */
   void classify(Delivery delivery) {
     boolean isAtLimit = delivery.history().lostAttempts() >= most - 1;
-    if (outages.explains(delivery)
-        || (isAtLimit && delivery.isRedelivered() && needsRecord(delivery))) {
+    boolean isOnlyMarked = delivery.isRedelivered() && !delivery.history().isFromRunningQueue();
+    if (outages.explains(delivery) || (isAtLimit && isOnlyMarked && needsRecord(delivery))) {
       if (delivery.canBeCopied()) {
         delivery.excuse();
       }
     } else if (isAtLimit
-        && !delivery.isRedelivered()
+        && !delivery.needsRecount()
         && !isTooOften(delivery)
         && !broker.isStepped()) {
       delivery.markLastAttempt();

@@ -291,7 +291,9 @@ public final class TaskRunner {
 
   /** The final reply of a direct task stands. Only its store knows that of a stored task. */
   private void release(Delivery held, Delivery earlier) {
-    if (!earlier.comesAgain()
+    if (!held.isOpen()) {
+      held.abandon();
+    } else if (!earlier.comesAgain()
         && earlier.ticket() == null
         && Life.of(earlier.message().headers()) == null
         && Arrays.equals(held.message().body(), earlier.message().body())) {

@@ -103,6 +103,23 @@ class LostAttemptsTest {
         .isTrue();
   }
 
+  /** A quorum queue marks a record as redelivered at its first delivery. */
+  @ParameterizedTest
+  @CsvSource({"false, 0, 1", "true, 0, 1", "false, 1000, 0", "true, 1000, 0"})
+  void aRecordCountsOneLossAtMostAndIsCopiedBeforeItRuns(boolean isMarked, long outage, int lost) {
+    when(link.lastOutageMillis()).thenReturn(outage);
+    String running = Topology.newRunningQueue();
+    Map<String, Object> headers =
+        new HashMap<>(Map.of(WireFormat.LOST_ATTEMPTS, 1, WireFormat.RECORDED_IN, running));
+    headers.put("x-death", List.of(Map.of("queue", running, "reason", "expired")));
+
+    Delivery record = classified(TestDeliveries.task("q", true, isMarked, headers, ""));
+
+    assertThat(attempts.mayRunAgain(record)).isTrue();
+    assertThat(record.lossHeaders(0)).containsEntry(WireFormat.LOST_ATTEMPTS, lost);
+    assertThat(record.recordedIn()).isEqualTo(running);
+  }
+
   @ParameterizedTest
   @CsvSource({"THERE, true", "UNAVAILABLE, true", "GONE, false", "HIDDEN, false"})
   void aRecordWaitsOnceAndCountsUnlessItsWorkerHasLeftAMarker(QueueState marker, boolean lives) {
