@@ -134,10 +134,10 @@ public final class LostAttempts {
       return;
     }
     log.info(
-        "task {} lost its worker (loss {} of {}); requeuing it",
+        "task {} lost its worker (loss {} {}); requeuing it",
         WireFormat.taskId(delivery.message()),
         delivery.countLost(),
-        most);
+        isCountedByItsStore(delivery) ? "in all" : "of " + most);
     if (delivery.countLost() == most - 1) {
       republisher.requeueAfter(pause, delivery);
     } else {
