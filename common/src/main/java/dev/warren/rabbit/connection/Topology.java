@@ -178,19 +178,13 @@ public final class Topology {
   /**
    * Declares a client's reply queue.
    *
-   * @param mustExist whether it was declared before, and may have replies
-   * @return false if the queue was missing although it must exist; the queue exists now, but its
-   *     replies are lost
    * @throws IOException also if the queue is {@link ChannelErrors#isUnavailable unavailable}
    */
-  public static boolean declareReplyQueue(
-      Connection connection, String queue, QueueType type, boolean mustExist)
+  public static void declareReplyQueue(Connection connection, String queue, QueueType type)
       throws IOException, TimeoutException {
-    boolean found = !mustExist || QueueInspection.exists(connection, queue);
     Map<String, Object> arguments = QueueArguments.unlimitedDeliveries(type);
     arguments.put("x-expires", REPLY_QUEUE_EXPIRY.toMillis());
     Channels.declareDurable(connection, queue, arguments);
-    return found;
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
@@ -144,8 +145,12 @@ final class ReplyInbox {
   }
 
   private Channel declareAndConsume(Connection connection) throws IOException, TimeoutException {
-    lost |= !Topology.declareReplyQueue(connection, queue, type, declared);
-    declared = true;
+    // A queue that was found may be gone a moment later. Declaring it would hide that loss.
+    if (!declared || !QueueInspection.exists(connection, queue)) {
+      lost |= declared;
+      Topology.declareReplyQueue(connection, queue, type);
+      declared = true;
+    }
     return Channels.open(
         connection,
         channel -> {

@@ -15,6 +15,7 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.ResultLostException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
+import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -136,23 +138,33 @@ class PoolFaultsTest {
     }
   }
 
+  /** The input pauses, because a publish would race its timeout against the broker's start. */
   @Test
   void aStreamOutlastsARestartOfTheBroker() throws Exception {
+    CompletableFuture<Void> restarted = new CompletableFuture<>();
+    IntStream items =
+        IntStream.range(0, 500)
+            .peek(
+                item -> {
+                  if (item == 104) {
+                    begun.countDown();
+                    restarted.join();
+                  }
+                });
+    Iterable<Integer> input = items::iterator;
     try (EmbeddedWorker running = worker.startEmbedded();
         Warren warren = Warren.connect(broker.uri());
         ResultStream<Long> stream =
-            warren
-                .pool(queue)
-                .imap(
-                    SQUARE,
-                    IntStream.range(0, 500).boxed().toList(),
-                    StreamOptions.bufferSize(8))) {
+            warren.pool(queue).imap(SQUARE, input, StreamOptions.bufferSize(8))) {
       List<Long> values = new ArrayList<>();
       while (values.size() < 100) {
         values.add(stream.next(Deadline.TASK));
       }
+      Deadline.await("the input pauses", Deadline.TASK, () -> begun.getCount() == 0);
+      warren.pool(queue).applyAsync(SQUARE, 0).acceptance().join(); // confirms come in order
 
       broker.restart();
+      restarted.complete(null);
       stream.forEachRemaining(values::add);
 
       assertThat(values).isEqualTo(LongStream.range(0, 500).map(i -> i * i).boxed().toList());
@@ -198,6 +210,30 @@ class PoolFaultsTest {
         assertThat(warren.pool(queue).map(SQUARE, List.of(1, 2, 3))).containsExactly(1L, 4L, 9L);
         assertThat(running.isAlive()).isTrue();
       }
+    }
+  }
+
+  /** A quorum queue cancels its consumer before it is gone. */
+  @Test
+  void aReplyQueueThatVanishesJustAfterItWasFoundIsReportedLost() throws Exception {
+    try (AmqpProxy proxy = new AmqpProxy(broker);
+        Warren warren = Warren.connect(proxy.before(broker.uri()));
+        PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      AsyncResult<Long> handle = warren.pool(queue).applyAsync(SQUARE, 2);
+      handle.acceptance().join();
+      String replies = amqp.awaitOne(queue, Deadline.TASK).getProps().getReplyTo();
+      AtomicInteger uses = new AtomicInteger();
+      proxy.toBroker(
+          (frame, onward) -> {
+            if (frame.text().contains(replies) && uses.incrementAndGet() == 2) {
+              amqp.delete(replies);
+            }
+            onward.send(frame);
+          });
+
+      proxy.disconnect();
+
+      assertThatThrownBy(() -> handle.get(Deadline.TASK)).isInstanceOf(ResultLostException.class);
     }
   }
 
