@@ -293,7 +293,7 @@ public record Outcome(
   public Outcome lostForGood(int times) {
     String how = error == null ? "" : error.message();
     String message =
-        "the process that ran it was lost, %s, and it ends here: %s"
+        "the process that ran it was lost, %s, so it is stopped: %s"
             .formatted(times == 1 ? "once" : times + " times", how);
     return new Outcome(
         Kind.FAILED, value, new TaskError(TaskError.WORKER_LOST, bounded(message), output()));
@@ -302,7 +302,7 @@ public record Outcome(
   /** The worker was lost while it held the task, so often that the task does not run again. */
   public static Outcome workerLost(int times) {
     String message =
-        "its worker was lost while it had the task, %s: killed, cut off, or past the broker's consumer_timeout; it ends here so that it takes no more workers with it"
+        "its worker was lost while it had the task, %s: killed, cut off, or past the broker's consumer_timeout; it is stopped so that it takes no more workers with it"
             .formatted(times == 1 ? "once" : times + " times");
     return failedAs(TaskError.WORKER_LOST, message);
   }
