@@ -47,8 +47,8 @@ public final class WireFormat {
   /** Header with the time at which a worker wrote {@link #LOST_ATTEMPTS}, in epoch milliseconds. */
   public static final String COUNTED_AT = "warren_counted_at";
 
-  /** Header of a last attempt whose start cannot be recorded, so that each redelivery counts. */
-  public static final String UNRECORDED = "warren_unrecorded";
+  /** Header that counts how often the start of a last attempt could not be recorded. */
+  public static final String RECORD_FAILURES = "warren_record_failures";
 
   /** Header with the running queue whose record counted the latest loss; empty if none did. */
   public static final String RECORDED_IN = "warren_recorded_in";

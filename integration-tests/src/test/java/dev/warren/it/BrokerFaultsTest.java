@@ -178,19 +178,26 @@ class BrokerFaultsTest {
           toClosed.toBroker(
               (frame, onward) -> {
                 if (frame.text().contains("PLAIN")) { // it logs in again
-                  Deadline.await("the next has it", Deadline.TASK, () -> has(log, "lost its last"));
+                  Deadline.await("the next has it", Deadline.TASK, () -> has(log, "has lost 2"));
                 }
-                onward.send(frame);
+                onward.send(
+                    frame.is(
+                            AmqpProxy.Method.BASIC_CONSUME) // so that it does not get the task back
+                        ? frame.with(frame.text().replace("\11tasks.due", "\5tasks"))
+                        : frame);
               });
 
           broker.ctl("close_all_user_connections", name, "maintenance");
 
+          Deadline.await("the next has it", Deadline.TASK, () -> has(log, "has lost 2"));
+          assertThat(client.stored().find(id).orElseThrow().attempts())
+              .as("no claim voids the run that goes on")
+              .isLessThan(3);
+
           Deadline.await(
-              "it is judged",
-              Deadline.TASK,
-              () -> held.starts.get() > 2 || has(log, "still runs") || has(log, "2 times"));
+              "it is judged", Deadline.TASK, () -> held.starts.get() > 2 || has(log, "2 times"));
           held.release.complete("done");
-          assertThat(log.all).noneMatch(line -> line.contains("2 times"));
+          assertThat(log.all.toString()).contains("does not count").doesNotContain("2 times");
           assertThat(client.stored().result(id).get(Deadline.TASK)).isEqualTo("done");
         }
       }

@@ -114,7 +114,7 @@ final class DeadLetterMessages {
         || header.equals(WireFormat.UNKNOWN_SINCE) // else it would be dead-lettered again
         || header.equals(WireFormat.LOST_ATTEMPTS) // the same
         || header.equals(WireFormat.COUNTED_AT)
-        || header.equals(WireFormat.UNRECORDED)
+        || header.equals(WireFormat.RECORD_FAILURES)
         || header.equals(WireFormat.RECORDED_IN)
         || header.equals(RetryBudget.HEADER) // the store has finished with the task
         || header.equals("was-message-id")

@@ -146,6 +146,9 @@ public final class DeliveryRenewals {
     Map<String, Object> headers = delivery.lossHeaders(1);
     headers.put(TICKET, ticket);
     headers.put(WireFormat.RECORDED_IN, own.name());
+    if (delivery.history().recordFailures() > 0) {
+      headers.put(WireFormat.RECORD_FAILURES, 0);
+    }
     Move move = new Move(delivery, own.channel(), new CompletableFuture<>());
     expected.put(ticket, move);
     broker

@@ -60,7 +60,6 @@ record SlotParts(
             context.wire(),
             context.telemetry(),
             settle.settlement(),
-            lostAttempts,
             context.properties(),
             context.clock());
     Batches batches =

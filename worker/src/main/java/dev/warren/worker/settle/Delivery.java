@@ -52,9 +52,11 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   private volatile boolean holdsFailures; // written by the slot, before the task runs
   private volatile int forgiven;
   private volatile boolean isExcused; // written at the arrival, as is the next
-  private volatile boolean isLastAttempt;
+  private volatile @Nullable LastAttempt lastAttempt;
   private volatile @Nullable Instant begunAt;
   private volatile @Nullable Source source;
+
+  private record LastAttempt(int minLosses, CompletableFuture<Void> over) {}
 
   /** The consumer that received a delivery. */
   public interface Source {
@@ -148,6 +150,10 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   /** Records how many of the losses came before a durable task's last new step. */
   public void forgive(int losses) {
     forgiven = losses;
+    LastAttempt last = lastAttempt;
+    if (last != null && countCharged() < last.minLosses) {
+      last.over.complete(null);
+    }
   }
 
   /** The losses that count towards the task's end. */
@@ -249,7 +255,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
       headers.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + uncounted);
     }
     if (message.headers().containsKey(WireFormat.RECORDED_IN)
-        && (more != 0 || recordedIn() == null)) {
+        && (more != 0 || recordedIn() == null || (isExcused && history().isFromRunningQueue()))) {
       headers.put(WireFormat.RECORDED_IN, "");
     }
     return headers;
@@ -265,13 +271,22 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
         : null;
   }
 
-  /** Records that the task fails if it loses one more worker. */
-  public void markLastAttempt() {
-    isLastAttempt = true;
+  /**
+   * Records that the task fails if it loses one more worker, as long as {@link #countCharged} is at
+   * least {@code minLosses}.
+   */
+  public void markLastAttempt(int minLosses) {
+    lastAttempt = new LastAttempt(minLosses, done.copy());
+  }
+
+  /** Completes when the delivery is settled, or when its store forgives enough of its losses. */
+  public CompletableFuture<Void> lastAttemptOver() {
+    LastAttempt last = lastAttempt;
+    return last == null ? done : last.over;
   }
 
   public boolean isLastAttempt() {
-    return isLastAttempt;
+    return lastAttempt != null;
   }
 
   /** How often the task's worker was lost, including the loss that a redelivery implies. */

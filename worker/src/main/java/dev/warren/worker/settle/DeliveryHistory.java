@@ -78,9 +78,9 @@ public record DeliveryHistory(WireMessage message, String queue) {
     return createdAt == null || createdAt.toEpochMilli() < epochMillis;
   }
 
-  /** As {@link WireFormat#UNRECORDED}. */
-  public boolean isUnrecorded() {
-    return message.headers().containsKey(WireFormat.UNRECORDED);
+  /** As {@link WireFormat#RECORD_FAILURES}. */
+  public int recordFailures() {
+    return count(WireFormat.RECORD_FAILURES);
   }
 
   /** Whether the task was revoked while it was delayed. */

@@ -53,7 +53,6 @@ public final class DurableRuns implements AutoCloseable {
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
   private final Settlement settlement;
-  private final LostAttempts lostAttempts;
   private final WorkerProperties properties;
   private final Clock clock;
 
@@ -63,7 +62,6 @@ public final class DurableRuns implements AutoCloseable {
       WireFormat wire,
       WarrenTelemetry telemetry,
       Settlement settlement,
-      LostAttempts lostAttempts,
       WorkerProperties properties,
       Clock clock) {
     this.registry = registry;
@@ -74,7 +72,6 @@ public final class DurableRuns implements AutoCloseable {
     this.wire = wire;
     this.telemetry = telemetry;
     this.settlement = settlement;
-    this.lostAttempts = lostAttempts;
     this.properties = properties;
     this.clock = clock;
   }
@@ -252,9 +249,6 @@ public final class DurableRuns implements AutoCloseable {
       delivery.holdsFailures();
     }
     if (delivery.countCharged() >= properties.maxLostAttempts()) {
-      if (lostAttempts.requeueIfWorkerMayLive(delivery)) {
-        return null;
-      }
       if (run.isUndoReplay()) {
         settlement.settle(delivery, task, Outcome.revoked(), null);
       } else {

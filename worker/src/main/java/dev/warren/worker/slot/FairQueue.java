@@ -138,7 +138,7 @@ final class FairQueue {
 
   private boolean mustWait(Line line, Delivery delivery) {
     return delivery.isLastAttempt()
-        ? lastAttempt != null && !lastAttempt.done().isDone()
+        ? lastAttempt != null && !lastAttempt.lastAttemptOver().isDone()
         : line.isThrottled && delivery.isRedelivered() && !delivery.isDue();
   }
 

@@ -41,10 +41,14 @@ import org.slf4j.LoggerFactory;
 public final class LostAttempts {
   private static final Logger log = LoggerFactory.getLogger(LostAttempts.class);
   private static final Duration PAUSE = Duration.ofSeconds(10);
+  private static final Duration RECORD_RETRY_DELAY = Duration.ofSeconds(2);
   private static final Duration REPLIES_TIMEOUT = Duration.ofSeconds(5);
 
   /** Ends a durable task that takes its workers down before it can even claim. */
   private static final int MOST_OF_A_DURABLE = 1000;
+
+  /** A lost connection fails one record. This many failures mean that the broker refuses them. */
+  private static final int MAX_RECORD_FAILURES = 3;
 
   /** Records on the broker that a task begins. */
   public interface StartRecorder {
@@ -83,27 +87,40 @@ public final class LostAttempts {
         && !delivery.needsRecount()
         && !isTooOften(delivery)
         && !broker.isStepped()) {
-      delivery.markLastAttempt();
+      delivery.markLastAttempt(isCountedByItsStore(delivery) ? most - 1 : 0);
     }
   }
 
   /** A broker in this process ends with it. There, the claim in the store is the record. */
+  private boolean isRecordable(Delivery delivery) {
+    return broker.inProcess() == null && delivery.canBeCopied();
+  }
+
   private boolean needsRecord(Delivery delivery) {
-    return broker.inProcess() == null
-        && !delivery.history().isUnrecorded()
-        && delivery.canBeCopied();
+    return isRecordable(delivery) && delivery.history().recordFailures() < MAX_RECORD_FAILURES;
   }
 
   /**
    * Prepares the run of a last attempt. Blocks. Returns false if it has requeued the task instead.
    */
   boolean beginLastAttempt(Delivery delivery) {
+    if (requeueIfWorkerMayLive(delivery)) { // a durable task, whose claim may end it
+      return false;
+    }
     try {
       awaitRecordedReplies();
-      if (!needsRecord(delivery) || starts.record(delivery)) {
+      if (!isRecordable(delivery) || starts.record(delivery)) {
         return true;
       }
-      republisher.requeue(delivery, Map.of(WireFormat.UNRECORDED, true));
+      if (!needsRecord(delivery) && delivery.isOpen()) {
+        log.warn(
+            "the last attempt of task {} runs without a queue warren.running.*, so any redelivery counts as a lost worker",
+            WireFormat.taskId(delivery.message()));
+        return true;
+      }
+      int failures = delivery.history().recordFailures() + 1;
+      republisher.requeueAfter(
+          RECORD_RETRY_DELAY, delivery, Map.of(WireFormat.RECORD_FAILURES, failures));
     } catch (InterruptedException e) { // the worker stops
       republisher.requeue(delivery);
     }
@@ -146,20 +163,22 @@ public final class LostAttempts {
   }
 
   /**
-   * Requeues a task that would fail as lost, if its last worker lives or may yet say so (L6).
-   * Returns whether it does. Blocks for a call to the broker.
+   * Requeues a task that may fail as lost, if its last worker lives or may yet say so (L6). Returns
+   * whether it does. Call it before a claim, which would void that worker's run. Blocks for a call
+   * to the broker.
    */
-  public boolean requeueIfWorkerMayLive(Delivery delivery) {
+  boolean requeueIfWorkerMayLive(Delivery delivery) {
     String recordedIn = delivery.recordedIn();
-    if (recordedIn == null || !delivery.canBeCopied()) {
+    if (recordedIn == null || delivery.countLost() < most || !delivery.canBeCopied()) {
       return false;
     }
     String id = WireFormat.taskId(delivery.message());
     String marker = Topology.closeMarker(recordedIn);
     if (!marker.equals(recordedIn)) { // the copy names the marker, and so waits only once
       log.info(
-          "task {} lost its last worker; waiting {} s to learn whether the broker closed that connection",
+          "task {} has lost {} workers; waiting {} s to learn whether the broker closed the last one's connection",
           id,
+          delivery.countLost(),
           pause.toSeconds());
       Map<String, Object> headers = delivery.lossHeaders(0);
       headers.put(WireFormat.RECORDED_IN, marker);
@@ -172,7 +191,7 @@ public final class LostAttempts {
         return false;
       }
       log.info("the last loss of task {} does not count: the broker closed that connection", id);
-      republisher.requeue(delivery, delivery.lossHeaders(most - 1 - delivery.countCharged()));
+      republisher.requeue(delivery, delivery.lossHeaders(-1));
     } catch (BrokerUnavailableException e) {
       republisher.requeueLater(delivery);
     }

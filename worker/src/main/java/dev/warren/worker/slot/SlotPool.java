@@ -131,7 +131,7 @@ public final class SlotPool {
       return;
     }
     if (delivery.isLastAttempt()) {
-      delivery.done().thenRun(this::reconsider);
+      delivery.lastAttemptOver().thenRun(this::reconsider);
     }
     try {
       if (!holdBehindEarlierRun(delivery)) { // a channel may have closed since its arrival

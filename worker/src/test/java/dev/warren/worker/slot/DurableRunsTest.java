@@ -37,7 +37,6 @@ class DurableRunsTest {
           wire,
           WarrenTelemetry.NONE,
           mock(),
-          mock(),
           WorkerProperties.defaults(),
           Clock.systemUTC());
 

@@ -117,7 +117,10 @@ class LostAttemptsTest {
 
     assertThat(attempts.mayRunAgain(record)).isTrue();
     assertThat(record.lossHeaders(0)).containsEntry(WireFormat.LOST_ATTEMPTS, lost);
-    assertThat(record.recordedIn()).isEqualTo(running);
+    headers.putAll(record.lossHeaders(0));
+    assertThat(headers)
+        .as("the marker must not excuse a loss a second time")
+        .containsEntry(WireFormat.RECORDED_IN, lost == 0 ? "" : running);
   }
 
   @ParameterizedTest
@@ -146,17 +149,51 @@ class LostAttemptsTest {
   }
 
   @Test
-  void aLastAttemptThatCannotBeRecordedEndsAtItsNextRedelivery() {
+  void aRedeliveryEndsATaskOnlyAfterThreeRecordsHaveFailed() {
     canRecord = false;
-    Delivery last = classified(due(MOST - 1, 1));
+    Map<String, Object> headers = new HashMap<>(Map.of(WireFormat.LOST_ATTEMPTS, MOST - 1));
+    ArgumentCaptor<Map<String, Object>> added = ArgumentCaptor.captor();
 
-    assertThat(attempts.beginLastAttempt(last)).isFalse();
-    verify(republisher).requeue(last, Map.of(WireFormat.UNRECORDED, true));
-    Map<String, Object> copy =
-        Map.of(WireFormat.UNRECORDED, true, WireFormat.LOST_ATTEMPTS, MOST - 1);
-    assertThat(attempts.beginLastAttempt(TestDeliveries.delivery("q", true, null, 1, copy)))
+    for (int failures = 0; failures < 3; failures++) {
+      assertThat(attempts.isTooOften(redelivered(headers))).isFalse();
+      Delivery last = classified(TestDeliveries.delivery("q", true, null, 1, headers));
+      assertThat(attempts.beginLastAttempt(last)).isFalse();
+      verify(republisher).requeueAfter(any(), eq(last), added.capture());
+      headers.putAll(added.getValue());
+    }
+
+    assertThat(attempts.beginLastAttempt(TestDeliveries.delivery("q", true, null, 1, headers)))
         .isTrue();
-    assertThat(attempts.isTooOften(redelivered(copy))).isTrue();
+    assertThat(attempts.isTooOften(redelivered(headers))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "3, false", "7, false"})
+  void aDurableTaskThatItsClaimMayEndWaitsForTheMarkerFirst(int lost, boolean begins) {
+    attempts.exempt(task -> true);
+    Map<String, Object> headers =
+        Map.of(WireFormat.LOST_ATTEMPTS, lost, WireFormat.RECORDED_IN, Topology.newRunningQueue());
+
+    Delivery last = classified(TestDeliveries.delivery("q", true, null, 1, headers));
+
+    assertThat(attempts.beginLastAttempt(last)).isEqualTo(begins);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1, true", "true, 0, false", "false, 2, false"})
+  void aDurableTaskWhoseLossesAreForgivenHoldsUpNoLastAttempt(
+      boolean isDurable, int forgiven, boolean nextRuns) {
+    attempts.exempt(task -> isDurable);
+    FairQueue queue = new FairQueue(List.of(new ConsumedQueue("q", 1)));
+    queue.add(classified(due(MOST - 1, 1)));
+    queue.add(classified(due(MOST - 1, 2)));
+    Delivery first = queue.next();
+    assertThat(queue.next()).isNull();
+
+    first.forgive(forgiven);
+
+    queue.reconsider();
+    assertThat(queue.next() != null).isEqualTo(nextRuns);
   }
 
   @Test
