@@ -133,7 +133,12 @@ public final class PendingResults implements ReplyListener.Handler, LostTaskDete
         (id, handle) -> {
           if (queue.equals(handle.replyQueue())) {
             handle.fail(
-                new ResultLostException("the result of task " + id + " may be lost: " + why));
+                new ResultLostException(
+                    "the result of task "
+                        + id
+                        + " may be lost: "
+                        + why
+                        + ". The task may have run, or may still run"));
           }
         });
   }
