@@ -50,6 +50,9 @@ public final class WireFormat {
   /** Header that counts how often the start of a last attempt could not be recorded. */
   public static final String RECORD_FAILURES = "warren_record_failures";
 
+  /** Header with the count of losses at which a claim found a durable task on its last attempt. */
+  public static final String LAST_ATTEMPT = "warren_last_attempt";
+
   /** Header with the running queue whose record counted the latest loss; empty if none did. */
   public static final String RECORDED_IN = "warren_recorded_in";
 

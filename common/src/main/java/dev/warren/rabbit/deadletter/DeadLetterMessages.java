@@ -116,6 +116,7 @@ final class DeadLetterMessages {
         || header.equals(WireFormat.COUNTED_AT)
         || header.equals(WireFormat.RECORD_FAILURES)
         || header.equals(WireFormat.RECORDED_IN)
+        || header.equals(WireFormat.LAST_ATTEMPT)
         || header.equals(RetryBudget.HEADER) // the store has finished with the task
         || header.equals("was-message-id")
         || header.equals("x-death")

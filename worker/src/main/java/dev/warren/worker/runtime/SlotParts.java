@@ -60,6 +60,7 @@ record SlotParts(
             context.wire(),
             context.telemetry(),
             settle.settlement(),
+            lostAttempts,
             context.properties(),
             context.clock());
     Batches batches =

@@ -83,6 +83,11 @@ public record DeliveryHistory(WireMessage message, String queue) {
     return count(WireFormat.RECORD_FAILURES);
   }
 
+  /** Whether {@link WireFormat#LAST_ATTEMPT} is set, and no loss was counted since. */
+  public boolean isKnownLastAttempt() {
+    return lostAttempts() > 0 && count(WireFormat.LAST_ATTEMPT) == lostAttempts();
+  }
+
   /** Whether the task was revoked while it was delayed. */
   public boolean isRevoked() {
     return Boolean.TRUE.equals(message.headers().get(DelayMover.REVOKED));

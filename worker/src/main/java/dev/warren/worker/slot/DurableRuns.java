@@ -53,6 +53,7 @@ public final class DurableRuns implements AutoCloseable {
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
   private final Settlement settlement;
+  private final LostAttempts lostAttempts;
   private final WorkerProperties properties;
   private final Clock clock;
 
@@ -62,6 +63,7 @@ public final class DurableRuns implements AutoCloseable {
       WireFormat wire,
       WarrenTelemetry telemetry,
       Settlement settlement,
+      LostAttempts lostAttempts,
       WorkerProperties properties,
       Clock clock) {
     this.registry = registry;
@@ -72,6 +74,7 @@ public final class DurableRuns implements AutoCloseable {
     this.wire = wire;
     this.telemetry = telemetry;
     this.settlement = settlement;
+    this.lostAttempts = lostAttempts;
     this.properties = properties;
     this.clock = clock;
   }
@@ -256,7 +259,7 @@ public final class DurableRuns implements AutoCloseable {
       }
       return null;
     }
-    return run;
+    return lostAttempts.requeueIfNotReady(delivery) ? null : run;
   }
 
   @Override

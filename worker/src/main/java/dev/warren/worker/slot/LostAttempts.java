@@ -36,6 +36,8 @@ import org.slf4j.LoggerFactory;
  *       queue has no count, so there the task ends at the first loss.
  *   <li>L6: a record ends no task if the broker closed its connection. Only its own worker knows
  *       that, and has {@link #PAUSE} to reconnect and declare a {@link Topology#closeMarker}.
+ *   <li>L7: a new step resets the count of a durable task, so only its claim tells whether this is
+ *       its last attempt. If it is, a copy says so, and takes its turn under L3.
  * </ul>
  */
 public final class LostAttempts {
@@ -86,9 +88,32 @@ public final class LostAttempts {
     } else if (isAtLimit
         && !delivery.needsRecount()
         && !isTooOften(delivery)
+        && !dependsOnClaim(delivery)
         && !broker.isStepped()) {
       delivery.markLastAttempt(isCountedByItsStore(delivery) ? most - 1 : 0);
     }
+  }
+
+  private boolean dependsOnClaim(Delivery delivery) {
+    return delivery.countLost() >= most - 1
+        && isCountedByItsStore(delivery)
+        && needsRecord(delivery)
+        && !delivery.history().isKnownLastAttempt();
+  }
+
+  /**
+   * Requeues a claimed task if it turns out to be a last attempt (L7), or if its start cannot be
+   * recorded. Returns whether it does. Blocks.
+   */
+  boolean requeueIfNotReady(Delivery delivery) {
+    if (!dependsOnClaim(delivery)) {
+      return false;
+    }
+    if (delivery.countCharged() < most - 1) {
+      return !recordStart(delivery); // under L2, nothing else would count its next loss
+    }
+    republisher.requeue(delivery, Map.of(WireFormat.LAST_ATTEMPT, delivery.countLost()));
+    return true;
   }
 
   /** A broker in this process ends with it. There, the claim in the store is the record. */
@@ -100,13 +125,8 @@ public final class LostAttempts {
     return isRecordable(delivery) && delivery.history().recordFailures() < MAX_RECORD_FAILURES;
   }
 
-  /**
-   * Prepares the run of a last attempt. Blocks. Returns false if it has requeued the task instead.
-   */
-  boolean beginLastAttempt(Delivery delivery) {
-    if (requeueIfWorkerMayLive(delivery)) { // a durable task, whose claim may end it
-      return false;
-    }
+  /** Records that a run begins (L2). Blocks. Returns false if it has requeued the task instead. */
+  boolean recordStart(Delivery delivery) {
     try {
       awaitRecordedReplies();
       if (!isRecordable(delivery) || starts.record(delivery)) {
@@ -114,7 +134,7 @@ public final class LostAttempts {
       }
       if (!needsRecord(delivery) && delivery.isOpen()) {
         log.warn(
-            "the last attempt of task {} runs without a queue warren.running.*, so any redelivery counts as a lost worker",
+            "task {} cannot be moved to a queue warren.running.*, so any redelivery counts as a lost worker",
             WireFormat.taskId(delivery.message()));
         return true;
       }

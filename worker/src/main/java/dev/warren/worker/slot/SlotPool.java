@@ -150,21 +150,20 @@ public final class SlotPool {
     if (task != null) {
       TaskLogContext.put(task.id());
       runner.received(delivery, task);
+      if (lostAttempts.requeueIfWorkerMayLive(delivery)) {
+        return;
+      }
     }
     switch (admission.kind()) {
       case RUN -> {
-        if (!delivery.isLastAttempt() || lostAttempts.beginLastAttempt(delivery)) {
+        if (!delivery.isLastAttempt() || lostAttempts.recordStart(delivery)) {
           runner.run(delivery, Objects.requireNonNull(task));
         }
       }
       case SETTLE ->
           runner.endUnrun(
               delivery, Objects.requireNonNull(task), Objects.requireNonNull(admission.outcome()));
-      case SETTLE_LOST -> {
-        if (!lostAttempts.requeueIfWorkerMayLive(delivery)) {
-          runner.endLost(delivery, Objects.requireNonNull(task));
-        }
-      }
+      case SETTLE_LOST -> runner.endLost(delivery, Objects.requireNonNull(task));
       case DEFER -> settlement.delay(delivery, Objects.requireNonNull(admission.until()));
       case REQUEUE_LOST -> requeueLost(delivery);
       case FORWARD -> settlement.forward(delivery);

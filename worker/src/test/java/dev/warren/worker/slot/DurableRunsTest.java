@@ -37,6 +37,7 @@ class DurableRunsTest {
           wire,
           WarrenTelemetry.NONE,
           mock(),
+          mock(),
           WorkerProperties.defaults(),
           Clock.systemUTC());
 

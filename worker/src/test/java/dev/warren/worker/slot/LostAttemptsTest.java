@@ -17,6 +17,7 @@ import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
 import dev.warren.worker.settle.TestDeliveries;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,26 +158,25 @@ class LostAttemptsTest {
     for (int failures = 0; failures < 3; failures++) {
       assertThat(attempts.isTooOften(redelivered(headers))).isFalse();
       Delivery last = classified(TestDeliveries.delivery("q", true, null, 1, headers));
-      assertThat(attempts.beginLastAttempt(last)).isFalse();
+      assertThat(attempts.recordStart(last)).isFalse();
       verify(republisher).requeueAfter(any(), eq(last), added.capture());
       headers.putAll(added.getValue());
     }
 
-    assertThat(attempts.beginLastAttempt(TestDeliveries.delivery("q", true, null, 1, headers)))
-        .isTrue();
+    assertThat(attempts.recordStart(TestDeliveries.delivery("q", true, null, 1, headers))).isTrue();
     assertThat(attempts.isTooOften(redelivered(headers))).isTrue();
   }
 
   @ParameterizedTest
-  @CsvSource({"2, true", "3, false", "7, false"})
-  void aDurableTaskThatItsClaimMayEndWaitsForTheMarkerFirst(int lost, boolean begins) {
+  @CsvSource({"2, false", "3, true", "7, true"})
+  void aDurableTaskThatItsClaimMayEndWaitsForTheMarkerFirst(int lost, boolean waits) {
     attempts.exempt(task -> true);
     Map<String, Object> headers =
         Map.of(WireFormat.LOST_ATTEMPTS, lost, WireFormat.RECORDED_IN, Topology.newRunningQueue());
 
     Delivery last = classified(TestDeliveries.delivery("q", true, null, 1, headers));
 
-    assertThat(attempts.beginLastAttempt(last)).isEqualTo(begins);
+    assertThat(attempts.requeueIfWorkerMayLive(last)).isEqualTo(waits);
   }
 
   @ParameterizedTest
@@ -185,8 +185,10 @@ class LostAttemptsTest {
       boolean isDurable, int forgiven, boolean nextRuns) {
     attempts.exempt(task -> isDurable);
     FairQueue queue = new FairQueue(List.of(new ConsumedQueue("q", 1)));
-    queue.add(classified(due(MOST - 1, 1)));
-    queue.add(classified(due(MOST - 1, 2)));
+    Map<String, Object> last =
+        Map.of(WireFormat.LOST_ATTEMPTS, MOST - 1, WireFormat.LAST_ATTEMPT, MOST - 1);
+    queue.add(classified(TestDeliveries.delivery("q", true, null, 1, last)));
+    queue.add(classified(TestDeliveries.delivery("q", true, null, 2, last)));
     Delivery first = queue.next();
     assertThat(queue.next()).isNull();
 
@@ -194,6 +196,24 @@ class LostAttemptsTest {
 
     queue.reconsider();
     assertThat(queue.next() != null).isEqualTo(nextRuns);
+  }
+
+  @Test
+  void aDurableTaskWaitsAsALastAttemptOnlyIfItsClaimFindsItOne() {
+    List<Delivery> recorded = new ArrayList<>();
+    attempts = new LostAttempts(MOST, republisher, broker, recorded::add);
+    attempts.exempt(task -> true);
+    Delivery advancing = classified(due(5, 1));
+    Delivery stuck = classified(due(5, 2));
+    assertThat(List.of(advancing, stuck)).noneMatch(Delivery::isLastAttempt);
+
+    advancing.forgive(4);
+    stuck.forgive(3);
+
+    assertThat(attempts.requeueIfNotReady(advancing)).isFalse();
+    assertThat(attempts.requeueIfNotReady(stuck)).isTrue();
+    assertThat(recorded).containsExactly(advancing);
+    verify(republisher).requeue(stuck, Map.of(WireFormat.LAST_ATTEMPT, 5));
   }
 
   @Test
