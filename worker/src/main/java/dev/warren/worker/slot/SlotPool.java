@@ -156,13 +156,16 @@ public final class SlotPool {
     }
     switch (admission.kind()) {
       case RUN -> {
-        if (!delivery.isLastAttempt() || lostAttempts.recordStart(delivery)) {
+        if (mayBegin(delivery)) {
           runner.run(delivery, Objects.requireNonNull(task));
         }
       }
-      case SETTLE ->
+      case SETTLE -> {
+        if (mayBegin(delivery)) { // an undo replay runs the task's code
           runner.endUnrun(
               delivery, Objects.requireNonNull(task), Objects.requireNonNull(admission.outcome()));
+        }
+      }
       case SETTLE_LOST -> runner.endLost(delivery, Objects.requireNonNull(task));
       case DEFER -> settlement.delay(delivery, Objects.requireNonNull(admission.until()));
       case REQUEUE_LOST -> requeueLost(delivery);
@@ -170,6 +173,10 @@ public final class SlotPool {
       case DEAD_LETTER -> settlement.deadLetter(delivery, admission.reason(), admission.detail());
       case ABANDON -> delivery.abandon();
     }
+  }
+
+  private boolean mayBegin(Delivery delivery) {
+    return !delivery.isLastAttempt() || lostAttempts.recordStart(delivery);
   }
 
   /** A broker that crashes also forgets its latest acknowledgements, so the task may be done. */

@@ -61,6 +61,21 @@ class SlotPoolTest {
   }
 
   @Test
+  void aRevokedLastAttemptIsRecordedBecauseItsUndoReplayMayEndTheWorker() {
+    Delivery last = delivery();
+    last.markLastAttempt(0);
+    TaskMessage task = task();
+    Outcome revoked = Outcome.revoked();
+    when(policy.admit(last)).thenReturn(AdmissionDecision.settle(task, revoked));
+    when(lostAttempts.recordStart(last)).thenReturn(true);
+
+    slots.accept(last);
+
+    verify(runner, timeout(DEADLINE)).endUnrun(last, task, revoked);
+    verify(lostAttempts).recordStart(last);
+  }
+
+  @Test
   void aCopyIsHeldIfAnEarlierRunWasCutOffWhileItWaited() {
     Delivery copy = delivery();
     Delivery next = delivery();
