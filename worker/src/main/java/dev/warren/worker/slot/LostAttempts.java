@@ -174,7 +174,7 @@ public final class LostAttempts {
         "task {} lost its worker (loss {} {}); requeuing it",
         WireFormat.taskId(delivery.message()),
         delivery.countLost(),
-        isCountedByItsStore(delivery) ? "in all" : "of " + most);
+        isCountedByItsStore(delivery) ? "since its start or last wait" : "of " + most);
     if (delivery.countLost() == most - 1) {
       republisher.requeueAfter(pause, delivery);
     } else {
