@@ -124,6 +124,7 @@ public final class TaskMessages {
     }
     if (losses > 0) {
       more.put(WireFormat.LOST_ATTEMPTS, losses);
+      more.put(WireFormat.FORGIVEN_LOSSES, run.forgiven());
     }
     if (options.flow().order() != Flow.Order.NONE || !options.flow().limits().isEmpty()) {
       more.put(Ticket.CLAIM, Ticket.descendant(""));

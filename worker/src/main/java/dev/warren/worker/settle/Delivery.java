@@ -250,6 +250,9 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
       headers.put(WireFormat.LOST_ATTEMPTS, countLost() + more);
       headers.put(WireFormat.COUNTED_AT, System.currentTimeMillis());
     }
+    if (forgiven > 0) {
+      headers.put(WireFormat.FORGIVEN_LOSSES, forgiven);
+    }
     int uncounted = countExcused() + Math.max(0, -more);
     if (uncounted > 0) { // the ticket still has to rise
       headers.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + uncounted);
@@ -273,7 +276,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
 
   /**
    * Records that the task fails if it loses one more worker, as long as {@link #countCharged} is at
-   * least {@code minLosses}.
+   * least {@code minLosses}. With 0, that holds until the delivery is settled.
    */
   public void markLastAttempt(int minLosses) {
     lastAttempt = new LastAttempt(minLosses, done.copy());

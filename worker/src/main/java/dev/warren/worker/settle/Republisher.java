@@ -63,6 +63,11 @@ public final class Republisher {
     requeueAfter(PAUSE, delivery);
   }
 
+  /** As above, with these headers in the copy. */
+  public void requeueLater(Delivery delivery, Map<String, Object> headers) {
+    requeueAfter(PAUSE, delivery, headers);
+  }
+
   /** Requeues a task for any worker after a pause. */
   public void requeueAfter(Duration pause, Delivery delivery) {
     requeueAfter(pause, delivery, delivery.lossHeaders(0));

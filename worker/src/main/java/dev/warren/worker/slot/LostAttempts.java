@@ -37,13 +37,13 @@ import org.slf4j.LoggerFactory;
  *   <li>L6: a record ends no task if the broker closed its connection. Only its own worker knows
  *       that, and has {@link #PAUSE} to reconnect and declare a {@link Topology#closeMarker}.
  *   <li>L7: a new step resets the count of a durable task, so only its claim tells whether this is
- *       its last attempt. If it is, a copy says so, and takes its turn under L3.
+ *       its last attempt. If it is, a copy says so, and takes its turn under L3. In one process a
+ *       claim would count as a start, so the message has the store's count.
  * </ul>
  */
 public final class LostAttempts {
   private static final Logger log = LoggerFactory.getLogger(LostAttempts.class);
   private static final Duration PAUSE = Duration.ofSeconds(10);
-  private static final Duration RECORD_RETRY_DELAY = Duration.ofSeconds(2);
   private static final Duration REPLIES_TIMEOUT = Duration.ofSeconds(5);
 
   /** Ends a durable task that takes its workers down before it can even claim. */
@@ -90,14 +90,19 @@ public final class LostAttempts {
         && !isTooOften(delivery)
         && !dependsOnClaim(delivery)
         && !broker.isStepped()) {
-      delivery.markLastAttempt(isCountedByItsStore(delivery) ? most - 1 : 0);
+      if (!isCountedByItsStore(delivery)) {
+        delivery.markLastAttempt(0);
+      } else if (isRecordable(delivery)
+          || delivery.countLost() - delivery.history().forgivenLosses() >= most - 1) {
+        delivery.markLastAttempt(most - 1);
+      }
     }
   }
 
   private boolean dependsOnClaim(Delivery delivery) {
     return delivery.countLost() >= most - 1
         && isCountedByItsStore(delivery)
-        && needsRecord(delivery)
+        && isRecordable(delivery)
         && !delivery.history().isKnownLastAttempt();
   }
 
@@ -134,13 +139,12 @@ public final class LostAttempts {
       }
       if (!needsRecord(delivery) && delivery.isOpen()) {
         log.warn(
-            "task {} cannot be moved to a queue warren.running.*, so any redelivery counts as a lost worker",
+            "task {} runs outside a queue warren.running.*, so any redelivery counts as a lost worker; let the broker's user configure and read those queues",
             WireFormat.taskId(delivery.message()));
         return true;
       }
       int failures = delivery.history().recordFailures() + 1;
-      republisher.requeueAfter(
-          RECORD_RETRY_DELAY, delivery, Map.of(WireFormat.RECORD_FAILURES, failures));
+      republisher.requeueLater(delivery, Map.of(WireFormat.RECORD_FAILURES, failures));
     } catch (InterruptedException e) { // the worker stops
       republisher.requeue(delivery);
     }
@@ -170,12 +174,14 @@ public final class LostAttempts {
       republisher.requeue(delivery);
       return;
     }
+    boolean waits = delivery.countLost() == most - 1;
     log.info(
-        "task {} lost its worker (loss {} {}); requeuing it",
+        "task {} lost its worker (loss {} {}); requeuing it{}",
         WireFormat.taskId(delivery.message()),
         delivery.countLost(),
-        isCountedByItsStore(delivery) ? "since its start or last wait" : "of " + most);
-    if (delivery.countLost() == most - 1) {
+        isCountedByItsStore(delivery) ? "since its start or last wait" : "of " + most,
+        waits ? " in " + pause.toSeconds() + " s" : "");
+    if (waits) {
       republisher.requeueAfter(pause, delivery);
     } else {
       republisher.requeue(delivery);
@@ -196,7 +202,7 @@ public final class LostAttempts {
     String marker = Topology.closeMarker(recordedIn);
     if (!marker.equals(recordedIn)) { // the copy names the marker, and so waits only once
       log.info(
-          "task {} has lost {} workers; waiting {} s to learn whether the broker closed the last one's connection",
+          "task {} has lost {} workers; waiting up to {} s to learn whether the broker closed the last one's connection",
           id,
           delivery.countLost(),
           pause.toSeconds());

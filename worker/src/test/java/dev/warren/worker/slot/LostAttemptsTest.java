@@ -159,7 +159,7 @@ class LostAttemptsTest {
       assertThat(attempts.isTooOften(redelivered(headers))).isFalse();
       Delivery last = classified(TestDeliveries.delivery("q", true, null, 1, headers));
       assertThat(attempts.recordStart(last)).isFalse();
-      verify(republisher).requeueAfter(any(), eq(last), added.capture());
+      verify(republisher).requeueLater(eq(last), added.capture());
       headers.putAll(added.getValue());
     }
 
@@ -214,6 +214,34 @@ class LostAttemptsTest {
     assertThat(attempts.requeueIfNotReady(stuck)).isTrue();
     assertThat(recorded).containsExactly(advancing);
     verify(republisher).requeue(stuck, Map.of(WireFormat.LAST_ATTEMPT, 5));
+  }
+
+  @Test
+  void theClaimAlsoDecidesIfTheBrokerRefusesRecords() {
+    canRecord = false;
+    attempts.exempt(task -> true);
+    Map<String, Object> headers =
+        Map.of(WireFormat.LOST_ATTEMPTS, 5, WireFormat.RECORD_FAILURES, 3);
+    Delivery advancing = classified(TestDeliveries.delivery("q", true, null, 1, headers));
+    assertThat(advancing.isLastAttempt()).isFalse();
+
+    advancing.forgive(4);
+
+    assertThat(attempts.requeueIfNotReady(advancing)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, false", "4, true"})
+  void inOneProcessTheCopyAfterALostChildTellsWhetherItIsALastAttempt(
+      int forgiven, boolean isLast) {
+    when(broker.inProcess()).thenReturn(mock());
+    attempts.exempt(task -> true);
+    Delivery lost = due(5, 1);
+    lost.forgive(forgiven);
+
+    Delivery copy = classified(TestDeliveries.delivery("q", true, null, 2, lost.lossHeaders(1)));
+
+    assertThat(copy.isLastAttempt()).isEqualTo(isLast);
   }
 
   @Test
