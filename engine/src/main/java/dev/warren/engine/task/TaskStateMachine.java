@@ -88,17 +88,28 @@ public final class TaskStateMachine {
           part == null
               ? finished(task, update, TaskState.SUCCEEDED, now)
               : PartStateMachine.succeeded(task, part, update, now, mayRunAgain);
-      case REVOKED ->
-          isExpiryOfACopy(task, update)
-              ? task
-              : withoutUnrunAttempt(
-                  finished(
-                      PartStateMachine.withFinishedItems(task, update),
-                      update,
-                      revoked(update),
-                      now),
-                  update);
+      case REVOKED -> revokedOrExpired(task, update, now);
     };
+  }
+
+  private static StoredTask revokedOrExpired(StoredTask task, TaskUpdate update, Instant now) {
+    if (isExpiryOfACopy(task, update)) {
+      return task;
+    }
+    StepState steps = task.steps();
+    if (revoked(update) == TaskState.EXPIRED
+        && steps.isDurable()
+        && steps.run().owner() != null
+        && update.startedAt() == null) {
+      // Its first run has ended its expiry, which the redelivered message still had.
+      TaskBuilder draft = new TaskBuilder(task);
+      draft.state = TaskState.RETRYING;
+      draft.dueAt = now;
+      draft.steps = steps.next(null).with(steps.run().abandoned(task.state() == TaskState.STARTED));
+      return draft.done();
+    }
+    StoredTask withItems = PartStateMachine.withFinishedItems(task, update);
+    return withoutUnrunAttempt(finished(withItems, update, revoked(update), now), update);
   }
 
   /** Whether {@link #after} would ignore a worker's report that this attempt has failed. */

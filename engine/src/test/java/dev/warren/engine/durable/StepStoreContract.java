@@ -197,8 +197,23 @@ public abstract class StepStoreContract {
   }
 
   @Test
-  void aSecondCopyThatExpiresDoesNotEndTheRunOfTheFirst() {
+  void aDurableTaskThatHasBegunGetsANewMessageIfItsRedeliveryExpires() {
     claim(0, 0);
+    expire(new Ticket(0, 0));
+    assertThat(state(task)).isEqualTo(TaskState.STARTED);
+
+    expire(new Ticket(0, 1));
+
+    assertThat(tasks.find(task).orElseThrow().dueAt()).isEqualTo(NOW);
+    assertThat(claim(1, 1).verdict()).isEqualTo(Verdict.GO_ON);
+    assertThat(tasks.find(task).orElseThrow().attempts()).isEqualTo(2);
+  }
+
+  @Test
+  void aSecondCopyThatExpiresDoesNotEndTheRunOfTheFirst() {
+    StepRequest.RunClaim stepless =
+        new StepRequest.RunClaim(new Ticket(0, 0), 0, "t", "w", NOW, null, 1, null, null);
+    ask(new StepRequest(Verb.CLAIM, task, run(0, 0), stepless, List.of(), List.of(), null));
 
     expire(null); // in the outbox
     expire(new Ticket(0, 0));
