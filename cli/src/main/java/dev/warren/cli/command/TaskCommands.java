@@ -178,10 +178,13 @@ public final class TaskCommands {
                 .filter(name -> !names.contains(name))
                 .map(JsonNode::asString)
                 .toList();
-        note(
-            kept.size() <= repeated.size()
-                ? "a retry keeps these steps, and repeats all others: " + kept
-                : "a retry keeps %d steps, and repeats these: %s".formatted(kept.size(), repeated));
+        if (kept.isEmpty() || repeated.isEmpty()) {
+          note(kept.isEmpty() ? "a retry repeats all steps" : "a retry keeps all steps");
+        } else if (kept.size() <= repeated.size()) {
+          note("a retry keeps these steps, and repeats all others: " + kept);
+        } else {
+          note("a retry keeps %d steps, and repeats these: %s".formatted(kept.size(), repeated));
+        }
       }
       return ExitCode.DONE;
     }
