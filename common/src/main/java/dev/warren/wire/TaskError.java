@@ -20,6 +20,9 @@ public record TaskError(
   /** Celery's type for a task whose worker or child process was lost. */
   public static final String WORKER_LOST = "WorkerLostError";
 
+  /** The type for a run that the stop of its worker has interrupted. */
+  public static final String WORKER_SHUTDOWN = "WorkerShutdown";
+
   /** Celery's type for a task that has passed its hard time limit. */
   public static final String TIME_LIMIT_EXCEEDED = "TimeLimitExceeded";
 

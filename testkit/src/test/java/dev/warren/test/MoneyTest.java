@@ -441,9 +441,7 @@ class MoneyTest {
               c.now("begin");
               c.step("charge", () -> ledger.add("charge"));
               if (isFirstRun.getAndSet(false)) {
-                new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
-                assertThatThrownBy(() -> Thread.sleep(30_000))
-                    .isInstanceOf(InterruptedException.class);
+                awaitCancel(c);
                 throw new IllegalStateException("the worker is lost here");
               }
               c.undoWith("refund", REFUND.with());
@@ -455,6 +453,52 @@ class MoneyTest {
 
     assertThat(ledger).containsExactly("charge", "refund");
     assertThat(probe.tasks("state:revoked")).map(TaskStatus::id).containsExactly(id);
+  }
+
+  @Test
+  void aStepIsUndoneIfItsWorkerIsLostAfterItHasLearnedOfTheCancel() {
+    AtomicBoolean isFirstRun = new AtomicBoolean(true);
+    probe.loseWorker();
+    start(
+        c -> {
+          c.step(
+              "charge",
+              () -> {
+                awaitCancel(c);
+                ledger.add("charge");
+              });
+          if (isFirstRun.getAndSet(false)) {
+            throw new IllegalStateException("the worker is lost here");
+          }
+          c.undoWith("refund", REFUND.with());
+          c.step("ship", () -> ledger.add("ship"));
+        });
+
+    assertThat(ledger).containsExactly("charge", "refund");
+  }
+
+  @Test
+  void aStepIsUndoneIfTheCancelInterruptsTheCodeBeforeUndoWith() {
+    AtomicBoolean isFirstRun = new AtomicBoolean(true);
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("charge", () -> ledger.add("charge"));
+              if (isFirstRun.getAndSet(false)) {
+                awaitCancel(c);
+                throw new IllegalStateException(new InterruptedException());
+              }
+              c.undoWith("refund", REFUND.with());
+              c.step("ship", () -> ledger.add("ship"));
+            });
+
+    assertThat(ledger).containsExactly("charge", "refund");
+    assertThat(probe.tasks("state:revoked")).map(TaskStatus::id).containsExactly(id);
+  }
+
+  private void awaitCancel(TaskContext c) {
+    new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
+    assertThatThrownBy(() -> Thread.sleep(30_000)).isInstanceOf(InterruptedException.class);
   }
 
   @Test

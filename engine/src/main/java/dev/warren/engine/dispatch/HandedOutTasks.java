@@ -33,6 +33,10 @@ public final class HandedOutTasks {
   private static final TaskError ENDED =
       new TaskError(TaskError.WORKER_LOST, "the process that ran it has ended", null);
 
+  /** Tells a cancel that the task needs an undo replay. */
+  private static final TaskError STOPPED =
+      new TaskError(TaskError.WORKER_SHUTDOWN, "the process that ran it has stopped", null);
+
   private final Database database;
   private final OutboxClaims claims;
   private final AfterCommit after;
@@ -64,7 +68,8 @@ public final class HandedOutTasks {
         (to, task) -> {
           boolean hasBegun = task.state() == TaskState.STARTED;
           boolean isLost = hasBegun && wereLost;
-          TaskError error = isLost ? ENDED : task.error();
+          TaskError error =
+              isLost ? ENDED : hasBegun && task.steps().isDurable() ? STOPPED : task.error();
           to.text(
               (isLost ? TaskState.RETRYING : hasBegun ? TaskState.QUEUED : task.state()).name());
           to.count(task.steps().current() + 1).text(task.steps().run().abandoned(isLost).text());

@@ -34,6 +34,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
@@ -51,6 +53,8 @@ import tools.jackson.databind.node.ArrayNode;
  * </ol>
  */
 public final class StepEnds {
+  private static final Logger log = LoggerFactory.getLogger(StepEnds.class);
+
   /** After every step of the task's own. */
   private static final int NUMBER_OF_UNDO = 1_000_000;
 
@@ -286,6 +290,11 @@ public final class StepEnds {
 
   private void undo(StoredTask task) {
     List<StepRecord> outline = tables.outline(task.id());
+    String warning = UndoPlan.missingUndoWarning(task, outline);
+    if (warning != null) {
+      log.warn("Durable task {}: {}", task.id(), warning);
+      tables.noted(task.with(task.steps().durable().warned(List.of(warning))));
+    }
     List<UUID> running =
         outline.stream()
             .filter(step -> step.endedAt() == null)

@@ -18,6 +18,7 @@ import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.wire.TaskError;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,8 +85,14 @@ public final class CancelStatements {
     return all;
   }
 
-  private boolean needsReplay(StoredTask task) {
-    return task.steps().run().losses() > 0 && !reads.withCodeSteps(List.of(task.id())).isEmpty();
+  private boolean needsReplay(Locked row) {
+    StoredTask task = row.task();
+    TaskError error = task.error();
+    boolean wasInterrupted =
+        row.cancelRequested()
+            || task.steps().run().losses() > 0
+            || (error != null && error.type().equals(TaskError.WORKER_SHUTDOWN));
+    return wasInterrupted && !reads.withCodeSteps(List.of(task.id())).isEmpty();
   }
 
   private Cancelled cancelled(Locked row, Instant now) {
@@ -93,7 +100,7 @@ public final class CancelStatements {
     if (task.state().isFinished()) {
       return new Cancelled(task, false, false);
     }
-    if (task.state() == TaskState.STARTED || needsReplay(task)) {
+    if (task.state() == TaskState.STARTED || needsReplay(row)) {
       return new Cancelled(task, false, true);
     }
     TaskBuilder draft = new TaskBuilder(task);

@@ -31,6 +31,7 @@ import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Subtask;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Durable tasks on a real broker, with one slot: whatever waits holds none. */
@@ -76,6 +78,7 @@ abstract class DurableContract {
                 ProducerProcess.on(uri)
                     .queue("tasks", 1000)
                     .set("warren.queues.idle.max-length", 100)
+                    .set("warren.queues.isolated.max-length", 100)
                     .set("warren.queues.moved.max-length", 1000)
                     .set("warren.limits.one.concurrent", 1)
                     .set("warren.producer.context-labels", "tenant"))
@@ -526,6 +529,30 @@ abstract class DurableContract {
 
     assertThat(result(tasks.retry(id))).isEqualTo("done");
     assertThat(journal).containsExactly("charge", "release", "refund", "charge");
+  }
+
+  @Test
+  void aStepIsUndoneIfTheCancelKillsItsProcessBeforeUndoWith(@TempDir Path folder) {
+    Path file = folder.resolve("journal");
+    try (WorkerProcess withChildren =
+        WorkerProcess.on(uri)
+            .queue("isolated", 100)
+            .concurrency(1)
+            .running(DurableWorker.class)
+            .start()) {
+      withChildren.awaitReady();
+      TaskId<Object> id = tasks.enqueue(Saga.PAY.with(file.toString()).onQueue("isolated"));
+      Deadline.awaitAsserted(
+          "the pause", Deadline.APP_START, () -> assertThat(file).hasContent("charge\npause"));
+
+      tasks.cancel(id);
+
+      Deadline.awaitAsserted(
+          "the undo",
+          Deadline.APP_START,
+          () -> assertThat(file).hasContent("charge\npause\nrefund"));
+      awaitState(id, "REVOKED");
+    }
   }
 
   @Test

@@ -33,6 +33,7 @@ class Saga {
   static final String TALK = "saga.talk";
   static final TaskStream<String> SAID = TaskStream.of("said", String.class);
   static final int CHUNKS = 6_000;
+  static final TaskRef<Object> PAY = TaskRef.of("saga.pay", Object.class);
   static final String LARGE = "saga.large";
 
   /** Every fifth task fails at its end. */
@@ -104,6 +105,19 @@ class Saga {
       }
     }
     return c.attempt();
+  }
+
+  /** Its first run stays between a step and its undo call. */
+  @Durable("saga.pay")
+  @Task(isolation = Isolation.PROCESS)
+  public void pay(String journal, TaskContext c) throws Exception {
+    c.step("charge", () -> write(journal, "charge"));
+    if (!Files.readString(Path.of(journal)).contains("pause")) {
+      write(journal, "pause");
+      Thread.sleep(Long.MAX_VALUE);
+    }
+    c.undoWith("refund", NOTE.with(journal, "refund"));
+    c.step("ship", () -> write(journal, "ship"));
   }
 
   /** Resumes with steps that no one message of a small broker holds. */

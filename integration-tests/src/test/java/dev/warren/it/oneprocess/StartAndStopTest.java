@@ -9,6 +9,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.task.StepState.Run;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.LogLines;
@@ -78,10 +79,7 @@ class StartAndStopTest {
           Stream.of("plain", "once", "step")
               .map(name -> first.tasks().enqueue(TaskRef.of(name, String.class).with()))
               .toList();
-      Deadline.await(
-          "all run",
-          Deadline.TASK,
-          () -> first.beans.getBean(Obedient.class).begun.getCount() == 0);
+      awaitAllRunning(first);
     }
 
     try (Instance second = new Instance(database).start(Obedient.class)) {
@@ -98,6 +96,31 @@ class StartAndStopTest {
           .filteredOn("WorkerShutdown"::equals)
           .hasSize(3);
     }
+  }
+
+  @Test
+  void aDurableTaskWithANewStepDoesNotWaitForTheLastAttemptOfAnother() {
+    String url = TestPostgres.shared().newDatabase();
+    try (Instance first = new Instance(url).set("endless", true).start(Obedient.class)) {
+      Stream.of("plain", "once", "step")
+          .forEach(name -> first.tasks().enqueue(TaskRef.of(name, String.class).with()));
+      awaitAllRunning(first);
+    }
+
+    try (Instance second = new Instance(url).set("endless", true)) {
+      String update = "update store.task set run_state = ? where task = ?";
+      second.jdbc.update(update, new Run(-1, null, 2, 0, null, null).text(), "plain");
+      second.jdbc.update(update, new Run(-1, null, 2, 2, null, null).text(), "step");
+
+      awaitAllRunning(second.start(Obedient.class));
+    }
+  }
+
+  private static void awaitAllRunning(Instance instance) {
+    Deadline.await(
+        "all run",
+        Deadline.TASK,
+        () -> instance.beans.getBean(Obedient.class).begun.getCount() == 0);
   }
 
   /** Its step commits, and is not recorded before the application stops. */
@@ -144,8 +167,11 @@ class StartAndStopTest {
           () -> first.beans.getBean(Payment.class).committed.getCount() == 0);
     }
 
+    try (Instance withoutWorker = new Instance(url).set("warren.worker.enabled", false).start()) {
+      withoutWorker.tasks().cancel(id);
+    }
+
     try (Instance second = new Instance(url)) {
-      second.jdbc.update("update store.task set cancel_requested = true");
       Payment payment = second.start(Payment.class).beans.getBean(Payment.class);
 
       assertThat(payment.refunded).succeedsWithin(Deadline.TASK).isEqualTo("charge-7");

@@ -158,7 +158,7 @@ public record Outcome(
     EXPIRED,
     /** Did not run, or was interrupted: the task was revoked. */
     REVOKED,
-    /** Was interrupted because the worker shuts down; must run again on another worker. */
+    /** Was interrupted, and must run again: the worker shuts down, or an undo replay follows. */
     ABANDONED,
     /** Ran and threw; runs again after a wait. */
     RETRY,
@@ -365,10 +365,18 @@ public record Outcome(
     return new Outcome(Kind.REVOKED, partial, new TaskError(TaskError.REVOKED, "terminated", null));
   }
 
+  /** A cancel has ended the run of a durable task, which may not have reached an undoWith. */
+  public static Outcome beforeUndoReplay() {
+    TaskError why = new TaskError(TaskError.REVOKED, "cancelled; an undo replay follows", null);
+    return new Outcome(Kind.ABANDONED, null, why);
+  }
+
   /** The worker shuts down. */
   public static Outcome abandoned() {
     return new Outcome(
-        Kind.ABANDONED, null, new TaskError("WorkerShutdown", "the worker shut down", null));
+        Kind.ABANDONED,
+        null,
+        new TaskError(TaskError.WORKER_SHUTDOWN, "the worker shut down", null));
   }
 
   /** Truncates a text, and replaces lone surrogates, which JSON cannot carry. */

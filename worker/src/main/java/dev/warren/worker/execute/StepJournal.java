@@ -133,6 +133,7 @@ final class StepJournal {
   private boolean hasAdvanced;
   private boolean isCancelled;
   private boolean isUndoReplay; // J6
+  private @Nullable String lastBegun; // null once the run unwinds
   private boolean isUnwinding;
   private boolean isReleased;
   private @Nullable CallSite waitedAt;
@@ -232,6 +233,12 @@ final class StepJournal {
     }
   }
 
+  /** Whether the code is between a step and its next call, which may be an undoWith. */
+  synchronized boolean isRightAfterStep() {
+    StepRecord last = lastBegun == null ? null : history.get(lastBegun);
+    return last != null && last.kind() == Kind.STEP && last.error() == null;
+  }
+
   /** Throws if the run may begin nothing new (J6). */
   synchronized void requireNoUndoReplay() {
     if (isUndoReplay) {
@@ -247,6 +254,7 @@ final class StepJournal {
   }
 
   private Unwinding unwind() {
+    lastBegun = null;
     isUnwinding = true;
     return new Unwinding();
   }
@@ -377,6 +385,7 @@ final class StepJournal {
           "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
               .formatted(given, given));
     }
+    lastBegun = name;
     StepRecord step = history.get(name);
     if (step != null && step.kind() != Kind.ATTEMPT) {
       if (step.kind() != kind) {

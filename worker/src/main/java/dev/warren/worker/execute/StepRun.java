@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.RetryBudget;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
@@ -43,6 +44,8 @@ public final class StepRun implements StepLine {
   private volatile int batchEnd;
   private volatile boolean isCancelled;
   private volatile boolean hasAdvanced;
+  private volatile boolean isDurable;
+  private volatile boolean hasSentSteps;
   private @Nullable Supplier<RunClaim> lateClaim; // guarded by this; null once it is sent
 
   /**
@@ -66,6 +69,7 @@ public final class StepRun implements StepLine {
 
   /** Asks for the task. Returns null if the run may begin, and otherwise its outcome. */
   public @Nullable Outcome claim(RunClaim claim) {
+    isDurable = claim.attempt() == null;
     claimed = send(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null));
     return claimed.verdict() == Verdict.GO_ON || isUndoReplay() ? null : ended(Outcome.revoked());
   }
@@ -76,6 +80,11 @@ public final class StepRun implements StepLine {
    */
   public boolean isUndoReplay() {
     return claimed.verdict() == Verdict.CANCELLED && !claimed.steps().isEmpty();
+  }
+
+  /** Returns whether an undo replay must follow if this run of a cancelled task is cut off. */
+  public boolean needsUndoReplay() {
+    return isDurable && (hasSentSteps || !claimed.steps().isEmpty());
   }
 
   /** Lets the run begin without a claim. Returns this. */
@@ -122,6 +131,9 @@ public final class StepRun implements StepLine {
     if (request.verb()
         == Verb.COMMIT) { // the page after the last name is empty, and has the verdict
       return send(new StepRequest(Verb.PAGE, task, run, null, List.of("\uffff"), List.of(), null));
+    }
+    if (request.verb() == Verb.RECORD) {
+      hasSentSteps = true;
     }
     StepAnswer answer =
         send(
@@ -188,18 +200,28 @@ public final class StepRun implements StepLine {
     return wire;
   }
 
+  /** After any other replay, the store warns that an undo call may be missing. */
+  private static boolean hasReachedItsEnd(Outcome replay) {
+    TaskError error = replay.error();
+    return error == null
+        || (!replay.isHeld() && error.type().equals(StepJournal.Unwinding.class.getSimpleName()));
+  }
+
   /** Ends this run, and returns the outcome that counts. */
   public Outcome ended(Outcome ofTheCode) {
     StepAnswer end = last.getAndSet(StepAnswer.of(Verdict.RELEASED));
     if (end == null && isUndoReplay()) {
       return switch (ofTheCode.kind()) {
         case LOST, ABANDONED, NOT_STARTED -> ofTheCode;
-        default -> Outcome.revoked();
+        default -> hasReachedItsEnd(ofTheCode) ? Outcome.terminated() : Outcome.revoked();
       };
     }
     if (end == null) {
+      boolean isCutOff =
+          ofTheCode.kind() == Outcome.Kind.LOST || ofTheCode.kind() == Outcome.Kind.ABANDONED;
       boolean isStopped =
           isCancelled
+              && !(isCutOff && needsUndoReplay())
               && ofTheCode.kind() != Outcome.Kind.SUCCEEDED
               && ofTheCode.kind() != Outcome.Kind.REVOKED;
       return isStopped ? Outcome.terminated(items.isEmpty() ? null : finishedItems()) : ofTheCode;

@@ -201,6 +201,12 @@ public final class ThreadExecutor implements TaskExecutor {
     StepJournal steps = context.journal();
     try {
       Outcome ended = ended(task, thrown, null, limits, revoked);
+      if (ended.kind() == Outcome.Kind.REVOKED
+          && !context.hasSeenCancel()
+          && steps != null
+          && steps.isRightAfterStep()) {
+        return Outcome.beforeUndoReplay();
+      }
       Outcome decided = steps != null && isOwnFailure(ended) ? steps.outcome(ended) : null;
       TaskMessage counted = steps != null && steps.hasAdvanced() ? RetryBudget.renewed(task) : task;
       return decided != null ? decided : snoozedOrRetried(ended, thrown, counted);

@@ -11,6 +11,8 @@ import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.execute.StepRun;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadStack;
@@ -227,6 +229,9 @@ public final class ProcessExecutor implements TaskExecutor {
     child.kill(why);
     child.awaitOver(REAP);
     child.doneAlready(attempt); // reads the items that have finished meanwhile
+    if (wasRevoked && StepLine.current() instanceof StepRun steps && steps.needsUndoReplay()) {
+      return Outcome.beforeUndoReplay();
+    }
     return wasRevoked ? Outcome.terminated() : Outcome.abandoned();
   }
 

@@ -185,6 +185,10 @@ public final class DurableRuns implements AutoCloseable {
   /** The message as it runs: only the store knows how often a durable task has waited. */
   TaskMessage counted(TaskMessage task, StepRun run) {
     if (run.isUndoReplay()) {
+      log.info(
+          "task {} is cancelled; replaying it to record its undo calls, with a time limit of {} s",
+          task.id(),
+          REPLAY_TIMEOUT.toSeconds());
       return run.counted(task).limitedTo(REPLAY_TIMEOUT);
     }
     return registry.isDurable(task.task()) ? run.counted(task) : task;

@@ -1,0 +1,115 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.engine.api.QueriesApi;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ObjIntConsumer;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How a durable task ends if its run has not reached the code after a step. */
+class InterruptedDurableRunTest {
+  private static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
+
+  private final AtomicInteger charges = new AtomicInteger();
+  private final AtomicInteger runs = new AtomicInteger();
+  private volatile ObjIntConsumer<TaskContext> afterCharge = (c, run) -> {};
+  @AutoClose private final WarrenProbe probe = WarrenProbe.of(new Orders());
+  private final StoredTasks tasks = probe.warren().stored();
+
+  final class Orders {
+    @Durable("order")
+    public void order(TaskContext c) {
+      c.step("charge", Integer.class, charges::incrementAndGet);
+      afterCharge.accept(c, runs.incrementAndGet());
+    }
+  }
+
+  private TaskId<Object> start(int losses, ObjIntConsumer<TaskContext> code) {
+    afterCharge = code;
+    for (int i = 0; i < losses; i++) {
+      probe.loseWorker();
+    }
+    TaskId<Object> id = tasks.enqueue(ORDER.with());
+    probe.advance(Duration.ofMinutes(1));
+    return id;
+  }
+
+  private StoredTask stored(TaskId<?> id) {
+    UUID uuid = UUID.fromString(id.toString());
+    return probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
+  }
+
+  private void assertEnded(TaskId<?> id, boolean warns) {
+    probe.drain();
+    assertThat(stored(id).state().isFinished()).isTrue();
+    List<String> warnings = stored(id).steps().durable().warnings();
+    assertThat(warnings).hasSize(warns ? 1 : 0).allMatch(text -> text.contains("'charge'"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cancel, true", "fail, true", "fail without undo, false"})
+  void aTaskThatWasHeldAfterAStepWarnsThatItsUndoMayBeMissing(String end, boolean warns) {
+    TaskId<Object> id = start(3, (c, run) -> {});
+    assertThat(stored(id).isHeld()).isTrue();
+
+    if (end.equals("cancel")) {
+      tasks.cancel(id);
+    } else {
+      tasks.fail(id, end.equals("fail"));
+    }
+
+    assertEnded(id, warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false, false", "1, true, true", "3, false, true"})
+  void aCancelledTaskWarnsUnlessAReplayHasReachedItsNextStep(
+      int losses, boolean replayThrows, boolean warns) {
+    TaskId<Object> id =
+        start(
+            losses,
+            (c, run) -> {
+              if (run == 1) {
+                new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
+                assertThatThrownBy(() -> Thread.sleep(30_000))
+                    .isInstanceOf(InterruptedException.class);
+              }
+              if (run <= losses || replayThrows) {
+                throw new IllegalStateException("the run ends here");
+              }
+              c.step("ship", () -> {});
+            });
+
+    assertEnded(id, warns);
+  }
+
+  @Test
+  void aTaskThatFailsOnPurposeOrIsCancelledInAWaitHasNoWarning() {
+    TaskId<Object> failed =
+        start(
+            0,
+            (c, run) -> {
+              throw new DoNotRetry("sold out");
+            });
+    TaskId<Object> waiting = start(0, (c, run) -> c.sleep("delivery", Duration.ofDays(1)));
+    tasks.cancel(waiting);
+
+    assertEnded(failed, false);
+    assertEnded(waiting, false);
+  }
+}
