@@ -96,6 +96,8 @@ class InterruptedDurableRunTest {
             });
 
     assertEnded(id, warns);
+    assertThat(stored(id).error().message().endsWith("failed with IllegalStateException"))
+        .isEqualTo(replayThrows);
   }
 
   @Test

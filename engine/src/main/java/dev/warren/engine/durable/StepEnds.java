@@ -288,12 +288,26 @@ public final class StepEnds {
     return parent == null ? null : tables.findOne(parent.task());
   }
 
+  /** Also warns the ancestors, because whoever cancels or retries one of them looks there. */
+  private void warn(StoredTask task, String warning) {
+    log.warn("Durable task {}: {}", task.id(), warning);
+    String hint =
+        "its descendant %s may lack an undo call; read that task's warning before a retry"
+            .formatted(task.id());
+    List<Locked> next = tables.lock(List.of(task.id()));
+    for (String text = warning; !next.isEmpty(); text = hint) {
+      StoredTask one = next.get(0).task();
+      tables.noted(one.with(one.steps().durable().warned(List.of(text))));
+      ParentStep parent = one.steps().parent();
+      next = parent == null ? List.of() : tables.lock(List.of(parent.task()));
+    }
+  }
+
   private void undo(StoredTask task) {
     List<StepRecord> outline = tables.outline(task.id());
     String warning = UndoPlan.missingUndoWarning(task, outline);
     if (warning != null) {
-      log.warn("Durable task {}: {}", task.id(), warning);
-      tables.noted(task.with(task.steps().durable().warned(List.of(warning))));
+      warn(task, warning);
     }
     List<UUID> running =
         outline.stream()

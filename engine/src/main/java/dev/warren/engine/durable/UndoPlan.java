@@ -107,7 +107,7 @@ record UndoPlan(StepTables tables) {
     boolean mayHaveEffect =
         error == null ? last.kind() == Kind.STEP : error.type().equals(FailedStep.COMMITTING);
     return mayHaveEffect
-        ? "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run; undo the step yourself"
+        ? "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run; undo the step yourself, unless you go on with a retry that keeps it"
             .formatted(last.name())
         : null;
   }

@@ -19,6 +19,7 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,9 @@ import java.util.UUID;
 public final class CancelStatements {
 
   private static final int BATCH = 500;
+
+  /** After this wait for a worker, a second cancel ends a task without its undo replay. */
+  private static final Duration REPLAY_WAIT = Duration.ofMinutes(5);
 
   private final Database database;
   private final TaskReads reads;
@@ -85,14 +89,26 @@ public final class CancelStatements {
     return all;
   }
 
-  private boolean needsReplay(Locked row) {
+  private boolean needsReplay(Locked row, Instant now) {
     StoredTask task = row.task();
     TaskError error = task.error();
     boolean wasInterrupted =
         row.cancelRequested()
             || task.steps().run().losses() > 0
             || (error != null && error.type().equals(TaskError.WORKER_SHUTDOWN));
-    return wasInterrupted && !reads.withCodeSteps(List.of(task.id())).isEmpty();
+    return wasInterrupted
+        && !reads.withCodeSteps(List.of(task.id())).isEmpty()
+        && !(row.cancelRequested() && isSilentSince(task, now.minus(REPLAY_WAIT)));
+  }
+
+  private boolean isSilentSince(StoredTask task, Instant since) {
+    return database
+        .sql("select id from task where id = :id and coalesce(heard_at, started_at) < :since")
+        .param("id", task.id())
+        .param("since", SqlValues.time(since))
+        .query(UUID.class)
+        .optional()
+        .isPresent();
   }
 
   private Cancelled cancelled(Locked row, Instant now) {
@@ -100,7 +116,7 @@ public final class CancelStatements {
     if (task.state().isFinished()) {
       return new Cancelled(task, false, false);
     }
-    if (task.state() == TaskState.STARTED || needsReplay(row)) {
+    if (task.state() == TaskState.STARTED || needsReplay(row, now)) {
       return new Cancelled(task, false, true);
     }
     TaskBuilder draft = new TaskBuilder(task);

@@ -224,6 +224,29 @@ public abstract class StepStoreContract {
   }
 
   @Test
+  void aSecondCancelEndsATaskWhoseUndoReplayFindsNoWorkerAndWarnsItsParent() {
+    UUID child = awaitTwoChildren(task).get(0);
+    claim(child, run(0, 0), 0, 0);
+    record(child, run(0, 0), step("charge", 1, Kind.STEP, "1"));
+    TaskError stop = new TaskError(TaskError.WORKER_SHUTDOWN, "", null);
+    TaskUpdate.Extras extras = success(child, new Ticket(0, 0)).extras();
+    tasks.apply(
+        List.of(new TaskUpdate(child, 0, TaskStatus.RETRY, null, stop, "w", 1, NOW, NOW, extras)),
+        NOW);
+
+    tasks.cancel(task, NOW);
+    tasks.cancel(child, LATER);
+    assertThat(state(child)).isEqualTo(TaskState.RETRYING);
+    tasks.cancel(child, NOW.plusSeconds(301));
+
+    assertThat(state(child)).isEqualTo(TaskState.REVOKED);
+    assertThat(tasks.find(task).orElseThrow().steps().durable().warnings())
+        .singleElement()
+        .asString()
+        .contains(child.toString());
+  }
+
+  @Test
   void aClaimedCallThatExpiresInItsBatchEnds() {
     claim(0, 0);
 

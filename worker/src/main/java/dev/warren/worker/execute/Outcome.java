@@ -371,6 +371,12 @@ public record Outcome(
     return new Outcome(Kind.ABANDONED, null, why);
   }
 
+  /** A cancelled task ends although its undo replay has not reached the next step. */
+  public static Outcome undoReplayFailed(String errorType) {
+    String message = "cancelled; its undo replay failed with " + errorType;
+    return new Outcome(Kind.REVOKED, null, new TaskError(TaskError.REVOKED, message, null));
+  }
+
   /** The worker shuts down. */
   public static Outcome abandoned() {
     return new Outcome(

@@ -200,11 +200,12 @@ public final class StepRun implements StepLine {
     return wire;
   }
 
-  /** After any other replay, the store warns that an undo call may be missing. */
-  private static boolean hasReachedItsEnd(Outcome replay) {
+  /** Unless it is "terminated", the store warns that an undo call may be missing. */
+  private static Outcome afterUndoReplay(Outcome replay) {
     TaskError error = replay.error();
-    return error == null
-        || (!replay.isHeld() && error.type().equals(StepJournal.Unwinding.class.getSimpleName()));
+    return error == null || error.type().equals(StepJournal.Unwinding.class.getSimpleName())
+        ? Outcome.terminated()
+        : Outcome.undoReplayFailed(error.type());
   }
 
   /** Ends this run, and returns the outcome that counts. */
@@ -213,7 +214,7 @@ public final class StepRun implements StepLine {
     if (end == null && isUndoReplay()) {
       return switch (ofTheCode.kind()) {
         case LOST, ABANDONED, NOT_STARTED -> ofTheCode;
-        default -> hasReachedItsEnd(ofTheCode) ? Outcome.terminated() : Outcome.revoked();
+        default -> afterUndoReplay(ofTheCode);
       };
     }
     if (end == null) {

@@ -5,6 +5,7 @@ import dev.warren.client.stored.StepClient;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.ItemPlace;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -257,7 +258,7 @@ public final class DurableRuns implements AutoCloseable {
     }
     if (delivery.countCharged() >= properties.maxLostAttempts()) {
       if (run.isUndoReplay()) {
-        settlement.settle(delivery, task, Outcome.revoked(), null);
+        settlement.settle(delivery, task, Outcome.undoReplayFailed(TaskError.WORKER_LOST), null);
       } else {
         settlement.workerLost(delivery, counted(task, run));
       }
