@@ -46,6 +46,16 @@ final class EarlierRetry {
         .findFirst();
   }
 
+  /** Returns the warnings that an undo call of the task or of a descendant may be missing. */
+  static Optional<String> undoWarnings(Api api, String task) {
+    return api.getOrMissing(task + "/steps?values=false")
+        .path("warnings")
+        .valueStream()
+        .map(warning -> "Warning: " + warning.asString("") + ".")
+        .filter(warning -> warning.contains("undo"))
+        .reduce((first, second) -> first + " " + second);
+  }
+
   /** Warns if the task's parent has failed, because that does not go on by itself. */
   static Optional<String> withParent(Api api, String task) {
     JsonNode found = api.getOrMissing(task); // the retry itself says what is wrong, if anything is

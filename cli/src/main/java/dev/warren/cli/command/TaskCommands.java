@@ -285,6 +285,7 @@ public final class TaskCommands {
           this,
           task -> {
             EarlierRetry.withParent(api(), task)
+                .or(() -> EarlierRetry.undoWarnings(api(), task))
                 .filter(advice -> EarlierRetry.of(api(), task).isEmpty())
                 .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it all the same?"));
             return retry(task + "/retry", body);

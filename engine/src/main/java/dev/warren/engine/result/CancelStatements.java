@@ -34,6 +34,11 @@ public final class CancelStatements {
   /** After this wait for a worker, a second cancel ends a task without its undo replay. */
   private static final Duration REPLAY_WAIT = Duration.ofMinutes(5);
 
+  private static final TaskError AWAITS_REPLAY =
+      new TaskError(TaskError.REVOKED, "cancelled; its undo replay waits for a worker", null);
+  private static final TaskError WITHOUT_REPLAY =
+      new TaskError(TaskError.REVOKED, "cancelled without its undo replay", null);
+
   private final Database database;
   private final TaskReads reads;
 
@@ -77,9 +82,13 @@ public final class CancelStatements {
     database.batch(
         TaskRows.UPDATE, ended, (to, task) -> TaskRows.bindUpdate(to, task, null, null, null));
     database.batch(
-        "update task set cancel_requested = true where id = ?",
+        "update task set cancel_requested = true, error_type = ?, error_message = ? where id = ?",
         all.stream().filter(Cancelled::requested).toList(),
-        (to, requested) -> to.id(requested.task().id()));
+        (to, requested) -> {
+          TaskError error = requested.task().error();
+          to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
+          to.id(requested.task().id());
+        });
     TurnRequests.add(database, after, Kind.REVIEW, ended);
     after.count(ended.stream().map(task -> CountedTask.of(task, TaskOutcome.REVOKED)).toList());
     after.changed(ended);
@@ -116,15 +125,19 @@ public final class CancelStatements {
     if (task.state().isFinished()) {
       return new Cancelled(task, false, false);
     }
-    if (task.state() == TaskState.STARTED || needsReplay(row, now)) {
+    if (task.state() == TaskState.STARTED) {
       return new Cancelled(task, false, true);
     }
     TaskBuilder draft = new TaskBuilder(task);
+    if (needsReplay(row, now)) {
+      draft.error = AWAITS_REPLAY;
+      return new Cancelled(draft.done(), false, true);
+    }
     draft.state = TaskState.REVOKED;
     draft.finishedAt = now;
     draft.dueAt = null;
     draft.progress = null;
-    draft.error = TaskStateMachine.CANCELLED;
+    draft.error = AWAITS_REPLAY.equals(task.error()) ? WITHOUT_REPLAY : TaskStateMachine.CANCELLED;
     return new Cancelled(draft.done(), true, false);
   }
 }

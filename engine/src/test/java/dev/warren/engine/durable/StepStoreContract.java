@@ -237,8 +237,10 @@ public abstract class StepStoreContract {
     tasks.cancel(task, NOW);
     tasks.cancel(child, LATER);
     assertThat(state(child)).isEqualTo(TaskState.RETRYING);
+    assertThat(tasks.find(child).orElseThrow().error().message()).contains("waits for a worker");
     tasks.cancel(child, NOW.plusSeconds(301));
 
+    assertThat(tasks.find(child).orElseThrow().error().message()).contains("without its undo");
     assertThat(state(child)).isEqualTo(TaskState.REVOKED);
     assertThat(tasks.find(task).orElseThrow().steps().durable().warnings())
         .singleElement()

@@ -18,6 +18,7 @@ import dev.warren.TaskRef;
 import dev.warren.TaskValue;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.Workflows;
+import dev.warren.cli.Main;
 import dev.warren.it.durable.DurableWork.Code;
 import dev.warren.it.durable.DurableWork.Declined;
 import dev.warren.it.kit.Deadline;
@@ -36,6 +37,8 @@ import dev.warren.worker.TaskContext;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.plain.Worker;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -241,6 +244,29 @@ abstract class LongTasksContract extends DurableContract {
     note("mended");
     assertThat(result(tasks.retry(kept))).isEqualTo("done");
     assertThat(journal).containsExactly("charge", "charge", "refund", "charge", "refund", "mended");
+  }
+
+  @Test
+  void theRetryCommandWarnsOfAStepThatMayLackItsUndo() {
+    DurableWork.Code code =
+        c -> {
+          c.step("charge", () -> {});
+          return journal.contains("mended") ? "done" : Integer.parseInt("x");
+        };
+    TaskId<Object> id = awaitWaiting(tasks.enqueue(strict(code)), "repair");
+    tasks.cancel(id);
+    awaitState(id, "REVOKED");
+    note("mended");
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+
+    Main.commandLine()
+        .setOut(new PrintWriter(out, true))
+        .setErr(new PrintWriter(err, true))
+        .execute("task", "retry", id.toString(), "-o", "id", "--url=" + producer.address());
+
+    awaitState(TaskId.of(out.toString().strip()), "SUCCEEDED");
+    assertThat(err.toString()).contains("after step 'charge'");
   }
 
   @Test
