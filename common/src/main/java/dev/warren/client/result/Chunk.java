@@ -1,10 +1,10 @@
 package dev.warren.client.result;
 
 import dev.warren.WarrenException;
+import dev.warren.wire.codec.Causes;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,10 +45,7 @@ public record Chunk<R>(
 
   /** Returns the failure that {@link #values} ended with. */
   public static WarrenException failure(Throwable thrown) {
-    Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
+    Throwable cause = Causes.unwrap(thrown);
     return cause instanceof WarrenException known
         ? known
         : new WarrenException("a chunk failed", cause);

@@ -6,6 +6,7 @@ import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.QueueFullException;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.codec.Causes;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +86,8 @@ public final class PublishRetries {
    */
   public @Nullable Throwable after(@Nullable PublishOutcome outcome, @Nullable Throwable failure) {
     if (outcome == null) {
-      return failure instanceof BrokerUnavailableException ? unlessInTime(failure) : failure;
+      Throwable cause = failure == null ? null : Causes.unwrap(failure);
+      return cause instanceof BrokerUnavailableException ? unlessInTime(cause) : cause;
     }
     return switch (outcome) {
       case ACCEPTED -> throw new IllegalArgumentException("nothing follows an accepted message");

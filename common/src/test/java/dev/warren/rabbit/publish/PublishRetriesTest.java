@@ -2,9 +2,11 @@ package dev.warren.rabbit.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.rabbit.connection.Backoff;
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,13 @@ class PublishRetriesTest {
     assertThat(last(answers, retries(waitsForRoom, declares, TIMEOUT), Duration.ZERO))
         .isEqualTo(inTime);
     assertThat(last(answers, retries(waitsForRoom, declares, TIMEOUT), TIMEOUT)).isEqualTo(late);
+  }
+
+  @Test
+  void anOutageIsAlsoRetriedIfADependentFutureHasWrappedIt() {
+    Throwable wrapped = new CompletionException(new BrokerUnavailableException("closed", null));
+
+    assertThat(retries(true, true, TIMEOUT).after(null, wrapped)).isNull();
   }
 
   @ParameterizedTest

@@ -1,6 +1,6 @@
 package dev.warren.engine.db;
 
-import java.util.concurrent.CompletionException;
+import dev.warren.wire.codec.Causes;
 import org.jspecify.annotations.Nullable;
 
 /** Unwraps the exception that a future failed with. */
@@ -10,8 +10,6 @@ public final class Failures {
 
   /** The failure itself, or what is wrapped in it; null if there is none. */
   public static @Nullable Throwable cause(@Nullable Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
+    return failure == null ? null : Causes.unwrap(failure);
   }
 }

@@ -6,6 +6,7 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ReplyCoalescer;
+import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
@@ -128,7 +129,7 @@ final class ReplySending {
     if (outcome == PublishOutcome.ACCEPTED) {
       parts.unavailable().available(reply.queue());
       finished.complete(null);
-    } else if (failure != null && !(failure instanceof BrokerUnavailableException)) {
+    } else if (failure != null && !(Causes.unwrap(failure) instanceof BrokerUnavailableException)) {
       finished.completeExceptionally(failure); // a retry cannot help
     } else if (outcome == PublishOutcome.UNROUTABLE) {
       check(this::again);
@@ -211,7 +212,7 @@ final class ReplySending {
     if (outcome == PublishOutcome.ACCEPTED) {
       parts.deferred().remember(reply.taskId());
       finished.complete(null);
-    } else if (failure != null && !(failure instanceof BrokerUnavailableException)) {
+    } else if (failure != null && !(Causes.unwrap(failure) instanceof BrokerUnavailableException)) {
       finished.completeExceptionally(failure);
     } else {
       rejected = failure == null ? begun(rejected, LONGEST_REFUSED) : null;

@@ -7,6 +7,7 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.codec.Causes;
 import dev.warren.worker.slot.LostAttempts;
 import java.time.Duration;
 import java.util.Map;
@@ -169,7 +170,7 @@ public final class Republisher {
     return publishDelayed(delivery, pause, headers)
         .exceptionallyCompose(
             failure ->
-                failure instanceof AccessRefusedException
+                Causes.unwrap(failure) instanceof AccessRefusedException
                     ? publishNow(delivery, Topology.delay(delivery.queue()), headers)
                     : CompletableFuture.failedFuture(failure));
   }
