@@ -236,7 +236,7 @@ final class LostTaskRounds {
       log.warn("{} tasks of queue '{}' are lost: {}", lost.size(), call.queue(), shown(lost));
       tracked.lost(
           lost,
-          "it does not wait in queue '%s', and none of the %d workers that answered holds it; the queue was purged or deleted, or a policy dropped the message"
+          "it does not wait in queue '%s', and none of the %d workers that answered holds it; the queue was purged or deleted, or a policy dropped the message. After a partition, a stalled replica may instead deliver it late"
               .formatted(call.queue(), answers.answered().size()));
     }
   }
