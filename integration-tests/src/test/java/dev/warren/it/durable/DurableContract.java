@@ -31,7 +31,6 @@ import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Subtask;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,7 +50,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Durable tasks on a real broker, with one slot: whatever waits holds none. */
@@ -529,30 +527,6 @@ abstract class DurableContract {
 
     assertThat(result(tasks.retry(id))).isEqualTo("done");
     assertThat(journal).containsExactly("charge", "release", "refund", "charge");
-  }
-
-  @Test
-  void aStepIsUndoneIfTheCancelKillsItsProcessBeforeUndoWith(@TempDir Path folder) {
-    Path file = folder.resolve("journal");
-    try (WorkerProcess withChildren =
-        WorkerProcess.on(uri)
-            .queue("isolated", 100)
-            .concurrency(1)
-            .running(DurableWorker.class)
-            .start()) {
-      withChildren.awaitReady();
-      TaskId<Object> id = tasks.enqueue(Saga.PAY.with(file.toString()).onQueue("isolated"));
-      Deadline.awaitAsserted(
-          "the pause", Deadline.APP_START, () -> assertThat(file).hasContent("charge\npause"));
-
-      tasks.cancel(id);
-
-      Deadline.awaitAsserted(
-          "the undo",
-          Deadline.APP_START,
-          () -> assertThat(file).hasContent("charge\npause\nrefund"));
-      awaitState(id, "REVOKED");
-    }
   }
 
   @Test

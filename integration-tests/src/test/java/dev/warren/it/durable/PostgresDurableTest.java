@@ -11,8 +11,11 @@ import dev.warren.it.kit.CeleryWorker;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.WorkerProcess;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Durable tasks with PostgreSQL, and with children that Celery runs. */
 class PostgresDurableTest extends LongTasksContract {
@@ -49,6 +52,30 @@ class PostgresDurableTest extends LongTasksContract {
       result(tracked);
       assertThat(get(tracked, "").path("worker").asString("")).isEqualTo("python@here");
       assertThat(get(tracked, "").path("startedAt").isString()).isTrue();
+    }
+  }
+
+  @Test
+  void aStepIsUndoneIfTheCancelKillsItsProcessBeforeUndoWith(@TempDir Path folder) {
+    Path file = folder.resolve("journal");
+    try (WorkerProcess withChildren =
+        WorkerProcess.on(uri)
+            .queue("isolated", 100)
+            .concurrency(1)
+            .running(DurableWorker.class)
+            .start()) {
+      withChildren.awaitReady();
+      TaskId<Object> id = tasks.enqueue(Saga.PAY.with(file.toString()).onQueue("isolated"));
+      Deadline.awaitAsserted(
+          "the pause", Deadline.APP_START, () -> assertThat(file).hasContent("charge\npause"));
+
+      tasks.cancel(id);
+
+      Deadline.awaitAsserted(
+          "the undo",
+          Deadline.APP_START,
+          () -> assertThat(file).hasContent("charge\npause\nrefund"));
+      awaitState(id, "REVOKED");
     }
   }
 }
