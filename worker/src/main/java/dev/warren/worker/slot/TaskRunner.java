@@ -167,6 +167,9 @@ public final class TaskRunner {
    */
   void endUnrun(Delivery delivery, TaskMessage task, Outcome outcome) {
     chords.endedUncalled(delivery, task);
+    if (outcome.kind() == Outcome.Kind.EXPIRED && durable.mustClaim(delivery, task)) {
+      delivery.claims(); // by the reply's ticket, the store tells a duplicate from a redelivery
+    }
     if (outcome.kind() != Outcome.Kind.REVOKED || !durable.mayHaveSteps(task)) {
       settlement.settle(delivery, task, outcome, null);
       return;
