@@ -31,6 +31,7 @@ import dev.warren.client.submit.SendGuard;
 import dev.warren.wire.ClientAction;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
+import dev.warren.wire.codec.Causes;
 import dev.warren.wire.step.StepValues;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -44,7 +45,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -122,7 +122,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   private static CompletableFuture<Void> evenIfRefused(Entry entry, CompletableFuture<Void> sent) {
     return sent.exceptionallyCompose(
         failure -> {
-          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          Throwable cause = Causes.unwrap(failure);
           if (!(cause instanceof TaskRefusedException refused)) {
             return CompletableFuture.failedFuture(failure);
           }

@@ -11,13 +11,13 @@ import dev.warren.wire.UnsentTask;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
+import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -118,9 +118,8 @@ public final class Continuations {
         .thenCompose(done -> all(outgoing.stream().map(one -> send(delivery, one)).toList()))
         .exceptionallyCompose(
             failure ->
-                failure instanceof CompletionException refused
-                        && refused.getCause() instanceof AccessRefusedException
-                    ? notSent(delivery, task, refused.getCause())
+                Causes.unwrap(failure) instanceof AccessRefusedException refused
+                    ? notSent(delivery, task, refused)
                     : CompletableFuture.failedFuture(failure));
   }
 
