@@ -5,6 +5,7 @@ import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.wire.step.PlanFormat;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Finds out whether the retry of a task would repeat an effect. */
@@ -46,18 +47,23 @@ final class EarlierRetry {
         .findFirst();
   }
 
+  /** Returns all that an operator should know before a retry. */
+  static Optional<String> warnings(Api api, String task) {
+    return Stream.concat(undoWarnings(api, task), withParent(api, task).stream())
+        .reduce((first, second) -> first + " " + second);
+  }
+
   /** Returns the warnings that an undo call of the task or of a descendant may be missing. */
-  static Optional<String> undoWarnings(Api api, String task) {
+  private static Stream<String> undoWarnings(Api api, String task) {
     return api.getOrMissing(task + "/steps?values=false")
         .path("warnings")
         .valueStream()
         .map(warning -> "Warning: " + warning.asString("") + ".")
-        .filter(warning -> warning.contains("undo"))
-        .reduce((first, second) -> first + " " + second);
+        .filter(warning -> warning.contains("undo"));
   }
 
   /** Warns if the task's parent has failed, because that does not go on by itself. */
-  static Optional<String> withParent(Api api, String task) {
+  private static Optional<String> withParent(Api api, String task) {
     JsonNode found = api.getOrMissing(task); // the retry itself says what is wrong, if anything is
     String parent = found.path("parent").asString("");
     return parent.isEmpty()

@@ -284,8 +284,7 @@ public final class TaskCommands {
       return ids.each(
           this,
           task -> {
-            EarlierRetry.withParent(api(), task)
-                .or(() -> EarlierRetry.undoWarnings(api(), task))
+            EarlierRetry.warnings(api(), task)
                 .filter(advice -> EarlierRetry.of(api(), task).isEmpty())
                 .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it all the same?"));
             return retry(task + "/retry", body);

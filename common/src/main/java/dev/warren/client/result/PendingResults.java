@@ -98,7 +98,13 @@ public final class PendingResults implements ReplyListener.Handler, LostTaskDete
   public void lost(List<String> ids, String why) {
     for (String id : ids) {
       fail(
-          id, new TaskLostException("task " + id + " is lost: " + why + "; submit the task again"));
+          id,
+          new TaskLostException(
+              "task "
+                  + id
+                  + " is lost: "
+                  + why
+                  + "; submit the task again if it is safe to repeat"));
     }
   }
 
