@@ -305,7 +305,7 @@ public final class StepEnds {
 
   private void undo(StoredTask task) {
     List<StepRecord> outline = tables.outline(task.id());
-    String warning = UndoPlan.missingUndoWarning(task, outline);
+    String warning = new UndoPlan(tables).missingUndoWarning(task, outline);
     if (warning != null) {
       warn(task, warning);
     }

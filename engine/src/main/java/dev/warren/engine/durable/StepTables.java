@@ -494,6 +494,19 @@ public final class StepTables {
         .single();
   }
 
+  /** Whether a loose step has succeeded, other than the mark of a change. */
+  boolean hasLooseStep(UUID task) {
+    flushSteps();
+    return database
+        .sql(
+            "select name from task_step where task_id = :task and loose = true and kind = 'STEP'"
+                + " and error_type is null and name not like 'since:%' limit 1")
+        .param("task", task)
+        .query(String.class)
+        .optional()
+        .isPresent();
+  }
+
   /** Notes that runs need not ask for these steps. */
   void loosen(UUID task, Collection<String> names) {
     if (!names.isEmpty()) {

@@ -98,14 +98,20 @@ record UndoPlan(StepTables tables) {
    * Returns a warning if a task has ended between a step and the code after it; else null. Only
    * that code knows whether the step has an undo call.
    */
-  static @Nullable String missingUndoWarning(StoredTask task, List<StepRecord> outline) {
+  @Nullable String missingUndoWarning(StoredTask task, List<StepRecord> outline) {
     if (outline.isEmpty() || task.steps().durable().skipsUndo() || !wasInterrupted(task)) {
       return null;
     }
     StepRecord last = outline.get(outline.size() - 1);
+    if (tables.hasLooseStep(task.id())) {
+      return "the task has ended early, after step '%s', and has steps in other threads or behind a failure. Each may lack the call of its undoWith; compare the steps with the recorded undo calls, and undo the rest yourself"
+          .formatted(last.name());
+    }
     TaskError error = last.error();
     boolean mayHaveEffect =
-        error == null ? last.kind() == Kind.STEP : error.type().equals(FailedStep.COMMITTING);
+        error == null
+            ? (last.kind() == Kind.STEP || (last.kind() == Kind.CHILD && last.endedAt() != null))
+            : error.type().equals(FailedStep.COMMITTING);
     return mayHaveEffect
         ? "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run; undo the step yourself, unless you go on with a retry that keeps it"
             .formatted(last.name())

@@ -19,6 +19,7 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +39,15 @@ public final class CancelStatements {
       new TaskError(TaskError.REVOKED, "cancelled; its undo replay waits for a worker", null);
   private static final TaskError WITHOUT_REPLAY =
       new TaskError(TaskError.REVOKED, "cancelled without its undo replay", null);
+
+  /** The wait for a worker counts from the first cancel. */
+  private static final String REQUEST =
+      """
+      update task set cancel_requested = true, error_type = ?, error_message = ?,
+        heard_at = case when cancel_requested is not true and state <> 'STARTED' and heard_at < ?
+          then ? else heard_at end
+      where id = ?
+      """;
 
   private final Database database;
   private final TaskReads reads;
@@ -82,12 +92,12 @@ public final class CancelStatements {
     database.batch(
         TaskRows.UPDATE, ended, (to, task) -> TaskRows.bindUpdate(to, task, null, null, null));
     database.batch(
-        "update task set cancel_requested = true, error_type = ?, error_message = ? where id = ?",
+        REQUEST,
         all.stream().filter(Cancelled::requested).toList(),
         (to, requested) -> {
           TaskError error = requested.task().error();
           to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
-          to.id(requested.task().id());
+          to.timestamp(now).timestamp(now).id(requested.task().id());
         });
     TurnRequests.add(database, after, Kind.REVIEW, ended);
     after.count(ended.stream().map(task -> CountedTask.of(task, TaskOutcome.REVOKED)).toList());
@@ -105,9 +115,24 @@ public final class CancelStatements {
         row.cancelRequested()
             || task.steps().run().losses() > 0
             || (error != null && error.type().equals(TaskError.WORKER_SHUTDOWN));
-    return wasInterrupted
+    return (wasInterrupted || isWokenByChild(task))
         && !reads.withCodeSteps(List.of(task.id())).isEmpty()
         && !(row.cancelRequested() && isSilentSince(task, now.minus(REPLAY_WAIT)));
+  }
+
+  /** No run has seen the result of the newest step, a child. No other child awaits the cancel. */
+  private boolean isWokenByChild(StoredTask task) {
+    return task.state() == TaskState.QUEUED
+        && task.steps().isDurable()
+        && !PlanFormat.is(task.task())
+        && database
+            .sql(
+                "select kind = 'CHILD' and ended_at is not null and error_type is null from task_step"
+                    + " where task_id = :id order by ended_at is null desc, step_number desc limit 1")
+            .param("id", task.id())
+            .query(Boolean.class)
+            .optional()
+            .orElse(false);
   }
 
   private boolean isSilentSince(StoredTask task, Instant since) {

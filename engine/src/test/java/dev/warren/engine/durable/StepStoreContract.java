@@ -234,11 +234,12 @@ public abstract class StepStoreContract {
         List.of(new TaskUpdate(child, 0, TaskStatus.RETRY, null, stop, "w", 1, NOW, NOW, extras)),
         NOW);
 
-    tasks.cancel(task, NOW);
-    tasks.cancel(child, LATER);
+    Instant cancelled = NOW.plusSeconds(3600);
+    tasks.cancel(task, cancelled);
+    tasks.cancel(child, cancelled.plusSeconds(60));
     assertThat(state(child)).isEqualTo(TaskState.RETRYING);
     assertThat(tasks.find(child).orElseThrow().error().message()).contains("waits for a worker");
-    tasks.cancel(child, NOW.plusSeconds(301));
+    tasks.cancel(child, cancelled.plusSeconds(301));
 
     assertThat(tasks.find(child).orElseThrow().error().message()).contains("without its undo");
     assertThat(state(child)).isEqualTo(TaskState.REVOKED);
@@ -246,6 +247,18 @@ public abstract class StepStoreContract {
         .singleElement()
         .asString()
         .contains(child.toString());
+  }
+
+  @Test
+  void aTaskThatIsCancelledAfterItsChildrenHaveSucceededGetsAnUndoReplay() {
+    succeed(awaitTwoChildren(task).toArray(UUID[]::new));
+
+    tasks.cancel(task, NOW);
+
+    assertThat(tasks.claimDue(NOW, LATER, 10, Set.of())).hasSize(1);
+    StepAnswer replay = claim(1, 0);
+    assertThat(replay.verdict()).isEqualTo(Verdict.CANCELLED);
+    assertThat(replay.steps()).hasSize(2);
   }
 
   @Test

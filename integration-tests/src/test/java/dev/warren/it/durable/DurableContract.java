@@ -76,6 +76,7 @@ abstract class DurableContract {
                 ProducerProcess.on(uri)
                     .queue("tasks", 1000)
                     .set("warren.queues.idle.max-length", 100)
+                    .set("warren.queues.children.max-length", 100)
                     .set("warren.queues.isolated.max-length", 100)
                     .set("warren.queues.moved.max-length", 1000)
                     .set("warren.limits.one.concurrent", 1)

@@ -247,6 +247,31 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
+  void aChildIsUndoneIfItsParentIsCancelledBeforeItsNextRun() {
+    DurableWork.Code code =
+        c -> {
+          c.apply("charge", DurableWork.ADD.with(1, 2).onQueue("children"));
+          c.undoWith("refund", strict(undo -> note("refund")));
+          return c.step("ship", String.class, () -> note("ship"));
+        };
+    TaskId<Object> id = awaitWaiting(tasks.enqueue(strict(code)), "children");
+    CompletableFuture<Object> slot = new CompletableFuture<>();
+    awaitState(tasks.enqueue(strict(c -> slot.join())), "STARTED");
+    EmbeddedWorker other =
+        WorkerProcess.on(uri).queue("children", 100).running(DurableWorker.class).startEmbedded();
+    try (other) {
+      awaitState(id, "QUEUED");
+      tasks.cancel(id);
+    } finally {
+      slot.complete("free");
+    }
+
+    awaitState(id, "REVOKED");
+    Deadline.awaitAsserted(
+        "the undo", Deadline.TASK, () -> assertThat(journal).containsExactly("refund"));
+  }
+
+  @Test
   void theRetryCommandWarnsOfAStepThatMayLackItsUndo() {
     DurableWork.Code code =
         c -> {
