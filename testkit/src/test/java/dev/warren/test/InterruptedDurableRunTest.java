@@ -14,7 +14,9 @@ import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.ObjIntConsumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,38 @@ class InterruptedDurableRunTest {
     assertEnded(id, warns);
     assertThat(stored(id).error().message().endsWith("failed with IllegalStateException"))
         .isEqualTo(replayThrows);
+  }
+
+  @Test
+  void aTaskThatReturnsForItsCancelAfterAStepWarnsAndIsNotReplayed() {
+    TaskId<Object> id =
+        start(
+            0,
+            (c, run) -> {
+              new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
+              for (int i = 0; i < 30 && !c.isCancelled(); i++) {
+                LockSupport.parkNanos(1_000_000_000);
+              }
+            });
+
+    assertEnded(id, true);
+    assertThat(runs).hasValue(1);
+  }
+
+  @Test
+  void aHeldTaskWarnsOfAStepInAThreadThatIsNotItsNewest() {
+    TaskId<Object> id =
+        start(
+            0,
+            (c, run) -> {
+              CompletableFuture.runAsync(() -> c.step("reserve", () -> {})).join();
+              c.now("then");
+              throw new NoSuchMethodError("a bug");
+            });
+    tasks.cancel(id);
+    probe.drain();
+
+    assertThat(stored(id).steps().durable().warnings().toString()).contains("in other threads");
   }
 
   @Test

@@ -27,6 +27,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Ways in which a durable task could lose or double money in silence. */
@@ -477,8 +479,9 @@ class MoneyTest {
     assertThat(ledger).containsExactly("charge", "refund");
   }
 
-  @Test
-  void aStepIsUndoneIfTheCancelInterruptsTheCodeBeforeUndoWith() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStepIsUndoneIfTheCancelInterruptsTheCodeBeforeUndoWith(boolean keepsCause) {
     AtomicBoolean isFirstRun = new AtomicBoolean(true);
     TaskId<Object> id =
         start(
@@ -486,7 +489,7 @@ class MoneyTest {
               c.step("charge", () -> ledger.add("charge"));
               if (isFirstRun.getAndSet(false)) {
                 awaitCancel(c);
-                throw new IllegalStateException(new InterruptedException());
+                throw new IllegalStateException(keepsCause ? new InterruptedException() : null);
               }
               c.undoWith("refund", REFUND.with());
               c.step("ship", () -> ledger.add("ship"));

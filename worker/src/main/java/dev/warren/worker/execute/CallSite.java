@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ForkJoinTask;
+import java.util.stream.Stream;
 
 /**
  * Where a task's code calls for a step.
@@ -80,6 +81,17 @@ record CallSite(Thread thread, List<StackFrame> job, boolean isLoose) {
       }
     }
     return false;
+  }
+
+  /** Whether another thread made this call, and may not have finished its job. */
+  boolean isRunningInOtherThread() {
+    return !job.isEmpty()
+        && !thread.equals(Thread.currentThread())
+        && Stream.of(thread.getStackTrace())
+            .anyMatch(
+                frame ->
+                    frame.getClassName().equals(job.get(0).getClassName())
+                        && frame.getMethodName().equals(job.get(0).getMethodName()));
   }
 
   /** The line of the call, as in a stack trace. */

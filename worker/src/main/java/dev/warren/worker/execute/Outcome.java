@@ -365,6 +365,12 @@ public record Outcome(
     return new Outcome(Kind.REVOKED, partial, new TaskError(TaskError.REVOKED, "terminated", null));
   }
 
+  /** The code of a durable task has ended for a cancel. The store warns of a missing undo call. */
+  static Outcome terminatedAfterStep() {
+    TaskError why = new TaskError(TaskError.REVOKED, "terminated after a step", null);
+    return new Outcome(Kind.REVOKED, null, why);
+  }
+
   /** A cancel has ended the run of a durable task, which may not have reached an undoWith. */
   public static Outcome beforeUndoReplay() {
     TaskError why = new TaskError(TaskError.REVOKED, "cancelled; an undo replay follows", null);

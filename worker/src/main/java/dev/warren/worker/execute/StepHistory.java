@@ -168,6 +168,14 @@ final class StepHistory {
     return unasked.values().stream().anyMatch(this::isBinding);
   }
 
+  /** Whether a loose step has succeeded that this run has not asked for. */
+  boolean hasUnaskedLooseStep() {
+    return unasked.values().stream()
+        .filter(step -> step.kind() == Kind.STEP && step.error() == null)
+        .anyMatch(
+            step -> loose.contains(step.name()) && !step.name().startsWith(StepJournal.SINCE));
+  }
+
   /** Returns whether a {@link #missed} step precedes a step that this run has not asked for. */
   boolean hasMissedBefore(String name) {
     StepRecord later = unasked.get(name);

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,10 +55,13 @@ import org.slf4j.LoggerFactory;
  *       an error tells that block from a catch block, so a run first unwinds at that step. It holds
  *       the task if the code then asks for a recorded step. Otherwise the next run begins the step.
  *   <li>J6: a run whose task was cancelled before its claim passes the recorded steps, and records
- *       the undo calls behind them. It runs the code of no step.
+ *       the undo calls behind them. It runs the code of no step. Each thread goes on until its own
+ *       first new step.
  *   <li>J7: after a change of the build, a new step in another thread waits until the replay has
  *       caught up. An earlier run got that far without this step, so a replay that stalls holds the
  *       task.
+ *   <li>J8: a thread may record the undo call behind its step, even while another unwinds. A wait,
+ *       and any end but a success, give it a moment for that.
  * </ul>
  */
 final class StepJournal {
@@ -76,7 +80,13 @@ final class StepJournal {
   private static final Duration REPLAY_IDLE_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(20);
-  private static final String SINCE = "since:";
+
+  /** J8. Without a running step, a wait's threads are probably joined, and busy with other jobs. */
+  private static final Duration JOINED_UNDO_TIMEOUT = Duration.ofMillis(100);
+
+  private static final Duration UNDO_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration UNDO_REPLAY_TIMEOUT = Duration.ofSeconds(5);
+  static final String SINCE = "since:";
   private static final OncePerMinute WARNED = new OncePerMinute();
   private static final Logger log = LoggerFactory.getLogger(StepJournal.class);
 
@@ -120,6 +130,7 @@ final class StepJournal {
 
   // all guarded by this
   private final StepHistory history = new StepHistory();
+  private final StepThreads threads = new StepThreads(history);
   private final List<Failure> unrecorded = new ArrayList<>();
   private final IdentityHashMap<Throwable, Failure> failures = new IdentityHashMap<>();
   private final Set<String> loose = new HashSet<>(); // not yet sent, as is the next
@@ -133,7 +144,7 @@ final class StepJournal {
   private boolean hasAdvanced;
   private boolean isCancelled;
   private boolean isUndoReplay; // J6
-  private @Nullable String lastBegun; // null once the run unwinds
+  private boolean hasEnded;
   private boolean isUnwinding;
   private boolean isReleased;
   private @Nullable CallSite waitedAt;
@@ -228,15 +239,32 @@ final class StepJournal {
 
   /** Throws if the run must not go on. */
   synchronized void requireLive() {
-    if (isUnwinding || (isCancelled && !isUndoReplay)) {
+    if (isUndoReplay ? (hasEnded || isReleased) : (isUnwinding || isCancelled)) {
       throw unwind();
     }
   }
 
-  /** Whether the code is between a step and its next call, which may be an undoWith. */
-  synchronized boolean isRightAfterStep() {
-    StepRecord last = lastBegun == null ? null : history.get(lastBegun);
-    return last != null && last.kind() == Kind.STEP && last.error() == null;
+  /** Whether the run may have ended between a step and its undoWith. */
+  synchronized boolean mayLackUndoCall() {
+    return running > 0
+        || threads.isAnyAfterStep()
+        || history.hasMissed()
+        || history.hasUnaskedLooseStep();
+  }
+
+  /** What a cancelled run has just done must be undone, too. */
+  private void requireUndoRecordable(String name) {
+    if (isUnwinding && !threads.continuesJob(CallSite.here(own))) {
+      throw unwind();
+    }
+    if (hasEnded || isReleased) {
+      if (history.get(name) == null && !(line instanceof RehearsalLine)) {
+        warn(
+            "undoWith '%s' comes after the end of the run, and is not recorded. Join the task's threads before it waits or ends, or call undoWith inside the step"
+                .formatted(name));
+      }
+      throw unwind();
+    }
   }
 
   /** Throws if the run may begin nothing new (J6). */
@@ -254,7 +282,7 @@ final class StepJournal {
   }
 
   private Unwinding unwind() {
-    lastBegun = null;
+    threads.unwind();
     isUnwinding = true;
     return new Unwinding();
   }
@@ -373,9 +401,8 @@ final class StepJournal {
           "step '%s' would run after its clean-up '%s', which a finally block has run; fail the task and retry it from an earlier step, or declare the clean-up as dropped"
               .formatted(probed.name(), given));
     }
-    if (kind == Kind.UNDO
-        && !isUnwinding) { // what a cancelled run has just done must be undone, too
-      requireOwned();
+    if (kind == Kind.UNDO) {
+      requireUndoRecordable(given);
     } else {
       requireLive();
     }
@@ -385,7 +412,6 @@ final class StepJournal {
           "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
               .formatted(given, given));
     }
-    lastBegun = name;
     StepRecord step = history.get(name);
     if (step != null && step.kind() != Kind.ATTEMPT) {
       if (step.kind() != kind) {
@@ -393,6 +419,8 @@ final class StepJournal {
             "step '%s' is recorded as a %s, and is a %s now; give the new one another name, and declare the old one as dropped"
                 .formatted(name, step.kind(), kind));
       }
+      boolean needsSite = isUndoReplay || !own.equals(Thread.currentThread());
+      threads.begin(name, kind, needsSite ? CallSite.here(own) : null);
       return new Begun(name, step, null);
     }
     // A stepOnce with a marker may have committed. Its result is in the application's database
@@ -406,6 +434,7 @@ final class StepJournal {
               .formatted(StepRecord.MOST, name));
     }
     CallSite site = CallSite.here(own);
+    threads.begin(name, kind, site);
     StepRecord missed = step != null ? null : site.isLoose() ? awaitReplay(kind) : history.missed();
     if (missed != null) {
       object(
@@ -559,6 +588,37 @@ final class StepJournal {
     }
   }
 
+  /** J8. Returns false if it gives up. */
+  private boolean awaitUndoCalls(Duration timeout) {
+    Deadline end = Deadline.in(timeout);
+    try {
+      while (!isReleased
+          && (threads.mayStillRecordUndo()
+              || (isUndoReplay && (running > 0 || history.hasUnaskedLooseStep())))) {
+        if (end.hasPassed()) {
+          return false;
+        }
+        wait(REPLAY_POLL.toMillis());
+      }
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      isUnwinding = true;
+      return false;
+    }
+  }
+
+  /** J4 and J8. A job may begin its next step meanwhile. */
+  private void awaitOtherThreads() {
+    Duration timeout = running > 0 ? UNDO_TIMEOUT : JOINED_UNDO_TIMEOUT;
+    awaitRunningSteps();
+    Deadline end = Deadline.in(timeout);
+    do {
+      awaitUndoCalls(end.left());
+      awaitRunningSteps();
+    } while (!isUnwinding && !end.hasPassed() && threads.mayStillRecordUndo());
+  }
+
   /**
    * Tells the store that the transaction of a step is about to commit, so that an undo waits for
    * it. Throws unless the store still wants this run.
@@ -651,7 +711,7 @@ final class StepJournal {
     requireLive();
     requireNoUndoReplay();
     if (condition == null || !Long.valueOf(0).equals(condition.millis())) {
-      awaitRunningSteps();
+      awaitOtherThreads();
     }
     requireLive();
     CallSite site = CallSite.here(own);
@@ -733,6 +793,12 @@ final class StepJournal {
     }
     boolean isUnwound = isUnwinding;
     isUnwinding = true;
+    if (isUndoReplay) {
+      thrown = endUndoReplay(thrown);
+    } else if (isUnwound || thrown != null) {
+      awaitUndoCalls(UNDO_TIMEOUT);
+    }
+    hasEnded = true;
     if (!isUnwound) {
       if (thrown != null) {
         escaped(thrown);
@@ -762,6 +828,18 @@ final class StepJournal {
               .toList());
     }
     return cause != null ? cause : thrown != null ? thrown : new Unwinding();
+  }
+
+  /** A future may have wrapped the error that ends a complete replay. */
+  private @Nullable Throwable endUndoReplay(@Nullable Throwable thrown) {
+    boolean isComplete = awaitUndoCalls(UNDO_REPLAY_TIMEOUT);
+    if (thrown != null && Causes.of(thrown).stream().noneMatch(Unwinding.class::isInstance)) {
+      return thrown;
+    }
+    if (history.hasMissed()) {
+      return new CodeDoesNotFit("the replay has ended before a recorded step");
+    }
+    return isComplete ? null : new TimeoutException("a thread has not got past its steps");
   }
 
   /** Warns if the code goes on although a wait has unwound its run. */

@@ -217,6 +217,9 @@ public final class StepRun implements StepLine {
         default -> afterUndoReplay(ofTheCode);
       };
     }
+    if (end == null && needsUndoReplay() && ofTheCode.equals(Outcome.revoked())) {
+      return Outcome.beforeUndoReplay(); // the cancel came between the claim and the code
+    }
     if (end == null) {
       boolean isCutOff =
           ofTheCode.kind() == Outcome.Kind.LOST || ofTheCode.kind() == Outcome.Kind.ABANDONED;

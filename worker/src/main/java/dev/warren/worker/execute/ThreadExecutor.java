@@ -124,7 +124,8 @@ public final class ThreadExecutor implements TaskExecutor {
       Object value = callOrReplay(task, context);
       context.requireNotStopped();
       if (value == null && context.hasSeenCancel() && revoked.getAsBoolean()) {
-        return Outcome.terminated(); // a value, in contrast, may be meant as the best result so far
+        // A value, in contrast, may be meant as the best result so far.
+        return mayLackUndoCall(context) ? Outcome.terminatedAfterStep() : Outcome.terminated();
       }
       context.output().succeeded();
       Duration exceeded = limits.hard();
@@ -201,11 +202,9 @@ public final class ThreadExecutor implements TaskExecutor {
     StepJournal steps = context.journal();
     try {
       Outcome ended = ended(task, thrown, null, limits, revoked);
-      if (ended.kind() == Outcome.Kind.REVOKED
-          && !context.hasSeenCancel()
-          && steps != null
-          && steps.isRightAfterStep()) {
-        return Outcome.beforeUndoReplay();
+      if (revoked.getAsBoolean() && mayLackUndoCall(context)) {
+        // Code that has seen the cancel may have undone its step itself.
+        return context.hasSeenCancel() ? Outcome.terminatedAfterStep() : Outcome.beforeUndoReplay();
       }
       Outcome decided = steps != null && isOwnFailure(ended) ? steps.outcome(ended) : null;
       TaskMessage counted = steps != null && steps.hasAdvanced() ? RetryBudget.renewed(task) : task;
@@ -213,6 +212,11 @@ public final class ThreadExecutor implements TaskExecutor {
     } catch (Throwable broken) {
       return Outcome.failed(thrown, null);
     }
+  }
+
+  private static boolean mayLackUndoCall(RunningTask context) {
+    StepJournal steps = context.journal();
+    return steps != null && steps.mayLackUndoCall();
   }
 
   private Outcome ended(

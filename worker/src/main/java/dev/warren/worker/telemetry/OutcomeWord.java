@@ -18,7 +18,8 @@ public final class OutcomeWord {
       case SUSPENDED -> "suspended";
       case EXPIRED -> "expired";
       case REVOKED -> "revoked";
-      case ABANDONED, NOT_STARTED, LOST -> "lost";
+      case ABANDONED -> type.equals(TaskError.REVOKED) ? "revoked" : "lost";
+      case NOT_STARTED, LOST -> "lost";
       default ->
           switch (type) {
             case TaskError.WORKER_LOST -> "lost";
@@ -32,7 +33,7 @@ public final class OutcomeWord {
   public static @Nullable TaskError error(Outcome outcome) {
     return switch (outcome.kind()) {
       case SUCCEEDED, REPLACED, EXPIRED, REVOKED -> null;
-      default -> outcome.error();
+      default -> outcome.equals(Outcome.beforeUndoReplay()) ? null : outcome.error();
     };
   }
 }

@@ -1,0 +1,67 @@
+package dev.warren.worker.execute;
+
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRecord.Kind;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks which threads of a run are between a step and their next call, which may be an undoWith.
+ * Not thread-safe.
+ */
+@NullMarked
+final class StepThreads {
+  private record Call(String name, Kind kind, @Nullable CallSite site) {}
+
+  private final StepHistory history;
+  private final Map<Thread, Call> lastCalls = new HashMap<>();
+
+  StepThreads(StepHistory history) {
+    this.history = history;
+  }
+
+  /** Notes the calling thread's step. The site may be null in the task's own thread. */
+  void begin(String name, Kind kind, @Nullable CallSite site) {
+    lastCalls.put(Thread.currentThread(), new Call(name, kind, site));
+  }
+
+  /** Notes that the calling thread does not go on behind its step. */
+  void unwind() {
+    lastCalls.remove(Thread.currentThread());
+  }
+
+  /** Whether the last call of any thread was a step or a child that has succeeded. */
+  boolean isAnyAfterStep() {
+    return lastCalls.values().stream().anyMatch(this::hasSucceeded);
+  }
+
+  /** Whether a call follows a step or an undoWith of its own job, and not just of its thread. */
+  boolean continuesJob(CallSite site) {
+    Call last = lastCalls.get(site.thread());
+    return last != null
+        && mayPrecedeUndo(last)
+        && (last.site == null ? !site.isLoose() : site.follows(last.site));
+  }
+
+  /** Whether a job in another thread still runs, and may be about to record an undo call. */
+  boolean mayStillRecordUndo() {
+    return lastCalls.values().stream()
+        .filter(this::mayPrecedeUndo)
+        .map(Call::site)
+        .anyMatch(site -> site != null && site.isLoose() && site.isRunningInOtherThread());
+  }
+
+  private boolean mayPrecedeUndo(Call call) {
+    return call.kind == Kind.UNDO || hasSucceeded(call);
+  }
+
+  private boolean hasSucceeded(Call call) {
+    StepRecord step = history.get(call.name);
+    return step != null
+        && (step.kind() == Kind.STEP || step.kind() == Kind.CHILD)
+        && step.endedAt() != null
+        && step.error() == null;
+  }
+}

@@ -1,0 +1,36 @@
+package dev.warren.worker.execute;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRequest.RunClaim;
+import dev.warren.wire.step.Ticket;
+import dev.warren.worker.telemetry.OutcomeWord;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class StepRunTest {
+  @Test
+  void aRunWithStepsThatIsCancelledBetweenItsClaimAndItsCodeGetsAnUndoReplay() {
+    StepAnswer granted = mock();
+    when(granted.verdict()).thenReturn(StepAnswer.Verdict.GO_ON);
+    when(granted.steps()).thenReturn(List.of(mock(StepRecord.class)));
+    StepRun run =
+        new StepRun(UUID.randomUUID(), mock(), WarrenTelemetry.NONE, request -> granted, () -> {});
+    run.claim(new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
+
+    assertThat(run.ended(Outcome.revoked())).isEqualTo(Outcome.beforeUndoReplay());
+  }
+
+  @Test
+  void aCancelBeforeAnUndoReplayCountsAsRevokedAndNotAsLost() {
+    assertThat(OutcomeWord.of(Outcome.beforeUndoReplay())).isEqualTo("revoked");
+    assertThat(OutcomeWord.error(Outcome.beforeUndoReplay())).isNull();
+  }
+}
