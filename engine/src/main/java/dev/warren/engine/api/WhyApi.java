@@ -3,6 +3,7 @@ package dev.warren.engine.api;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.durable.StepStore;
+import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.why.BrokerWatch;
 import dev.warren.engine.why.FactFinder;
@@ -33,6 +34,11 @@ public record WhyApi(FactFinder facts, QueriesApi queries, Repairs repairs) {
     String openUndo = task.state().isFinished() ? repairs.openUndo(task) : null;
     if (openUndo != null) {
       reasons.add(new Reason("not-undone", openUndo, Map.of()));
+    }
+    if (CancelStatements.AWAITS_REPLAY.equals(task.error())) {
+      String detail =
+          "it is cancelled, and ends once a worker has replayed it to find its undo calls. After 5 minutes, a second cancel ends it without that, and its last step may not be undone";
+      reasons.add(new Reason("undo-replay", detail, Map.of()));
     }
     queries.stepStore().untaken(task.id(), QueriesApi.MAX_UNTAKEN).stream()
         .distinct()

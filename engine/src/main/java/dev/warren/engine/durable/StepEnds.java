@@ -292,7 +292,7 @@ public final class StepEnds {
   private void warn(StoredTask task, String warning) {
     log.warn("Durable task {}: {}", task.id(), warning);
     String hint =
-        "its descendant %s may lack an undo call; read that task's warning before a retry"
+        "its descendant %s may lack an undo call, and a retry of this task may repeat that descendant's steps; see the descendant's warning"
             .formatted(task.id());
     List<Locked> next = tables.lock(List.of(task.id()));
     for (String text = warning; !next.isEmpty(); text = hint) {

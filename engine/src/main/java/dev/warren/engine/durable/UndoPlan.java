@@ -113,7 +113,7 @@ record UndoPlan(StepTables tables) {
             ? (last.kind() == Kind.STEP || (last.kind() == Kind.CHILD && last.endedAt() != null))
             : error.type().equals(FailedStep.COMMITTING);
     return mayHaveEffect
-        ? "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run; undo the step yourself, unless you go on with a retry that keeps it"
+        ? "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run. Undo the step yourself, also before a retry that repeats it"
             .formatted(last.name())
         : null;
   }

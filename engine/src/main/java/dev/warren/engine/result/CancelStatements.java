@@ -35,10 +35,15 @@ public final class CancelStatements {
   /** After this wait for a worker, a second cancel ends a task without its undo replay. */
   private static final Duration REPLAY_WAIT = Duration.ofMinutes(5);
 
-  private static final TaskError AWAITS_REPLAY =
+  /** The error of a task between its cancel and its undo replay. */
+  public static final TaskError AWAITS_REPLAY =
       new TaskError(TaskError.REVOKED, "cancelled; its undo replay waits for a worker", null);
+
   private static final TaskError WITHOUT_REPLAY =
-      new TaskError(TaskError.REVOKED, "cancelled without its undo replay", null);
+      new TaskError(
+          TaskError.REVOKED,
+          "cancelled without its undo replay, so its last step may not be undone",
+          null);
 
   /** The wait for a worker counts from the first cancel. */
   private static final String REQUEST =

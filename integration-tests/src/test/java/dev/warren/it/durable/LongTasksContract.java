@@ -262,6 +262,8 @@ abstract class LongTasksContract extends DurableContract {
     try (other) {
       awaitState(id, "QUEUED");
       tasks.cancel(id);
+      assertThat(get(id, "/why").path("reasons").findValuesAsString("code"))
+          .contains("undo-replay");
     } finally {
       slot.complete("free");
     }
