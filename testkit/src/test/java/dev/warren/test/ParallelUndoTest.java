@@ -1,16 +1,19 @@
 package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
+import dev.warren.engine.api.QueriesApi;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -153,6 +156,45 @@ class ParallelUndoTest {
             });
 
     assertThat(tasks.find(id).orElseThrow().failure()).hasMessageContaining("replay failed");
+  }
+
+  @Test
+  void aCancelledRunWaitsForAStepInAnotherThreadAlthoughItIsInterrupted() {
+    start(
+        c -> {
+          var unused = chargeBeside(c);
+          charging.get(30, TimeUnit.SECONDS);
+          c.step(
+              "ship",
+              () -> {
+                assertThatThrownBy(() -> awaitCancel(c)).isInstanceOf(InterruptedException.class);
+                Thread.currentThread().interrupt();
+              });
+          c.step("mail", () -> {});
+        });
+
+    assertThat(ledger).containsExactly("charge", "refund");
+  }
+
+  @Test
+  void aTaskWarnsOfAThreadThatItHasLeftBehindAfterAStep() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              var unused =
+                  pool.submit(
+                      () -> {
+                        c.step("charge", () -> charging.complete(Thread.currentThread()));
+                        return new CompletableFuture<>().get(30, TimeUnit.SECONDS);
+                      });
+              charging.get(30, TimeUnit.SECONDS);
+              throw new DoNotRetry("sold out");
+            });
+
+    UUID uuid = UUID.fromString(id.toString());
+    var task = probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
+    assertThat(task.steps().durable().warnings()).singleElement().asString().contains("'charge'");
+    assertThat(task.error().message()).isEqualTo("sold out");
   }
 
   @Test

@@ -132,6 +132,15 @@ final class RunningTask implements TaskContext {
     return !watch.counts.test(false);
   }
 
+  boolean isStopped() {
+    return watch.isStopped.getAsBoolean();
+  }
+
+  /** Returns whether the run is cancelled, and neither stopped nor past its hard time limit. */
+  boolean isOnlyCancelled() {
+    return isGivenUp() && !isStopped() && !watch.isTimedOut.getAsBoolean();
+  }
+
   /** Throws unless this worker still wants the run. */
   void requireCounting(boolean isLastCommit) throws InterruptedException {
     if (!watch.counts.test(isLastCommit)) {
@@ -144,7 +153,7 @@ final class RunningTask implements TaskContext {
    * count.
    */
   void requireNotStopped() throws InterruptedException {
-    if (watch.isStopped.getAsBoolean()) {
+    if (isStopped()) {
       throw new InterruptedException("the worker stops, and the task runs again");
     }
   }

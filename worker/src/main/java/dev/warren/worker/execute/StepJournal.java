@@ -35,7 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +86,7 @@ final class StepJournal {
 
   private static final Duration UNDO_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration UNDO_REPLAY_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(30);
   static final String SINCE = "since:";
   private static final OncePerMinute WARNED = new OncePerMinute();
   private static final Logger log = LoggerFactory.getLogger(StepJournal.class);
@@ -125,7 +126,7 @@ final class StepJournal {
   private final StepLine line;
   private final UUID task;
   private final DurableRules rules;
-  private final Supplier<@Nullable Progress> progress;
+  private final RunningTask context;
   private final Thread own = Thread.currentThread(); // the task's thread creates this
 
   // all guarded by this
@@ -145,6 +146,7 @@ final class StepJournal {
   private boolean isCancelled;
   private boolean isUndoReplay; // J6
   private boolean hasEnded;
+  private @Nullable Deadline afterInterrupt;
   private boolean isUnwinding;
   private boolean isReleased;
   private @Nullable CallSite waitedAt;
@@ -156,8 +158,8 @@ final class StepJournal {
   private @Nullable EndNote note;
   private @Nullable Duration backOff;
 
-  StepJournal(StepLine line, UUID task, DurableRules rules, Supplier<@Nullable Progress> progress) {
-    this.progress = progress;
+  StepJournal(StepLine line, UUID task, DurableRules rules, RunningTask context) {
+    this.context = context;
     this.line = line;
     this.task = task;
     this.scope = task;
@@ -259,9 +261,10 @@ final class StepJournal {
     }
     if (hasEnded || isReleased) {
       if (history.get(name) == null && !(line instanceof RehearsalLine)) {
-        warn(
-            "undoWith '%s' comes after the end of the run, and is not recorded. Join the task's threads before it waits or ends, or call undoWith inside the step"
-                .formatted(name));
+        log.warn(
+            "Durable task {}: undoWith '{}' comes after the end of the run, and is not recorded. Join the task's threads before it waits or ends, or call undoWith inside the step",
+            task,
+            name);
       }
       throw unwind();
     }
@@ -576,36 +579,56 @@ final class StepJournal {
     notifyAll();
   }
 
-  /** J4. An interrupt asks the task to end, so it ends this wait. */
+  /** J4. */
   private void awaitRunningSteps() {
-    try {
-      while (running > 0) {
-        wait();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      isUnwinding = true;
-    }
+    awaitWhile(() -> running > 0, Deadline.NEVER);
   }
 
   /** J8. Returns false if it gives up. */
   private boolean awaitUndoCalls(Duration timeout) {
-    Deadline end = Deadline.in(timeout);
-    try {
-      while (!isReleased
-          && (threads.mayStillRecordUndo()
-              || (isUndoReplay && (running > 0 || history.hasUnaskedLooseStep())))) {
-        if (end.hasPassed()) {
-          return false;
-        }
+    return awaitWhile(
+        () ->
+            !isReleased
+                && (threads.mayStillRecordUndo()
+                    || (isUndoReplay && (running > 0 || history.hasUnaskedLooseStep()))),
+        Deadline.in(timeout));
+  }
+
+  /**
+   * Returns false if it gives up. An interrupt ends the wait. That of a cancel only bounds it,
+   * because no later run would record the steps of other threads.
+   */
+  private boolean awaitWhile(BooleanSupplier isBusy, Deadline end) {
+    Deadline interrupted = null;
+    while (isBusy.getAsBoolean()
+        && !end.hasPassed()
+        && (interrupted == null || (context.isOnlyCancelled() && !interrupted.hasPassed()))) {
+      try {
         wait(REPLAY_POLL.toMillis());
+      } catch (InterruptedException e) {
+        isUnwinding = true;
+        afterInterrupt = Objects.requireNonNullElse(afterInterrupt, Deadline.in(CANCEL_TIMEOUT));
+        interrupted = afterInterrupt;
       }
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      isUnwinding = true;
-      return false;
     }
+    if (interrupted != null) {
+      Thread.currentThread().interrupt();
+    }
+    return !isBusy.getAsBoolean();
+  }
+
+  /** Stores a warning with the task, unless another run follows anyway. */
+  private void warnOfRunningJobs() {
+    List<String> steps = threads.stepsOfRunningJobs();
+    if (steps.isEmpty() || isReleased || context.isStopped() || line instanceof RehearsalLine) {
+      return;
+    }
+    String why =
+        "a run has ended while other threads were in or right behind their steps, such as '%s'. If the task does not succeed, check that each has its undo call"
+            .formatted(String.join("', '", steps));
+    log.warn("Durable task {}: {}", task, why);
+    warnings.add(why);
+    ask(Verb.RECORD, List.of(), List.of(), null);
   }
 
   /** J4 and J8. A job may begin its next step meanwhile. */
@@ -795,8 +818,8 @@ final class StepJournal {
     isUnwinding = true;
     if (isUndoReplay) {
       thrown = endUndoReplay(thrown);
-    } else if (isUnwound || thrown != null) {
-      awaitUndoCalls(UNDO_TIMEOUT);
+    } else if ((isUnwound || thrown != null) && (!awaitUndoCalls(UNDO_TIMEOUT) || running > 0)) {
+      warnOfRunningJobs();
     }
     hasEnded = true;
     if (!isUnwound) {
@@ -969,7 +992,7 @@ final class StepJournal {
                 .toList();
     List<FailedTries> tries =
         failedTries.values().stream().filter(one -> sent.contains(one.step())).toList();
-    Progress latest = progress.get();
+    Progress latest = context.latestProgress();
     Progress news =
         verb == Verb.PAGE || verb == Verb.SLICE || Objects.equals(latest, sentProgress)
             ? null

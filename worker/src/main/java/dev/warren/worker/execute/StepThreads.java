@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class StepThreads {
-  private record Call(String name, Kind kind, @Nullable CallSite site) {}
+  private static final int MAX_NAMES = 10;
+
+  private record Call(String name, Kind kind, @Nullable CallSite site) {
+    boolean isInRunningJob() {
+      return site != null && site.isLoose() && site.isRunningInOtherThread();
+    }
+  }
 
   private final StepHistory history;
   private final Map<Thread, Call> lastCalls = new HashMap<>();
@@ -47,10 +54,17 @@ final class StepThreads {
 
   /** Whether a job in another thread still runs, and may be about to record an undo call. */
   boolean mayStillRecordUndo() {
+    return lastCalls.values().stream().filter(this::mayPrecedeUndo).anyMatch(Call::isInRunningJob);
+  }
+
+  /** Returns some of the steps that jobs in other threads are in, or right behind. */
+  List<String> stepsOfRunningJobs() {
     return lastCalls.values().stream()
-        .filter(this::mayPrecedeUndo)
-        .map(Call::site)
-        .anyMatch(site -> site != null && site.isLoose() && site.isRunningInOtherThread());
+        .filter(call -> (call.kind == Kind.STEP || hasSucceeded(call)) && call.isInRunningJob())
+        .map(Call::name)
+        .sorted()
+        .limit(MAX_NAMES)
+        .toList();
   }
 
   private boolean mayPrecedeUndo(Call call) {
