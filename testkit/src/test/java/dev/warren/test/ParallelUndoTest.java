@@ -191,10 +191,14 @@ class ParallelUndoTest {
               throw new DoNotRetry("sold out");
             });
 
+    assertThat(warnings(id)).singleElement().asString().contains("'charge'");
+    assertThat(tasks.find(id).orElseThrow().failure()).hasMessageContaining("sold out");
+  }
+
+  private List<String> warnings(TaskId<?> id) {
     UUID uuid = UUID.fromString(id.toString());
     var task = probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
-    assertThat(task.steps().durable().warnings()).singleElement().asString().contains("'charge'");
-    assertThat(task.error().message()).isEqualTo("sold out");
+    return task.steps().durable().warnings();
   }
 
   @Test

@@ -624,7 +624,7 @@ final class StepJournal {
       return;
     }
     String why =
-        "a run has ended while other threads were in or right behind their steps, such as '%s'. If the task does not succeed, check that each has its undo call"
+        "a run has ended while other threads were in or right behind their steps, such as '%s'. Their undo calls may be missing, so check these after a failure or a cancel"
             .formatted(String.join("', '", steps));
     log.warn("Durable task {}: {}", task, why);
     warnings.add(why);
@@ -776,6 +776,7 @@ final class StepJournal {
             history.place(),
             step.site,
             running == 1 && !Objects.requireNonNull(step.site).isLoose());
+    threads.unwind();
     unrecorded.add(failure);
     failures.put(thrown, failure);
   }

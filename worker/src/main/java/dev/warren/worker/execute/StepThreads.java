@@ -5,6 +5,7 @@ import dev.warren.wire.step.StepRecord.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class StepThreads {
   private static final int MAX_NAMES = 10;
 
-  private record Call(String name, Kind kind, @Nullable CallSite site) {
+  /** Of the thread's latest call in any run. A pool's thread may go on with another task's job. */
+  private static final ThreadLocal<AtomicBoolean> IS_LATEST =
+      ThreadLocal.withInitial(AtomicBoolean::new);
+
+  private record Call(String name, Kind kind, @Nullable CallSite site, AtomicBoolean isLatest) {
     boolean isInRunningJob() {
-      return site != null && site.isLoose() && site.isRunningInOtherThread();
+      return isLatest.get() && site != null && site.isLoose() && site.isRunningInOtherThread();
     }
   }
 
@@ -31,7 +36,9 @@ final class StepThreads {
 
   /** Notes the calling thread's step. The site may be null in the task's own thread. */
   void begin(String name, Kind kind, @Nullable CallSite site) {
-    lastCalls.put(Thread.currentThread(), new Call(name, kind, site));
+    IS_LATEST.get().set(false);
+    IS_LATEST.set(new AtomicBoolean(true));
+    lastCalls.put(Thread.currentThread(), new Call(name, kind, site, IS_LATEST.get()));
   }
 
   /** Notes that the calling thread does not go on behind its step. */
