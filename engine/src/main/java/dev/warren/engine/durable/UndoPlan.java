@@ -102,18 +102,17 @@ record UndoPlan(StepTables tables) {
     if (outline.isEmpty() || task.steps().durable().skipsUndo() || !wasInterrupted(task)) {
       return null;
     }
-    StepRecord last = outline.get(outline.size() - 1);
     if (tables.hasLooseStep(task.id())) {
-      return "the task has ended early, after step '%s', and has steps in other threads or behind a failure. Each may lack the call of its undoWith; compare the steps with the recorded undo calls, and undo the rest yourself"
-          .formatted(last.name());
+      return "the task has ended early, and has run steps in other threads or in a catch or finally block. Any of its steps may lack the call of its undoWith, so compare them with the recorded undo calls. A retry that keeps a step records its call. Only without such a retry, undo the step yourself";
     }
+    StepRecord last = outline.get(outline.size() - 1);
     TaskError error = last.error();
     boolean mayHaveEffect =
         error == null
             ? (last.kind() == Kind.STEP || (last.kind() == Kind.CHILD && last.endedAt() != null))
             : error.type().equals(FailedStep.COMMITTING);
     return mayHaveEffect
-        ? "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run. Undo the step yourself, also before a retry that repeats it"
+        ? "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run. A retry that keeps the step records the call. Only without such a retry, undo the step yourself"
             .formatted(last.name())
         : null;
   }
