@@ -45,6 +45,9 @@ public record StepRecord(
   /** The value of a child that has failed because its own code, or an operator, said so. */
   public static final String FAILED_ON_PURPOSE = "{\"isFinal\":true}";
 
+  /** The prefix of the steps that mark a change of the code. */
+  public static final String SINCE = "since:";
+
   private static final int LONGEST_NAME = 200;
 
   /** What a step is. */
@@ -133,6 +136,16 @@ public record StepRecord(
   /** Returns the value of a race that the child of this step wins. */
   public String asWinner() {
     return "{\"child\":%s}".formatted(Json.forTrees().writeValueAsString(name));
+  }
+
+  /** Returns whether this is code or a child that has succeeded, so that an undoWith may follow. */
+  public boolean hasSucceeded() {
+    return (kind == Kind.STEP || kind == Kind.CHILD) && endedAt != null && error == null;
+  }
+
+  /** Returns whether this is a child that was cancelled or has expired. */
+  public boolean wasRevoked() {
+    return kind == Kind.CHILD && error != null && error.type().equals(TaskError.REVOKED);
   }
 
   /** Returns whether a wait for a signal has ended without one. */

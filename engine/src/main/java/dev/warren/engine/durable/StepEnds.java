@@ -220,6 +220,9 @@ public final class StepEnds {
     }
     if (parent.state().isFinished() && byStep.containsKey(PlanFormat.UNDO)) {
       tables.review(parent); // frees its key
+    } else if (UndoWarnings.applyTo(parent)
+        && children.stream().anyMatch(child -> child.state() == TaskState.SUCCEEDED)) {
+      warn(parent, new UndoWarnings(tables, parent, tables.outline(parent.id())).ofChildren());
     }
     wakeUndos(parent);
     if (wait == null || ended == 0) {
@@ -289,26 +292,24 @@ public final class StepEnds {
   }
 
   /** Also warns the ancestors, because whoever cancels or retries one of them looks there. */
-  private void warn(StoredTask task, String warning) {
-    log.warn("Durable task {}: {}", task.id(), warning);
+  private void warn(StoredTask task, List<String> warnings) {
+    if (task.steps().durable().warnings().containsAll(warnings)) {
+      return;
+    }
+    warnings.forEach(warning -> log.warn("Durable task {}: {}", task.id(), warning));
     String hint =
         "its descendant %s may lack an undo call, and a retry of this task may repeat that descendant's steps; see the descendant's warning"
             .formatted(task.id());
     List<Locked> next = tables.lock(List.of(task.id()));
-    for (String text = warning; !next.isEmpty(); text = hint) {
+    for (List<String> texts = warnings; !next.isEmpty(); texts = List.of(hint)) {
       StoredTask one = next.get(0).task();
-      tables.noted(one.with(one.steps().durable().warned(List.of(text))));
+      tables.noted(one.with(one.steps().durable().warned(texts)));
       ParentStep parent = one.steps().parent();
       next = parent == null ? List.of() : tables.lock(List.of(parent.task()));
     }
   }
 
-  private void undo(StoredTask task) {
-    List<StepRecord> outline = tables.outline(task.id());
-    String warning = new UndoPlan(tables).missingUndoWarning(task, outline);
-    if (warning != null) {
-      warn(task, warning);
-    }
+  void cancelChildren(List<StepRecord> outline) {
     List<UUID> running =
         outline.stream()
             .filter(step -> step.endedAt() == null)
@@ -318,6 +319,14 @@ public final class StepEnds {
     if (!running.isEmpty()) {
       tables.cancel(running, now);
     }
+  }
+
+  private void undo(StoredTask task) {
+    List<StepRecord> outline = tables.outline(task.id());
+    if (UndoWarnings.applyTo(task)) {
+      warn(task, new UndoWarnings(tables, task, outline).all());
+    }
+    cancelChildren(outline);
     ArrayNode plan = new UndoPlan(tables).stages(task, outline);
     if (plan.isEmpty()) {
       return;

@@ -99,6 +99,12 @@ public final class StepStore implements Relatives {
     rows.flush();
   }
 
+  @Override
+  public void cancelChildren(StoredTask task, Instant now) {
+    StepTables rows = rows(now);
+    new StepEnds(rows, now).cancelChildren(rows.outline(task.id()));
+  }
+
   /** Links new children to their parents, and gives the retries of durable tasks their steps. */
   @Override
   public void added(List<NewRow> added) {

@@ -294,7 +294,7 @@ public final class StepTables {
   /** Cancels tasks, and tells their parents and children. */
   void cancel(Collection<UUID> tasks, Instant time) {
     flush();
-    new CancelStatements(database, after, relatives).cancelNow(List.copyOf(tasks), time);
+    new CancelStatements(database, after, relatives).cascade(List.copyOf(tasks), time);
   }
 
   /** The tasks that exist of these, without a lock and without their results. */
@@ -494,17 +494,16 @@ public final class StepTables {
         .single();
   }
 
-  /** Whether a loose step has succeeded, other than the mark of a change. */
-  boolean hasLooseStep(UUID task) {
+  /** Returns loose steps that have succeeded, other than the marks of changes. */
+  List<String> newestLooseSteps(UUID task, int limit) {
     flushSteps();
     return database
         .sql(
-            "select name from task_step where task_id = :task and loose = true and kind = 'STEP'"
-                + " and error_type is null and name not like 'since:%' limit 1")
-        .param("task", task)
-        .query(String.class)
-        .optional()
-        .isPresent();
+            "select name from task_step where task_id = ? and loose = true and kind = 'STEP'"
+                + " and error_type is null and name not like ? order by step_number desc limit ?")
+        .params(task, StepRecord.SINCE + "%", limit)
+        .query((row, index) -> TaskRows.text(row, "name"))
+        .list();
   }
 
   /** Notes that runs need not ask for these steps. */

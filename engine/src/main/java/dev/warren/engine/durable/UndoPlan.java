@@ -7,7 +7,6 @@ import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskState;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
@@ -25,7 +24,6 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -92,44 +90,6 @@ record UndoPlan(StepTables tables) {
       plan.addObject().put("name", step.name()).set("call", call);
     }
     return plan;
-  }
-
-  /**
-   * Returns a warning if a task has ended between a step and the code after it; else null. Only
-   * that code knows whether the step has an undo call.
-   */
-  @Nullable String missingUndoWarning(StoredTask task, List<StepRecord> outline) {
-    if (outline.isEmpty() || task.steps().durable().skipsUndo() || !wasInterrupted(task)) {
-      return null;
-    }
-    if (tables.hasLooseStep(task.id())) {
-      return "the task has ended early, and has run steps in other threads or in a catch or finally block. Any of its steps may lack the call of its undoWith, so compare them with the recorded undo calls. A retry that keeps a step records its call. Only without such a retry, undo the step yourself";
-    }
-    StepRecord last = outline.get(outline.size() - 1);
-    TaskError error = last.error();
-    boolean mayHaveEffect =
-        error == null
-            ? (last.kind() == Kind.STEP || (last.kind() == Kind.CHILD && last.endedAt() != null))
-            : error.type().equals(FailedStep.COMMITTING);
-    return mayHaveEffect
-        ? "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run. A retry that keeps the step records the call. Only without such a retry, undo the step yourself"
-            .formatted(last.name())
-        : null;
-  }
-
-  /** Whether the last run has neither failed by itself, nor reached a wait, nor seen the cancel. */
-  private static boolean wasInterrupted(StoredTask task) {
-    StepState.Wait wait = task.steps().run().waits();
-    TaskError error = task.error();
-    if (error == null || task.attempts() == 0 || PlanFormat.is(task.task())) {
-      return false;
-    }
-    if (wait != null) {
-      return wait.equals(StepState.Wait.REPAIR);
-    }
-    return task.state() == TaskState.FAILED
-        ? error.type().equals(TaskError.WORKER_LOST)
-        : !error.message().equals("terminated");
   }
 
   /**

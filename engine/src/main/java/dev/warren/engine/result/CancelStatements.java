@@ -45,14 +45,8 @@ public final class CancelStatements {
           "cancelled without its undo replay, so its last step may not be undone",
           null);
 
-  /** The wait for a worker counts from the first cancel. */
   private static final String REQUEST =
-      """
-      update task set cancel_requested = true, error_type = ?, error_message = ?,
-        heard_at = case when cancel_requested is not true and state <> 'STARTED' and heard_at < ?
-          then ? else heard_at end
-      where id = ?
-      """;
+      "update task set cancel_requested = true, error_type = ?, error_message = ?, durable_state = ? where id = ?";
 
   private final Database database;
   private final TaskReads reads;
@@ -91,8 +85,18 @@ public final class CancelStatements {
 
   /** Cancels tasks within a transaction. */
   public List<Cancelled> cancelNow(List<UUID> ids, Instant timestamp) {
+    return cancelAll(ids, timestamp, true);
+  }
+
+  /** As {@link #cancelNow}, on behalf of a parent. That never counts as a second cancel. */
+  public void cascade(List<UUID> ids, Instant timestamp) {
+    cancelAll(ids, timestamp, false);
+  }
+
+  private List<Cancelled> cancelAll(List<UUID> ids, Instant timestamp, boolean maySkipReplay) {
     Instant now = DatabaseTime.micros(timestamp);
-    List<Cancelled> all = reads.lock(ids).stream().map(row -> cancelled(row, now)).toList();
+    List<Cancelled> all =
+        reads.lock(ids).stream().map(row -> cancelled(row, now, maySkipReplay)).toList();
     List<StoredTask> ended = all.stream().filter(Cancelled::ended).map(Cancelled::task).toList();
     database.batch(
         TaskRows.UPDATE, ended, (to, task) -> TaskRows.bindUpdate(to, task, null, null, null));
@@ -102,7 +106,7 @@ public final class CancelStatements {
         (to, requested) -> {
           TaskError error = requested.task().error();
           to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
-          to.timestamp(now).timestamp(now).id(requested.task().id());
+          to.text(requested.task().steps().durable().text()).id(requested.task().id());
         });
     TurnRequests.add(database, after, Kind.REVIEW, ended);
     after.count(ended.stream().map(task -> CountedTask.of(task, TaskOutcome.REVOKED)).toList());
@@ -110,58 +114,63 @@ public final class CancelStatements {
     after.stop(
         all.stream().filter(one -> one.ended() || one.requested()).map(Cancelled::task).toList());
     relatives.changed(ended, now);
+    all.stream()
+        .filter(one -> one.requested() && one.task().state() != TaskState.STARTED)
+        .forEach(one -> relatives.cancelChildren(one.task(), now));
     return all;
   }
 
-  private boolean needsReplay(Locked row, Instant now) {
+  private boolean needsReplay(Locked row) {
     StoredTask task = row.task();
     TaskError error = task.error();
     boolean wasInterrupted =
         row.cancelRequested()
             || task.steps().run().losses() > 0
             || (error != null && error.type().equals(TaskError.WORKER_SHUTDOWN));
-    return (wasInterrupted || isWokenByChild(task))
-        && !reads.withCodeSteps(List.of(task.id())).isEmpty()
-        && !(row.cancelRequested() && isSilentSince(task, now.minus(REPLAY_WAIT)));
+    return wasInterrupted
+        ? !reads.withCodeSteps(List.of(task.id())).isEmpty()
+        : mayHaveUnreadResult(task);
   }
 
-  /** No run has seen the result of the newest step, a child. No other child awaits the cancel. */
-  private boolean isWokenByChild(StoredTask task) {
+  /** Whether the task's wait is over, and its next run may get to a child that has succeeded. */
+  private boolean mayHaveUnreadResult(StoredTask task) {
     return task.state() == TaskState.QUEUED
         && task.steps().isDurable()
         && !PlanFormat.is(task.task())
         && database
             .sql(
-                "select kind = 'CHILD' and ended_at is not null and error_type is null from task_step"
-                    + " where task_id = :id order by ended_at is null desc, step_number desc limit 1")
-            .param("id", task.id())
-            .query(Boolean.class)
+                "select name from task_step where task_id = ? and kind = 'CHILD'"
+                    + " and ended_at is not null and error_type is null limit 1")
+            .param(task.id())
+            .query(String.class)
             .optional()
-            .orElse(false);
+            .isPresent();
   }
 
-  private boolean isSilentSince(StoredTask task, Instant since) {
-    return database
-        .sql("select id from task where id = :id and coalesce(heard_at, started_at) < :since")
-        .param("id", task.id())
-        .param("since", SqlValues.time(since))
-        .query(UUID.class)
-        .optional()
-        .isPresent();
+  private static boolean isReplayOverdue(StoredTask task, Instant now) {
+    Instant first = task.steps().durable().cancelledAt();
+    return first != null && first.plus(REPLAY_WAIT).isBefore(now);
   }
 
-  private Cancelled cancelled(Locked row, Instant now) {
+  private static Cancelled requested(StoredTask task, Instant now) {
+    return new Cancelled(
+        task.steps().isDurable() ? task.with(task.steps().durable().cancelled(now)) : task,
+        false,
+        true);
+  }
+
+  private Cancelled cancelled(Locked row, Instant now, boolean maySkipReplay) {
     StoredTask task = row.task();
     if (task.state().isFinished()) {
       return new Cancelled(task, false, false);
     }
     if (task.state() == TaskState.STARTED) {
-      return new Cancelled(task, false, true);
+      return requested(task, now);
     }
     TaskBuilder draft = new TaskBuilder(task);
-    if (needsReplay(row, now)) {
+    if (!(maySkipReplay && isReplayOverdue(task, now)) && needsReplay(row)) {
       draft.error = AWAITS_REPLAY;
-      return new Cancelled(draft.done(), false, true);
+      return requested(draft.done(), now);
     }
     draft.state = TaskState.REVOKED;
     draft.finishedAt = now;

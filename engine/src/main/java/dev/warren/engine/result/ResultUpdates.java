@@ -160,6 +160,9 @@ public final class ResultUpdates {
     after.count(batch.counted);
     after.changed(shown);
     relatives.changed(changed, now);
+    changed.stream()
+        .filter(task -> task.state() == TaskState.RETRYING && batch.cancelled.contains(task.id()))
+        .forEach(task -> relatives.cancelChildren(task, now));
     FailPoint.S12_BEFORE_COMMIT.hit();
     return new Applied(shown, List.copyOf(batch.late.values()), batch.unknown, locked);
   }

@@ -19,6 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param heldBy the builds that have held it since then
  * @param skipsUndo whether an operator has failed it without its undo
  * @param origin null while all steps are from the build of {@code code}
+ * @param cancelledAt the time of the first cancel, if that has not ended the task at once
  */
 public record DurableState(
     @Nullable CodeVersion code,
@@ -28,9 +29,10 @@ public record DurableState(
     List<String> warnings,
     boolean skipsUndo,
     TaskStory story,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepOrigin origin) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepOrigin origin,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant cancelledAt) {
   public static final DurableState NONE =
-      new DurableState(null, 0, 0, List.of(), List.of(), false, TaskStory.NONE, null);
+      new DurableState(null, 0, 0, List.of(), List.of(), false, TaskStory.NONE, null, null);
 
   private static final int MOST_BUILDS = 20;
   private static final int MOST_WARNINGS = 5;
@@ -85,23 +87,41 @@ public record DurableState(
             ? origin
             : new StepOrigin(build, now, before.firstVersion);
     return new DurableState(
-        other, round, retriesBefore, heldBy, warnings, skipsUndo, story, hasSteps ? next : null);
+        other,
+        round,
+        retriesBefore,
+        heldBy,
+        warnings,
+        skipsUndo,
+        story,
+        hasSteps ? next : null,
+        cancelledAt);
   }
 
   /** Returns the state of a retry that keeps the steps of an earlier task. */
   public DurableState withStepsOf(DurableState earlier) {
     return new DurableState(
-        code, round, retriesBefore, heldBy, warnings, skipsUndo, story, earlier.stepOrigin());
+        code,
+        round,
+        retriesBefore,
+        heldBy,
+        warnings,
+        skipsUndo,
+        story,
+        earlier.stepOrigin(),
+        cancelledAt);
   }
 
   /** After a new step of a task that has had this many retries. */
   public DurableState advanced(int retries) {
-    return new DurableState(code, round, retries, List.of(), warnings, skipsUndo, story, origin);
+    return new DurableState(
+        code, round, retries, List.of(), warnings, skipsUndo, story, origin, cancelledAt);
   }
 
   /** The task gets its retries anew. */
   public DurableState resumed(int retries) {
-    return new DurableState(code, round, retries, heldBy, warnings, skipsUndo, story, origin);
+    return new DurableState(
+        code, round, retries, heldBy, warnings, skipsUndo, story, origin, cancelledAt);
   }
 
   /** The build of the last run has held the task. */
@@ -118,13 +138,14 @@ public record DurableState(
         warnings,
         skipsUndo,
         story,
-        origin);
+        origin,
+        cancelledAt);
   }
 
   /** An undo is held. The calls that its resume starts again get new ids. */
   DurableState nextRound() {
     return new DurableState(
-        code, round + 1, retriesBefore, heldBy, warnings, skipsUndo, story, origin);
+        code, round + 1, retriesBefore, heldBy, warnings, skipsUndo, story, origin, cancelledAt);
   }
 
   public DurableState warned(List<String> more) {
@@ -140,20 +161,38 @@ public record DurableState(
         latest(warnings, brief, MOST_WARNINGS),
         skipsUndo,
         story,
-        origin);
+        origin,
+        cancelledAt);
   }
 
   public DurableState continued(int retries) {
     return new DurableState(
-        code, round + 1, retries, List.of(), warnings, skipsUndo, story.continued(), null);
+        code,
+        round + 1,
+        retries,
+        List.of(),
+        warnings,
+        skipsUndo,
+        story.continued(),
+        null,
+        cancelledAt);
   }
 
   public DurableState with(TaskStory other) {
-    return new DurableState(code, round, retriesBefore, heldBy, warnings, skipsUndo, other, origin);
+    return new DurableState(
+        code, round, retriesBefore, heldBy, warnings, skipsUndo, other, origin, cancelledAt);
+  }
+
+  /** Returns the state after a cancel. The time of the first one stays. */
+  public DurableState cancelled(Instant now) {
+    Instant first = Objects.requireNonNullElse(cancelledAt, now);
+    return new DurableState(
+        code, round, retriesBefore, heldBy, warnings, skipsUndo, story, origin, first);
   }
 
   public DurableState withoutUndo() {
-    return new DurableState(code, round, retriesBefore, heldBy, warnings, true, story, origin);
+    return new DurableState(
+        code, round, retriesBefore, heldBy, warnings, true, story, origin, cancelledAt);
   }
 
   private static List<String> latest(List<String> known, List<String> more, int most) {

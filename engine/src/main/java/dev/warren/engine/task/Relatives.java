@@ -13,4 +13,7 @@ public interface Relatives {
 
   /** These tasks have changed, and are written. */
   void changed(List<StoredTask> tasks, Instant now);
+
+  /** This task is cancelled, but ends only after its undo replay. Its children need not wait. */
+  void cancelChildren(StoredTask task, Instant now);
 }

@@ -159,12 +159,16 @@ public abstract class StepStoreContract {
   }
 
   private List<UUID> awaitTwoChildren(UUID parent) {
+    return awaitChildren(parent, 2);
+  }
+
+  private List<UUID> awaitChildren(UUID parent, int needed) {
     claim(parent, run(0, 0), 0, 0);
     for (int times = 0; times < 2; times++) { // as after a lost answer
       record(parent, run(0, 0), step("a", 1, Kind.CHILD, "{}"));
       record(parent, run(0, 0), step("b", 2, Kind.CHILD, "{}"));
     }
-    Condition both = Condition.ofChildren(BitSet.valueOf(new long[] {0b110}), 2);
+    Condition both = Condition.ofChildren(BitSet.valueOf(new long[] {0b110}), needed);
     ask(new StepRequest(Verb.SUSPEND, parent, run(0, 0), null, List.of(), List.of(), both));
     return List.of(StepRecord.childId(parent, "a"), StepRecord.childId(parent, "b"));
   }
@@ -228,11 +232,7 @@ public abstract class StepStoreContract {
     UUID child = awaitTwoChildren(task).get(0);
     claim(child, run(0, 0), 0, 0);
     record(child, run(0, 0), step("charge", 1, Kind.STEP, "1"));
-    TaskError stop = new TaskError(TaskError.WORKER_SHUTDOWN, "", null);
-    TaskUpdate.Extras extras = success(child, new Ticket(0, 0)).extras();
-    tasks.apply(
-        List.of(new TaskUpdate(child, 0, TaskStatus.RETRY, null, stop, "w", 1, NOW, NOW, extras)),
-        NOW);
+    handBack(child);
 
     Instant cancelled = NOW.plusSeconds(3600);
     tasks.cancel(task, cancelled);
@@ -259,6 +259,88 @@ public abstract class StepStoreContract {
     StepAnswer replay = claim(1, 0);
     assertThat(replay.verdict()).isEqualTo(Verdict.CANCELLED);
     assertThat(replay.steps()).hasSize(2);
+  }
+
+  @Test
+  void aQuickSecondCancelKeepsTheUndoReplayOfATaskInTheOutbox() {
+    succeed(awaitTwoChildren(task).toArray(UUID[]::new));
+
+    tasks.cancel(task, NOW.plusSeconds(3600));
+    tasks.cancel(task, NOW.plusSeconds(3899));
+    assertThat(state(task)).isEqualTo(TaskState.QUEUED);
+
+    tasks.cancel(task, NOW.plusSeconds(3901));
+    assertThat(state(task)).isEqualTo(TaskState.REVOKED);
+  }
+
+  @Test
+  void aParentsCancelNeverEndsAChildWithoutItsUndoReplay() {
+    UUID child = awaitTwoChildren(task).get(0);
+    succeed(awaitTwoChildren(child).toArray(UUID[]::new));
+    tasks.cancel(child, NOW);
+
+    tasks.cancel(task, NOW.plusSeconds(3600));
+
+    assertThat(state(child)).isEqualTo(TaskState.QUEUED);
+  }
+
+  @Test
+  void aTaskThatWaitsForItsUndoReplayCancelsItsOtherChildrenAtOnce() {
+    List<UUID> children = awaitChildren(task, 1);
+    succeed(children.get(0));
+
+    tasks.cancel(task, NOW);
+
+    assertThat(state(children.get(1))).isEqualTo(TaskState.REVOKED);
+    assertThat(claim(1, 0).verdict()).isEqualTo(Verdict.CANCELLED);
+  }
+
+  @Test
+  void aCancelledRunThatIsHandedBackCancelsItsChildrenBeforeItsUndoReplay() {
+    claim(0, 0);
+    record(task, run(0, 0), step("a", 1, Kind.CHILD, "{}"));
+    tasks.cancel(task, NOW);
+
+    handBack(task);
+
+    assertThat(state(StepRecord.childId(task, "a"))).isEqualTo(TaskState.REVOKED);
+  }
+
+  @Test
+  void aTaskWarnsOfAChildThatSucceedsDuringItsCancel() {
+    UUID child = awaitTwoChildren(task).get(1);
+    claim(child, run(0, 0), 0, 0);
+    tasks.cancel(task, NOW);
+    assertThat(warnings()).isEmpty();
+
+    tasks.apply(List.of(success(child, new Ticket(0, 0))), LATER);
+
+    assertThat(warnings()).singleElement().asString().contains("'b'").doesNotContain("'a'");
+  }
+
+  @Test
+  void aCancelledTaskWarnsThatItsWorkerWasLostInItsFirstStep() {
+    claim(0, 0);
+    tasks.cancel(task, NOW);
+    claim(0, 1);
+
+    reply(task, new Ticket(0, 1), TaskStatus.REVOKED, TaskError.REVOKED);
+
+    assertThat(warnings()).singleElement().asString().contains("lost", "first step");
+  }
+
+  private List<String> warnings() {
+    return tasks.find(task).orElseThrow().steps().durable().warnings();
+  }
+
+  private void handBack(UUID id) {
+    reply(id, new Ticket(0, 0), TaskStatus.RETRY, TaskError.WORKER_SHUTDOWN);
+  }
+
+  private void reply(UUID id, Ticket ticket, TaskStatus status, String errorType) {
+    TaskError error = new TaskError(errorType, "", null);
+    TaskUpdate.Extras extras = success(id, ticket).extras();
+    tasks.apply(List.of(new TaskUpdate(id, 0, status, null, error, "w", 1, NOW, NOW, extras)), NOW);
   }
 
   @Test

@@ -13,12 +13,12 @@ import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.rabbit.Broker;
+import dev.warren.wire.codec.Causes;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -141,7 +141,7 @@ final class SubmitAnswers {
   }
 
   private ProblemException problem(String queue, @Nullable Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = failure == null ? null : Causes.unwrap(failure);
     if (cause instanceof StoreUnavailableException unavailable && !unavailable.isCertain()) {
       return ProblemAdvice.outcomeUnknown();
     }
