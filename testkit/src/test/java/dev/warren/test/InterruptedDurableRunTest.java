@@ -56,16 +56,16 @@ class InterruptedDurableRunTest {
     return probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
   }
 
-  private void assertEnded(TaskId<?> id, boolean warns) {
+  private void assertEnded(TaskId<?> id, int count) {
     probe.drain();
     assertThat(stored(id).state().isFinished()).isTrue();
     List<String> warnings = stored(id).steps().durable().warnings();
-    assertThat(warnings).hasSize(warns ? 1 : 0).allMatch(text -> text.contains("'charge'"));
+    assertThat(warnings).hasSize(count).allMatch(text -> text.contains("'charge'"));
   }
 
   @ParameterizedTest
-  @CsvSource({"cancel, true", "fail, true", "fail without undo, false"})
-  void aTaskThatWasHeldAfterAStepWarnsThatItsUndoMayBeMissing(String end, boolean warns) {
+  @CsvSource({"cancel, 1", "fail, 1", "fail without undo, 0"})
+  void aTaskThatWasHeldAfterAStepWarnsThatItsUndoMayBeMissing(String end, int count) {
     TaskId<Object> id = start(3, (c, run) -> {});
     assertThat(stored(id).isHeld()).isTrue();
 
@@ -75,13 +75,13 @@ class InterruptedDurableRunTest {
       tasks.fail(id, end.equals("fail"));
     }
 
-    assertEnded(id, warns);
+    assertEnded(id, count);
   }
 
   @ParameterizedTest
-  @CsvSource({"1, false, false", "1, true, true", "3, false, true"})
-  void aCancelledTaskWarnsUnlessAReplayHasReachedItsNextStep(
-      int losses, boolean replayThrows, boolean warns) {
+  @CsvSource({"0, false, 0", "0, true, 1", "1, false, 1", "1, true, 2", "3, false, 2"})
+  void aCancelledTaskWarnsIfItsWorkerWasLostOrItsReplayHasFailed(
+      int losses, boolean replayThrows, int count) {
     TaskId<Object> id =
         start(
             losses,
@@ -91,13 +91,13 @@ class InterruptedDurableRunTest {
                 assertThatThrownBy(() -> Thread.sleep(30_000))
                     .isInstanceOf(InterruptedException.class);
               }
-              if (run <= losses || replayThrows) {
+              if (run == 1 || run <= losses || replayThrows) {
                 throw new IllegalStateException("the run ends here");
               }
               c.step("ship", () -> {});
             });
 
-    assertEnded(id, warns);
+    assertEnded(id, count);
     assertThat(stored(id).error().message().endsWith("failed with IllegalStateException"))
         .isEqualTo(replayThrows);
   }
@@ -114,7 +114,7 @@ class InterruptedDurableRunTest {
               }
             });
 
-    assertEnded(id, true);
+    assertEnded(id, 1);
     assertThat(runs).hasValue(1);
   }
 
@@ -131,7 +131,8 @@ class InterruptedDurableRunTest {
     tasks.cancel(id);
     probe.drain();
 
-    assertThat(stored(id).steps().durable().warnings().toString()).contains("in other threads");
+    assertThat(stored(id).steps().durable().warnings().toString())
+        .contains("in other threads", "'reserve'");
   }
 
   @Test
@@ -145,7 +146,7 @@ class InterruptedDurableRunTest {
     TaskId<Object> waiting = start(0, (c, run) -> c.sleep("delivery", Duration.ofDays(1)));
     tasks.cancel(waiting);
 
-    assertEnded(failed, false);
-    assertEnded(waiting, false);
+    assertEnded(failed, 0);
+    assertEnded(waiting, 0);
   }
 }

@@ -3,65 +3,27 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.StoredTasks;
 import dev.warren.TaskId;
-import dev.warren.TaskRef;
-import dev.warren.engine.api.QueriesApi;
 import dev.warren.worker.DoNotRetry;
-import dev.warren.worker.Durable;
-import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A step in one thread is undone although another thread ends the run before its undoWith. */
-class ParallelUndoTest {
-  private static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
-  private static final TaskRef<Object> UNDO = TaskRef.of("undo", Object.class);
-
-  private final List<String> ledger = new CopyOnWriteArrayList<>();
-  private final AtomicInteger runs = new AtomicInteger();
+class ParallelUndoTest extends UndoFixture {
   private final CompletableFuture<Thread> charging = new CompletableFuture<>();
-  private volatile ThrowingConsumer<TaskContext> code = c -> {};
 
   @AutoClose("shutdownNow")
   private final ExecutorService pool = Executors.newFixedThreadPool(1);
-
-  @AutoClose private final WarrenProbe probe = WarrenProbe.of(new Orders());
-  private final StoredTasks tasks = probe.warren().stored();
-
-  final class Orders {
-    @Durable("order")
-    public void order(TaskContext c) throws Throwable {
-      runs.incrementAndGet();
-      code.accept(c);
-    }
-
-    @Task("undo")
-    public void undo(String entry) {
-      ledger.add(entry);
-    }
-  }
-
-  private TaskId<Object> start(ThrowingConsumer<TaskContext> order) {
-    code = order;
-    TaskId<Object> id = tasks.enqueue(ORDER.with());
-    probe.drain();
-    return id;
-  }
 
   /** The step ends once the task's thread waits for it in the journal. */
   private Future<?> chargeBeside(TaskContext c) {
@@ -78,7 +40,7 @@ class ParallelUndoTest {
                 ledger.add("charge");
               });
           Thread.sleep(50); // lets the task's thread go first
-          c.undoWith("refund", UNDO.with("refund"));
+          c.undoWith("refund", BOOK.with("refund"));
           return null;
         });
   }
@@ -102,6 +64,32 @@ class ParallelUndoTest {
     assertThat(ledger).containsExactly("charge", "refund");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {400, 30_000})
+  void aThreadThatIsBehindItsStepWhenTheTaskWaitsRecordsItsUndoOrTheTaskWarns(int gapMillis) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              var unused =
+                  pool.submit(
+                      () -> {
+                        c.step("charge", () -> ledger.add("charge"));
+                        charging.complete(Thread.currentThread());
+                        Thread.sleep(gapMillis);
+                        c.undoWith("refund", BOOK.with("refund"));
+                        return null;
+                      });
+              charging.get(30, TimeUnit.SECONDS);
+              c.sleep("delivery", Duration.ofDays(1));
+            });
+    tasks.cancel(id);
+    probe.drain();
+
+    boolean isInTime = gapMillis < 2000;
+    assertThat(ledger.contains("refund")).isEqualTo(isInTime);
+    assertThat(warnings(id)).hasSize(isInTime ? 0 : 1).allMatch(text -> text.contains("'charge'"));
+  }
+
   @Test
   void anUndoReplayReachesAStepInAThreadAfterAnotherHasUnwound() {
     TaskId<Object> id =
@@ -114,7 +102,7 @@ class ParallelUndoTest {
                         Thread.sleep(50); // lets the task's thread go first
                         c.step("charge", () -> ledger.add("charge"));
                         if (isReplay) {
-                          c.undoWith("refund", UNDO.with("refund"));
+                          c.undoWith("refund", BOOK.with("refund"));
                         }
                         return null;
                       });
@@ -140,7 +128,7 @@ class ParallelUndoTest {
           if (runs.get() == 1) {
             awaitCancel(c);
           }
-          c.undoWith("refund", UNDO.with("refund"));
+          c.undoWith("refund", BOOK.with("refund"));
         });
 
     assertThat(ledger).containsExactly("charge", "refund");
@@ -195,12 +183,6 @@ class ParallelUndoTest {
     assertThat(tasks.find(id).orElseThrow().failure()).hasMessageContaining("sold out");
   }
 
-  private List<String> warnings(TaskId<?> id) {
-    UUID uuid = UUID.fromString(id.toString());
-    var task = probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
-    return task.steps().durable().warnings();
-  }
-
   @Test
   void aHandlerOfAnUnwoundStepRecordsNoUndoCallBehindAnotherJobsStep() {
     TaskId<Object> id =
@@ -213,17 +195,12 @@ class ParallelUndoTest {
               try {
                 c.step("ship", () -> ledger.add("ship"));
               } finally {
-                pool.submit(() -> c.undoWith("recall", UNDO.with("recall"))).get();
+                pool.submit(() -> c.undoWith("recall", BOOK.with("recall"))).get();
               }
             });
 
     assertThat(ledger).containsExactly("charge");
     assertThat(runs).hasValue(2);
     assertThat(tasks.find(id).orElseThrow().failure()).hasMessageContaining("terminated");
-  }
-
-  private void awaitCancel(TaskContext c) throws InterruptedException {
-    new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
-    Thread.sleep(30_000);
   }
 }

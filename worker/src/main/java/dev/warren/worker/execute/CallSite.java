@@ -87,11 +87,25 @@ record CallSite(Thread thread, List<StackFrame> job, boolean isLoose) {
   boolean isRunningInOtherThread() {
     return !job.isEmpty()
         && !thread.equals(Thread.currentThread())
-        && Stream.of(thread.getStackTrace())
-            .anyMatch(
-                frame ->
-                    frame.getClassName().equals(job.get(0).getClassName())
-                        && frame.getMethodName().equals(job.get(0).getMethodName()));
+        && Stream.of(thread.getStackTrace()).anyMatch(now -> isSameMethod(now, job.get(0)));
+  }
+
+  /** Whether the thread is now further down in one of the methods that made this call. */
+  boolean isAtLaterLine() {
+    return Stream.of(thread.getStackTrace()).anyMatch(now -> now.getLineNumber() > lastLineIn(now));
+  }
+
+  private int lastLineIn(StackTraceElement method) {
+    return job.stream()
+        .filter(then -> isSameMethod(method, then))
+        .mapToInt(StackFrame::getLineNumber)
+        .max()
+        .orElse(Integer.MAX_VALUE);
+  }
+
+  private static boolean isSameMethod(StackTraceElement now, StackFrame then) {
+    return now.getClassName().equals(then.getClassName())
+        && now.getMethodName().equals(then.getMethodName());
   }
 
   /** The line of the call, as in a stack trace. */

@@ -4,7 +4,6 @@ import dev.warren.client.submit.SendGuard;
 import dev.warren.worker.DoNotRetry;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -21,7 +20,7 @@ record DurableMethod(TaskHandler method, DurableRules rules, Supplier<OnceTransa
           "task %s is durable, so it must be a stored task of its own: submit it with StoredTasks.enqueue or POST /api/v1/tasks, and not to a pool; in a map or a group, use a chunk size of 1"
               .formatted(context.name()));
     }
-    StepJournal journal = new StepJournal(line, UUID.fromString(context.id()), rules, context);
+    StepJournal journal = new StepJournal(line, rules, context);
     RunningSteps steps = new RunningSteps(context, journal, rules, line, once);
     context.hasSteps(steps, journal);
     Object value = null;

@@ -111,19 +111,23 @@ final class RunningSteps implements Steps {
   }
 
   private Begun begin(String name, Kind kind) {
+    return begin(name, () -> journal.begin(name, kind));
+  }
+
+  private Begun begin(String name, Supplier<Begun> ask) {
     requireOutside();
     if (OpenTransaction.exists()) {
       journal.object(
           "step '%s' is inside a transaction, which could roll back after the step is recorded; open transactions inside steps, or use stepOnce alone"
               .formatted(name));
     }
-    return pass(name, kind);
+    return pass(ask);
   }
 
   /** A later run says nothing before a recorded step, so the store must have all of it first. */
-  private Begun pass(String name, Kind kind) {
+  private Begun pass(Supplier<Begun> ask) {
     stored(TaskOutput::succeeded);
-    Begun begun = journal.begin(name, kind);
+    Begun begun = ask.get();
     running.output().passes(begun.name());
     return begun;
   }
@@ -494,7 +498,7 @@ final class RunningSteps implements Steps {
   public void undoWith(String name, TaskCall<?> call) {
     Inside step = INSIDE.get();
     if (step == null
-        ? pass(name, Kind.UNDO).recorded() == null
+        ? pass(() -> journal.begin(name, Kind.UNDO)).recorded() == null
         : journal.beginUndoInside(name, step.isOnce)) {
       journal.record(
           List.of(journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now())));
@@ -738,7 +742,7 @@ final class RunningSteps implements Steps {
   @Override
   public void awaitAll(Collection<? extends Subtask<?>> children) {
     requireOutside();
-    journal.requireLive();
+    journal.beginAwait();
     BitSet open = open(children);
     if (!open.isEmpty()) {
       stored(TaskOutput::flush);
@@ -749,9 +753,7 @@ final class RunningSteps implements Steps {
 
   private BitSet open(Collection<? extends Subtask<?>> children) {
     BitSet open = new BitSet();
-    records(children)
-        .filter(step -> step.endedAt() == null)
-        .forEach(step -> open.set(step.number()));
+    records(children).filter(journal::isOpen).forEach(step -> open.set(step.number()));
     return open;
   }
 
@@ -768,12 +770,12 @@ final class RunningSteps implements Steps {
     if (children.isEmpty()) {
       throw new IllegalArgumentException("step '%s' waits for one of no children".formatted(name));
     }
-    Begun begun = begin(name, Kind.STEP);
+    Begun begun = begin(name, () -> journal.beginChoice(name));
     StepRecord choice = begun.recorded();
     if (choice == null) {
       StepRecord first =
           records(children)
-              .filter(step -> step.endedAt() != null)
+              .filter(step -> !journal.isOpen(step))
               .min(Comparator.comparing(step -> Objects.requireNonNull(step.endedAt())))
               .orElseGet(() -> journal.suspend(null, Condition.ofChildren(open(children), 1)));
       choice =

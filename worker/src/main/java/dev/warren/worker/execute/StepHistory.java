@@ -172,8 +172,7 @@ final class StepHistory {
   boolean hasUnaskedLooseStep() {
     return unasked.values().stream()
         .filter(step -> step.kind() == Kind.STEP && step.error() == null)
-        .anyMatch(
-            step -> loose.contains(step.name()) && !step.name().startsWith(StepJournal.SINCE));
+        .anyMatch(step -> loose.contains(step.name()) && !step.name().startsWith(StepRecord.SINCE));
   }
 
   /** Returns whether a {@link #missed} step precedes a step that this run has not asked for. */

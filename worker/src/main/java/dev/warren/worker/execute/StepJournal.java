@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
  *       the task if the code then asks for a recorded step. Otherwise the next run begins the step.
  *   <li>J6: a run whose task was cancelled before its claim passes the recorded steps, and records
  *       the undo calls behind them. It runs the code of no step. Each thread goes on until its own
- *       first new step.
+ *       first new step, or a wait that was not over before the cancel.
  *   <li>J7: after a change of the build, a new step in another thread waits until the replay has
  *       caught up. An earlier run got that far without this step, so a replay that stalls holds the
  *       task.
@@ -81,13 +81,12 @@ final class StepJournal {
 
   private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(20);
 
-  /** J8. Without a running step, a wait's threads are probably joined, and busy with other jobs. */
+  /** J8. For threads that may have been joined, and be busy with other jobs of their pool. */
   private static final Duration JOINED_UNDO_TIMEOUT = Duration.ofMillis(100);
 
   private static final Duration UNDO_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration UNDO_REPLAY_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(30);
-  static final String SINCE = "since:";
   private static final OncePerMinute WARNED = new OncePerMinute();
   private static final Logger log = LoggerFactory.getLogger(StepJournal.class);
 
@@ -146,6 +145,7 @@ final class StepJournal {
   private boolean isCancelled;
   private boolean isUndoReplay; // J6
   private boolean hasEnded;
+  private @Nullable Thread readsChildren; // has awaited children since its last step
   private @Nullable Deadline afterInterrupt;
   private boolean isUnwinding;
   private boolean isReleased;
@@ -158,10 +158,10 @@ final class StepJournal {
   private @Nullable EndNote note;
   private @Nullable Duration backOff;
 
-  StepJournal(StepLine line, UUID task, DurableRules rules, RunningTask context) {
+  StepJournal(StepLine line, DurableRules rules, RunningTask context) {
     this.context = context;
     this.line = line;
-    this.task = task;
+    this.task = UUID.fromString(context.id());
     this.scope = task;
     this.rules = rules;
   }
@@ -249,9 +249,26 @@ final class StepJournal {
   /** Whether the run may have ended between a step and its undoWith. */
   synchronized boolean mayLackUndoCall() {
     return running > 0
+        || readsChildren != null
         || threads.isAnyAfterStep()
         || history.hasMissed()
         || history.hasUnaskedLooseStep();
+  }
+
+  /** Whether the store has told this run of a cancel since its claim. */
+  synchronized boolean hasMetCancel() {
+    return isCancelled && !isUndoReplay;
+  }
+
+  /** The code awaits children. Throws if the run must not go on. */
+  synchronized void beginAwait() {
+    readsChildren = Thread.currentThread();
+    requireLive();
+  }
+
+  /** Whether a child counts as running. The task's own cancel ends no wait (J6). */
+  synchronized boolean isOpen(StepRecord child) {
+    return child.endedAt() == null || (isUndoReplay && child.wasRevoked() && !history.isBehind());
   }
 
   /** What a cancelled run has just done must be undone, too. */
@@ -379,7 +396,7 @@ final class StepJournal {
    */
   synchronized boolean since(String change) {
     requireLive();
-    String name = StepRecord.requireName("change", SINCE + change);
+    String name = StepRecord.requireName("change", StepRecord.SINCE + change);
     if (own.equals(Thread.currentThread()) && history.hasMissedBefore(name)) {
       return false;
     }
@@ -397,6 +414,13 @@ final class StepJournal {
 
   /** Asks for a step. Throws unless the run may go on with it. */
   synchronized Begun begin(String given, Kind kind) {
+    if (kind != Kind.UNDO && Thread.currentThread().equals(readsChildren)) {
+      readsChildren = null;
+    }
+    return begin(given, kind, kind != Kind.UNDO);
+  }
+
+  private Begun begin(String given, Kind kind, boolean endsUndoReplay) {
     if (probed != null
         && own.equals(Thread.currentThread())
         && history.isCleanUp(history.recordedAs(given, kind), probed)) {
@@ -428,7 +452,7 @@ final class StepJournal {
     }
     // A stepOnce with a marker may have committed. Its result is in the application's database
     // then.
-    if (kind != Kind.UNDO && FailedStep.of(step).marker() == null) {
+    if (endsUndoReplay && FailedStep.of(step).marker() == null) {
       requireNoUndoReplay();
     }
     if (history.isFull()) {
@@ -458,6 +482,12 @@ final class StepJournal {
     }
     goOn(site);
     return new Begun(name, null, site);
+  }
+
+  /** Asks for the step that records which child has ended first. It runs no code. */
+  synchronized Begun beginChoice(String given) {
+    readsChildren = Thread.currentThread();
+    return begin(given, Kind.STEP, false);
   }
 
   /** Waits as J7 says. Returns the step that a stalled replay has not reached, or else null. */
@@ -600,7 +630,8 @@ final class StepJournal {
    */
   private boolean awaitWhile(BooleanSupplier isBusy, Deadline end) {
     Deadline interrupted = null;
-    while (isBusy.getAsBoolean()
+    boolean busy = isBusy.getAsBoolean();
+    while (busy
         && !end.hasPassed()
         && (interrupted == null || (context.isOnlyCancelled() && !interrupted.hasPassed()))) {
       try {
@@ -610,11 +641,12 @@ final class StepJournal {
         afterInterrupt = Objects.requireNonNullElse(afterInterrupt, Deadline.in(CANCEL_TIMEOUT));
         interrupted = afterInterrupt;
       }
+      busy = isBusy.getAsBoolean();
     }
     if (interrupted != null) {
       Thread.currentThread().interrupt();
     }
-    return !isBusy.getAsBoolean();
+    return !busy;
   }
 
   /** Stores a warning with the task, unless another run follows anyway. */
@@ -631,15 +663,27 @@ final class StepJournal {
     ask(Verb.RECORD, List.of(), List.of(), null);
   }
 
-  /** J4 and J8. A job may begin its next step meanwhile. */
+  /** J4 and J8, before a wait. */
   private void awaitOtherThreads() {
-    Duration timeout = running > 0 ? UNDO_TIMEOUT : JOINED_UNDO_TIMEOUT;
+    boolean isUnjoined =
+        running > 0 || (!awaitJobs(JOINED_UNDO_TIMEOUT) && threads.isAnyJobPastItsStep());
+    if (isUnjoined && !awaitJobs(UNDO_TIMEOUT) && !isUnwinding) {
+      warnOfRunningJobs();
+    }
+  }
+
+  /** Returns false if it gives up. A job may begin its next step meanwhile. */
+  private boolean awaitJobs(Duration timeout) {
     awaitRunningSteps();
     Deadline end = Deadline.in(timeout);
-    do {
+    while (threads.mayStillRecordUndo()) {
+      if (isUnwinding || end.hasPassed()) {
+        return false;
+      }
       awaitUndoCalls(end.left());
       awaitRunningSteps();
-    } while (!isUnwinding && !end.hasPassed() && threads.mayStillRecordUndo());
+    }
+    return true;
   }
 
   /**

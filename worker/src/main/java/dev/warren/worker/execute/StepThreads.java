@@ -64,6 +64,13 @@ final class StepThreads {
     return lastCalls.values().stream().filter(this::mayPrecedeUndo).anyMatch(Call::isInRunningJob);
   }
 
+  /** Whether such a job is certainly the same that has made the call, and not a pool's next. */
+  boolean isAnyJobPastItsStep() {
+    return lastCalls.values().stream()
+        .filter(call -> mayPrecedeUndo(call) && call.isInRunningJob())
+        .anyMatch(call -> call.site != null && call.site.isAtLaterLine());
+  }
+
   /** Returns some of the steps that jobs in other threads are in, or right behind. */
   List<String> stepsOfRunningJobs() {
     return lastCalls.values().stream()
@@ -80,9 +87,6 @@ final class StepThreads {
 
   private boolean hasSucceeded(Call call) {
     StepRecord step = history.get(call.name);
-    return step != null
-        && (step.kind() == Kind.STEP || step.kind() == Kind.CHILD)
-        && step.endedAt() != null
-        && step.error() == null;
+    return step != null && step.hasSucceeded();
   }
 }

@@ -201,11 +201,12 @@ public final class ThreadExecutor implements TaskExecutor {
     TaskMessage task = context.message();
     StepJournal steps = context.journal();
     try {
-      Outcome ended = ended(task, thrown, null, limits, revoked);
-      if (revoked.getAsBoolean() && mayLackUndoCall(context)) {
+      boolean isRevoked = revoked.getAsBoolean();
+      if ((isRevoked || (steps != null && steps.hasMetCancel())) && mayLackUndoCall(context)) {
         // Code that has seen the cancel may have undone its step itself.
         return context.hasSeenCancel() ? Outcome.terminatedAfterStep() : Outcome.beforeUndoReplay();
       }
+      Outcome ended = ended(task, thrown, null, limits, () -> isRevoked);
       Outcome decided = steps != null && isOwnFailure(ended) ? steps.outcome(ended) : null;
       TaskMessage counted = steps != null && steps.hasAdvanced() ? RetryBudget.renewed(task) : task;
       return decided != null ? decided : snoozedOrRetried(ended, thrown, counted);

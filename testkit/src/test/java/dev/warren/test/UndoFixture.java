@@ -1,0 +1,58 @@
+package dev.warren.test;
+
+import dev.warren.StoredTasks;
+import dev.warren.TaskId;
+import dev.warren.TaskRef;
+import dev.warren.engine.api.QueriesApi;
+import dev.warren.worker.Durable;
+import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+
+/** A durable task whose code a test supplies, and a ledger of its effects. */
+abstract class UndoFixture {
+  private static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
+  static final TaskRef<Object> BOOK = TaskRef.of("book", Object.class);
+
+  final List<String> ledger = new CopyOnWriteArrayList<>();
+  final AtomicInteger runs = new AtomicInteger();
+  private volatile ThrowingConsumer<TaskContext> code = c -> {};
+  @AutoClose final WarrenProbe probe = WarrenProbe.of(new Orders());
+  final StoredTasks tasks = probe.warren().stored();
+
+  final class Orders {
+    @Durable("order")
+    public void order(TaskContext c) throws Throwable {
+      runs.incrementAndGet();
+      code.accept(c);
+    }
+
+    @Task("book")
+    public void book(String entry) {
+      ledger.add(entry);
+    }
+  }
+
+  TaskId<Object> start(ThrowingConsumer<TaskContext> order) {
+    code = order;
+    TaskId<Object> id = tasks.enqueue(ORDER.with());
+    probe.drain();
+    return id;
+  }
+
+  List<String> warnings(TaskId<?> id) {
+    UUID uuid = UUID.fromString(id.toString());
+    var task = probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
+    return task.steps().durable().warnings();
+  }
+
+  void awaitCancel(TaskContext c) throws InterruptedException {
+    new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
+    Thread.sleep(30_000);
+  }
+}
