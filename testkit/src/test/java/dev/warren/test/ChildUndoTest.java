@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.TaskId;
+import dev.warren.worker.Race;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -33,14 +34,20 @@ class ChildUndoTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aChildIsUndoneIfTheCancelledRunReachesItsWait(boolean races) {
+  @ValueSource(strings = {"get", "awaitAny", "awaitFirst"})
+  void aChildIsUndoneIfTheCancelledRunReachesItsWait(String wait) {
     TaskId<Object> id =
         start(
             c -> {
               List<Subtask<Object>> children = startChildren(c);
               cancelAfterCharge(c);
-              (races ? c.awaitAny("first", children) : children.get(0)).get();
+              switch (wait) {
+                case "awaitAny" -> c.awaitAny("first", children);
+                case "awaitFirst" ->
+                    c.awaitFirst("first", Race.of(children.get(0)).or(children.get(1)));
+                default -> {}
+              }
+              children.get(0).get();
               c.undoWith("refund", BOOK.with("refund"));
               c.awaitAll(children);
               ledger.add("passed a wait that only the cancel has ended");
@@ -48,8 +55,7 @@ class ChildUndoTest extends UndoFixture {
     probe.advance(Duration.ofDays(2));
 
     assertThat(ledger).containsExactly("charge", "refund", "release");
-    // To the store, the choice of a race is a step without an undo call.
-    assertThat(warnings(id)).hasSize(races ? 1 : 0);
+    assertThat(warnings(id)).isEmpty();
   }
 
   @Test
@@ -60,6 +66,24 @@ class ChildUndoTest extends UndoFixture {
     tasks.cancel(id);
 
     assertThat(warnings(id)).singleElement().asString().contains("'charge'").doesNotContain("ship");
+  }
+
+  @Test
+  void aWarningNamesOnlyTheChildrenThatTheTaskHasNotGoneOnFrom() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              Subtask<Object> seat = c.start("seat", BOOK.with("seat"));
+              List<Subtask<Object>> others = startChildren(c);
+              seat.get();
+              c.undoWith("release", BOOK.with("release"));
+              c.awaitAll(others);
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    tasks.cancel(id);
+
+    assertThat(warnings(id)).singleElement().asString().contains("'charge'").doesNotContain("seat");
   }
 
   @Test

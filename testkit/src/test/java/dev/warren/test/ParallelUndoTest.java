@@ -25,6 +25,11 @@ class ParallelUndoTest extends UndoFixture {
   @AutoClose("shutdownNow")
   private final ExecutorService pool = Executors.newFixedThreadPool(1);
 
+  private void linger(int millis) throws InterruptedException {
+    charging.complete(Thread.currentThread());
+    Thread.sleep(millis);
+  }
+
   /** The step ends once the task's thread waits for it in the journal. */
   private Future<?> chargeBeside(TaskContext c) {
     Thread own = Thread.currentThread();
@@ -73,9 +78,7 @@ class ParallelUndoTest extends UndoFixture {
               var unused =
                   pool.submit(
                       () -> {
-                        c.step("charge", () -> ledger.add("charge"));
-                        charging.complete(Thread.currentThread());
-                        Thread.sleep(gapMillis);
+                        linger(c.step("charge", Integer.class, () -> gapMillis));
                         c.undoWith("refund", BOOK.with("refund"));
                         return null;
                       });

@@ -57,12 +57,14 @@ public record StepRequest(
    * @param warnings for the task's page
    * @param progress the latest, if it is new; a run that waits has no time to report it otherwise
    * @param tries that have failed since the last request; null from workers of earlier releases
+   * @param passedChildren whose results the code has read and gone on from, as in {@link Condition}
    */
   public record Remarks(
       List<String> loose,
       List<String> warnings,
       @Nullable Progress progress,
-      @Nullable List<FailedTries> tries) {}
+      @Nullable List<FailedTries> tries,
+      @Nullable String passedChildren) {}
 
   /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
   public enum Verb {

@@ -83,6 +83,8 @@ public final class StepRequestReader {
                 && areThere(remarks.loose().toArray())
                 && areThere(remarks.warnings().toArray())),
         "remarks that are lists of texts");
+    String passed = remarks == null ? null : remarks.passedChildren();
+    require(passed == null || isNumbers(passed), "the numbers of the passed children");
     return request;
   }
 

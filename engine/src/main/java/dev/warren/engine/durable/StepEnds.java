@@ -222,6 +222,7 @@ public final class StepEnds {
       tables.review(parent); // frees its key
     } else if (UndoWarnings.applyTo(parent)
         && children.stream().anyMatch(child -> child.state() == TaskState.SUCCEEDED)) {
+      tables.noted(parent.with(parent.steps().durable().withoutWarnings(UndoWarnings.OF_CHILDREN)));
       warn(parent, new UndoWarnings(tables, parent, tables.outline(parent.id())).ofChildren());
     }
     wakeUndos(parent);
@@ -293,7 +294,7 @@ public final class StepEnds {
 
   /** Also warns the ancestors, because whoever cancels or retries one of them looks there. */
   private void warn(StoredTask task, List<String> warnings) {
-    if (task.steps().durable().warnings().containsAll(warnings)) {
+    if (warnings.isEmpty()) {
       return;
     }
     warnings.forEach(warning -> log.warn("Durable task {}: {}", task.id(), warning));

@@ -103,10 +103,10 @@ public final class StepMachine {
 
   /** Answers a request to record a step, to wait or to continue. */
   StepAnswer answer(Locked row, StepRequest request) {
+    StoredTask task = remarked(row.task(), request);
     if (row.cancelRequested() && request.verb() != StepRequest.Verb.RECORD) {
       return StepAnswer.of(Verdict.CANCELLED);
     }
-    StoredTask task = remarked(row.task(), request);
     return switch (request.verb()) {
       case RECORD -> record(task, row.cancelRequested(), request);
       case CONTINUE -> continueAs(task, request);
@@ -120,6 +120,13 @@ public final class StepMachine {
       return before;
     }
     StoredTask task = remarks.tries() == null ? before : tried(before, remarks.tries());
+    if (remarks.passedChildren() != null) {
+      DurableState durable = task.steps().durable();
+      task =
+          noted(
+              task,
+              task.steps().with(durable.with(durable.story().passed(remarks.passedChildren()))));
+    }
     if (remarks.progress() == null || remarks.progress().equals(task.progress())) {
       return warned(task, remarks.warnings());
     }

@@ -8,10 +8,9 @@ import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
-import java.time.Instant;
-import java.util.Comparator;
+import dev.warren.wire.step.StepRequest;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -24,9 +23,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline) {
+  static final String OF_CHILDREN =
+      "the task has ended before it went on from children that have succeeded: ";
+
   private static final int MAX_NAMES = 5;
   private static final String REMEDY =
-      "A retry that keeps a step records its call. Only without such a retry, undo the step yourself";
+      "Make up for a missing call yourself, unless you retry the task and the retry keeps that step";
 
   /** Returns whether a task has ended in a way that runs the undo calls of its own code. */
   static boolean applyTo(StoredTask task) {
@@ -40,7 +42,10 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
 
   /** Returns the warnings at the end of the task. */
   List<String> all() {
-    return Stream.of(ofLastStep(), ofLostWorker(), ofChildren()).flatMap(List::stream).toList();
+    boolean isCutOff = task.state() == TaskState.REVOKED || wasInterrupted();
+    return Stream.of(ofLastStep(), ofLostWorker(), isCutOff ? ofChildren() : List.<String>of())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private List<String> ofLastStep() {
@@ -55,7 +60,8 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
     }
     StepRecord last = outline.get(outline.size() - 1);
     TaskError error = last.error();
-    return last.hasSucceeded() || (error != null && error.type().equals(FailedStep.COMMITTING))
+    return (last.kind() == Kind.STEP && error == null)
+            || (error != null && error.type().equals(FailedStep.COMMITTING))
         ? List.of(
             "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run. %s"
                 .formatted(last.name(), REMEDY))
@@ -80,52 +86,35 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
   /** A record after the loss shows that the worker was between two steps, unless it had threads. */
   private List<String> ofLostWorker() {
     StepState.Run run = task.steps().run();
-    if (task.state() != TaskState.REVOKED
-        || run.losses() == 0
+    if (run.losses() == 0
         || (run.losses() <= run.forgiven() && tables.newestLooseSteps(task.id(), 1).isEmpty())) {
       return List.of();
     }
     String step =
-        outline.isEmpty()
-            ? "its first step"
-            : "the step after '%s'".formatted(outline.get(outline.size() - 1).name());
+        outline.stream()
+            .filter(one -> one.kind() != Kind.UNDO && one.kind() != Kind.ATTEMPT)
+            .reduce((earlier, later) -> later)
+            .map(last -> "the step after '%s'".formatted(last.name()))
+            .orElse("its first step");
     return List.of(
         "the task has lost a worker, which may have begun %s. Unless that is a stepOnce, its effect is neither recorded nor undone, so check for it"
             .formatted(step));
   }
 
-  /**
-   * Warns of children that the code may not have got to: they have succeeded while a step was open
-   * whose end the last run has not seen. As many undo calls as results count as complete.
-   */
+  /** A worker of an earlier release reports no child as passed, so all are named then. */
   List<String> ofChildren() {
-    Instant since =
-        outline.stream()
-            .filter(this::wasOpenInLastRun)
-            .map(StepRecord::startedAt)
-            .min(Comparator.naturalOrder())
-            .orElse(Instant.MAX);
-    List<StepRecord> children =
+    BitSet passed = StepRequest.Condition.numbers(task.steps().durable().story().passedChildren());
+    List<String> names =
         outline.stream()
             .filter(step -> step.kind() == Kind.CHILD && step.hasSucceeded())
-            .filter(step -> Objects.requireNonNull(step.endedAt()).isAfter(since))
+            .filter(step -> !passed.get(step.number()) && !step.name().equals(PlanFormat.UNDO))
+            .map(StepRecord::name)
             .toList();
-    if (children.isEmpty()) {
-      return List.of();
-    }
-    List<StepRecord> later = outline.subList(outline.indexOf(children.get(0)), outline.size());
-    return later.stream().filter(step -> step.kind() == Kind.UNDO).count()
-            >= later.stream().filter(StepRecord::hasSucceeded).count()
+    return names.isEmpty()
         ? List.of()
         : List.of(
-            "the task may have ended before it reached the undoWith of a child that has succeeded: %s. If its children need an undo, compare them with the recorded undo calls. %s"
-                .formatted(quoted(children.stream().map(StepRecord::name).toList()), REMEDY));
-  }
-
-  private boolean wasOpenInLastRun(StepRecord step) {
-    Instant end = step.endedAt();
-    Instant run = task.startedAt();
-    return end == null || step.wasRevoked() || run == null || end.isAfter(run);
+            "%s%s. If they need an undo, look for it among the recorded undo calls. %s"
+                .formatted(OF_CHILDREN, quoted(names), REMEDY));
   }
 
   private static String quoted(List<String> names) {

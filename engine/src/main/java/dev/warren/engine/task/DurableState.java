@@ -165,6 +165,13 @@ public record DurableState(
         cancelledAt);
   }
 
+  /** Returns the state without the warnings that begin with a text. */
+  public DurableState withoutWarnings(String prefix) {
+    List<String> others = warnings.stream().filter(text -> !text.startsWith(prefix)).toList();
+    return new DurableState(
+        code, round, retriesBefore, heldBy, others, skipsUndo, story, origin, cancelledAt);
+  }
+
   public DurableState continued(int retries) {
     return new DurableState(
         code,

@@ -2,7 +2,9 @@ package dev.warren.engine.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.step.FailedTries;
+import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,11 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param firstStartedAt when its first run began; null until a second one has begun
  * @param tries of the steps that have failed last
  * @param stages what each stage of a plan calls, in words
+ * @param passedChildren see {@link StepRequest.Remarks}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TaskStory(
-    @Nullable Instant firstStartedAt, List<FailedTries> tries, List<String> stages) {
-  static final TaskStory NONE = new TaskStory(null, List.of(), List.of());
+    @Nullable Instant firstStartedAt,
+    List<FailedTries> tries,
+    List<String> stages,
+    String passedChildren) {
+  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "");
 
   // Each read of the task's row includes this record.
   private static final int MOST_STEPS = 20;
@@ -28,11 +34,12 @@ public record TaskStory(
   public TaskStory {
     tries = Objects.requireNonNullElse(tries, List.of());
     stages = Objects.requireNonNullElse(stages, List.of());
+    passedChildren = Objects.requireNonNullElse(passedChildren, "");
   }
 
   /** A run begins after one that began at this time, if that is not null. */
   public TaskStory after(@Nullable Instant run) {
-    return firstStartedAt == null ? new TaskStory(run, tries, stages) : this;
+    return firstStartedAt == null ? new TaskStory(run, tries, stages, passedChildren) : this;
   }
 
   /** More tries have failed. */
@@ -46,7 +53,8 @@ public record TaskStory(
     return new TaskStory(
         firstStartedAt,
         byStep.values().stream().skip(Math.max(0, byStep.size() - MOST_STEPS)).toList(),
-        stages);
+        stages,
+        passedChildren);
   }
 
   /** Returns the failed tries of a step; null if none are known. */
@@ -55,11 +63,18 @@ public record TaskStory(
   }
 
   public TaskStory planned(List<String> calls) {
-    return new TaskStory(firstStartedAt, tries, calls);
+    return new TaskStory(firstStartedAt, tries, calls, passedChildren);
+  }
+
+  /** The code has gone on from more children. */
+  public TaskStory passed(String children) {
+    BitSet all = StepRequest.Condition.numbers(passedChildren);
+    all.or(StepRequest.Condition.numbers(children));
+    return new TaskStory(firstStartedAt, tries, stages, StepRequest.Condition.text(all));
   }
 
   /** The steps of the next round have the same names. */
   TaskStory continued() {
-    return new TaskStory(firstStartedAt, List.of(), stages);
+    return new TaskStory(firstStartedAt, List.of(), stages, "");
   }
 }

@@ -307,15 +307,15 @@ public abstract class StepStoreContract {
   }
 
   @Test
-  void aTaskWarnsOfAChildThatSucceedsDuringItsCancel() {
-    UUID child = awaitTwoChildren(task).get(1);
-    claim(child, run(0, 0), 0, 0);
+  void aTaskHasOneWarningOfTheChildrenThatSucceedDuringItsCancel() {
+    List<UUID> children = awaitTwoChildren(task);
+    children.forEach(child -> claim(child, run(0, 0), 0, 0));
     tasks.cancel(task, NOW);
     assertThat(warnings()).isEmpty();
 
-    tasks.apply(List.of(success(child, new Ticket(0, 0))), LATER);
+    children.forEach(child -> tasks.apply(List.of(success(child, new Ticket(0, 0))), LATER));
 
-    assertThat(warnings()).singleElement().asString().contains("'b'").doesNotContain("'a'");
+    assertThat(warnings()).singleElement().asString().contains("'a', 'b'");
   }
 
   @Test
@@ -386,7 +386,7 @@ public abstract class StepStoreContract {
     for (Instant end : List.of(NOW, NOW, LATER, LATER)) {
       FailedTries tried = FailedTries.one("a", NOW, end, new TaskError("IOException", "502", null));
       StepRequest.Remarks remarks =
-          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried));
+          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried), null);
       ask(
           new StepRequest(
               Verb.RECORD,

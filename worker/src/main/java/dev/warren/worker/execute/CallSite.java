@@ -90,9 +90,17 @@ record CallSite(Thread thread, List<StackFrame> job, boolean isLoose) {
         && Stream.of(thread.getStackTrace()).anyMatch(now -> isSameMethod(now, job.get(0)));
   }
 
-  /** Whether the thread is now further down in one of the methods that made this call. */
-  boolean isAtLaterLine() {
-    return Stream.of(thread.getStackTrace()).anyMatch(now -> now.getLineNumber() > lastLineIn(now));
+  /**
+   * Whether the thread is still in the method that made this call, or further down in one of its
+   * callers. A wrapper that runs the pool's next job is neither.
+   */
+  boolean isInSameJob() {
+    return Stream.of(thread.getStackTrace())
+        .anyMatch(
+            now ->
+                isSameMethod(now, job.get(job.size() - 1))
+                    ? now.getLineNumber() >= lastLineIn(now)
+                    : now.getLineNumber() > lastLineIn(now));
   }
 
   private int lastLineIn(StackTraceElement method) {

@@ -564,7 +564,7 @@ final class RunningSteps implements Steps {
   private <T> Optional<T> await(String name, Signal<T> signal, @Nullable Long millis) {
     JsonNode places = SecretParameters.placesIn(signal.type(), wire.mapper());
     return awaitFitting(
-        name,
+        begin(name, Kind.SIGNAL),
         places.equals(BooleanNode.FALSE) ? null : places.toString(),
         () -> new Condition(millis, null, signal.name(), null, 0, schemas(List.of(signal))),
         step ->
@@ -584,7 +584,7 @@ final class RunningSteps implements Steps {
     BitSet children = new BitSet();
     records(race.children()).forEach(child -> children.set(child.number()));
     return awaitFitting(
-        name,
+        children.isEmpty() ? begin(name, Kind.SIGNAL) : beginRace(name, race),
         places.toString(),
         () ->
             new Condition(
@@ -595,6 +595,22 @@ final class RunningSteps implements Steps {
                 children.isEmpty() ? 0 : 1,
                 schemas(race.signals())),
         step -> winner(step, race));
+  }
+
+  /**
+   * The store decides no race of a cancelled task, so an undo replay takes a child that has ended.
+   */
+  private Begun beginRace(String name, Race race) {
+    Begun begun = begin(name, () -> journal.beginChoice(name, Kind.SIGNAL));
+    StepRecord first = journal.isUndoReplay() ? firstEnded(race.children()).orElse(null) : null;
+    if (first == null || begun.recorded() != null) {
+      return begun;
+    }
+    Instant now = wire.clock().now();
+    StepRecord won =
+        journal.next(begun.name(), Kind.SIGNAL, null, now).ended(first.asWinner(), null, now);
+    journal.record(List.of(won));
+    return new Begun(begun.name(), won, null);
   }
 
   private First winner(StepRecord step, Race race) {
@@ -653,11 +669,11 @@ final class RunningSteps implements Steps {
 
   /** Waits until a signal comes whose value can be read, or the wait ends otherwise. */
   private <R> R awaitFitting(
-      String name,
+      Begun begun,
       @Nullable String places,
       Supplier<Condition> condition,
       Function<StepRecord, R> reader) {
-    StepRecord step = await(name, Kind.SIGNAL, places, condition);
+    StepRecord step = await(begun, Kind.SIGNAL, places, condition);
     while (true) {
       try {
         return reader.apply(step);
@@ -671,17 +687,16 @@ final class RunningSteps implements Steps {
   }
 
   private StepRecord await(String name, Kind kind, @Nullable String places, Condition condition) {
-    return await(name, kind, places, () -> condition);
+    return await(begin(name, kind), kind, places, () -> condition);
   }
 
   private StepRecord await(
-      String name, Kind kind, @Nullable String places, Supplier<Condition> condition) {
-    Begun begun = begin(name, kind);
+      Begun begun, Kind kind, @Nullable String places, Supplier<Condition> condition) {
     StepRecord step = begun.recorded();
     if (step != null && step.endedAt() != null) {
       return step;
     }
-    span(kind == Kind.SLEEP ? "sleep" : "await", name).close();
+    span(kind == Kind.SLEEP ? "sleep" : "await", begun.name()).close();
     return journal.suspend(
         step == null ? journal.next(begun.name(), kind, places, wire.clock().now()) : step,
         condition.get());
@@ -757,6 +772,12 @@ final class RunningSteps implements Steps {
     return open;
   }
 
+  private Optional<StepRecord> firstEnded(Collection<? extends Subtask<?>> children) {
+    return records(children)
+        .filter(step -> !journal.isOpen(step))
+        .min(Comparator.comparing(step -> Objects.requireNonNull(step.endedAt())));
+  }
+
   private Stream<StepRecord> records(Collection<? extends Subtask<?>> children) {
     return children.stream().map(child -> journal.known(recordedAs(child)));
   }
@@ -770,13 +791,11 @@ final class RunningSteps implements Steps {
     if (children.isEmpty()) {
       throw new IllegalArgumentException("step '%s' waits for one of no children".formatted(name));
     }
-    Begun begun = begin(name, () -> journal.beginChoice(name));
+    Begun begun = begin(name, () -> journal.beginChoice(name, Kind.STEP));
     StepRecord choice = begun.recorded();
     if (choice == null) {
       StepRecord first =
-          records(children)
-              .filter(step -> !journal.isOpen(step))
-              .min(Comparator.comparing(step -> Objects.requireNonNull(step.endedAt())))
+          firstEnded(children)
               .orElseGet(() -> journal.suspend(null, Condition.ofChildren(open(children), 1)));
       choice =
           journal.next(begun.name(), Kind.STEP, written(name, first.name()), wire.clock().now());
@@ -825,7 +844,9 @@ final class RunningSteps implements Steps {
         journal.replayed(step, failure);
         throw failure;
       }
-      return read(step, id.resultType());
+      R result = read(step, id.resultType());
+      journal.readResult(step);
+      return result;
     }
   }
 }

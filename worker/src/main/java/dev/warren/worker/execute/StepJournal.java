@@ -131,6 +131,7 @@ final class StepJournal {
   // all guarded by this
   private final StepHistory history = new StepHistory();
   private final StepThreads threads = new StepThreads(history);
+  private final ChildReads children = new ChildReads();
   private final List<Failure> unrecorded = new ArrayList<>();
   private final IdentityHashMap<Throwable, Failure> failures = new IdentityHashMap<>();
   private final Set<String> loose = new HashSet<>(); // not yet sent, as is the next
@@ -145,7 +146,6 @@ final class StepJournal {
   private boolean isCancelled;
   private boolean isUndoReplay; // J6
   private boolean hasEnded;
-  private @Nullable Thread readsChildren; // has awaited children since its last step
   private @Nullable Deadline afterInterrupt;
   private boolean isUnwinding;
   private boolean isReleased;
@@ -249,7 +249,7 @@ final class StepJournal {
   /** Whether the run may have ended between a step and its undoWith. */
   synchronized boolean mayLackUndoCall() {
     return running > 0
-        || readsChildren != null
+        || children.isReading()
         || threads.isAnyAfterStep()
         || history.hasMissed()
         || history.hasUnaskedLooseStep();
@@ -262,8 +262,16 @@ final class StepJournal {
 
   /** The code awaits children. Throws if the run must not go on. */
   synchronized void beginAwait() {
-    readsChildren = Thread.currentThread();
+    children.await();
     requireLive();
+  }
+
+  synchronized void readResult(StepRecord child) {
+    children.read(child);
+  }
+
+  synchronized boolean isUndoReplay() {
+    return isUndoReplay;
   }
 
   /** Whether a child counts as running. The task's own cancel ends no wait (J6). */
@@ -414,8 +422,8 @@ final class StepJournal {
 
   /** Asks for a step. Throws unless the run may go on with it. */
   synchronized Begun begin(String given, Kind kind) {
-    if (kind != Kind.UNDO && Thread.currentThread().equals(readsChildren)) {
-      readsChildren = null;
+    if (!isUnwinding) {
+      children.pass(kind == Kind.UNDO);
     }
     return begin(given, kind, kind != Kind.UNDO);
   }
@@ -485,9 +493,9 @@ final class StepJournal {
   }
 
   /** Asks for the step that records which child has ended first. It runs no code. */
-  synchronized Begun beginChoice(String given) {
-    readsChildren = Thread.currentThread();
-    return begin(given, Kind.STEP, false);
+  synchronized Begun beginChoice(String given, Kind kind) {
+    children.await();
+    return begin(given, kind, false);
   }
 
   /** Waits as J7 says. Returns the step that a stalled replay has not reached, or else null. */
@@ -860,11 +868,17 @@ final class StepJournal {
       }
     }
     boolean isUnwound = isUnwinding;
+    if (!isUnwound && thrown == null) {
+      children.pass(false);
+    }
     isUnwinding = true;
     if (isUndoReplay) {
       thrown = endUndoReplay(thrown);
     } else if ((isUnwound || thrown != null) && (!awaitUndoCalls(UNDO_TIMEOUT) || running > 0)) {
       warnOfRunningJobs();
+    }
+    if (isCancelled && !isReleased && children.hasUnsent()) {
+      ask(Verb.RECORD, List.of(), List.of(), null);
     }
     hasEnded = true;
     if (!isUnwound) {
@@ -1042,6 +1056,7 @@ final class StepJournal {
         verb == Verb.PAGE || verb == Verb.SLICE || Objects.equals(latest, sentProgress)
             ? null
             : latest;
+    String passed = verb == Verb.SLICE ? null : children.takeUnsent();
     StepRequest request =
         new StepRequest(
             verb,
@@ -1051,9 +1066,13 @@ final class StepJournal {
             names,
             steps,
             condition,
-            marked.isEmpty() && warnings.isEmpty() && news == null && tries.isEmpty()
+            marked.isEmpty()
+                    && warnings.isEmpty()
+                    && news == null
+                    && tries.isEmpty()
+                    && passed == null
                 ? null
-                : new StepRequest.Remarks(marked, List.copyOf(warnings), news, tries),
+                : new StepRequest.Remarks(marked, List.copyOf(warnings), news, tries, passed),
             null);
     StepAnswer answer = line.ask(request);
     if (answer.verdict() == Verdict.CANCELLED) {

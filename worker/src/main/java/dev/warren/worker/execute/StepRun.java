@@ -83,8 +83,20 @@ public final class StepRun implements StepLine {
   }
 
   /** Returns whether an undo replay must follow if this run of a cancelled task is cut off. */
-  public boolean needsUndoReplay() {
+  private boolean needsUndoReplay() {
     return isDurable && (hasSentSteps || !claimed.steps().isEmpty());
+  }
+
+  /** Returns the outcome after a cancel has killed the run's process. Blocks for the store. */
+  public Outcome killedByCancel() {
+    if (isDurable) {
+      String why =
+          "the cancel has killed the task's process. If that was inside a step other than a stepOnce, the step's effect is neither recorded nor undone, so check for it";
+      var remarks = new StepRequest.Remarks(List.of(), List.of(why), null, null, null);
+      send(
+          new StepRequest(Verb.RECORD, task, run, null, List.of(), List.of(), null, remarks, null));
+    }
+    return needsUndoReplay() ? Outcome.beforeUndoReplay() : Outcome.terminated();
   }
 
   /** Lets the run begin without a claim. Returns this. */

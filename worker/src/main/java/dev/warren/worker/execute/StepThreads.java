@@ -64,11 +64,11 @@ final class StepThreads {
     return lastCalls.values().stream().filter(this::mayPrecedeUndo).anyMatch(Call::isInRunningJob);
   }
 
-  /** Whether such a job is certainly the same that has made the call, and not a pool's next. */
+  /** Whether such a job looks like the one that has made the call, and not a pool's next. */
   boolean isAnyJobPastItsStep() {
     return lastCalls.values().stream()
         .filter(call -> mayPrecedeUndo(call) && call.isInRunningJob())
-        .anyMatch(call -> call.site != null && call.site.isAtLaterLine());
+        .anyMatch(call -> call.site != null && call.site.isInSameJob());
   }
 
   /** Returns some of the steps that jobs in other threads are in, or right behind. */

@@ -229,8 +229,8 @@ public final class ProcessExecutor implements TaskExecutor {
     child.kill(why);
     child.awaitOver(REAP);
     child.doneAlready(attempt); // reads the items that have finished meanwhile
-    if (wasRevoked && StepLine.current() instanceof StepRun steps && steps.needsUndoReplay()) {
-      return Outcome.beforeUndoReplay();
+    if (wasRevoked && StepLine.current() instanceof StepRun steps) {
+      return steps.killedByCancel();
     }
     return wasRevoked ? Outcome.terminated() : Outcome.abandoned();
   }
