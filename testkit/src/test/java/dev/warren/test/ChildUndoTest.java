@@ -87,6 +87,22 @@ class ChildUndoTest extends UndoFixture {
   }
 
   @Test
+  void aReplayThatFailsBetweenTwoUndoCallsWarns() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              Subtask<Object> charge = startChildren(c).get(0);
+              cancelAfterCharge(c);
+              charge.get();
+              c.undoWith("refund", BOOK.with("refund"));
+              throw new IllegalStateException("before the next undoWith");
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(warnings(id)).singleElement().asString().contains("'refund'");
+  }
+
+  @Test
   void aChildThatTheTaskHasGoneOnFromCausesNoWarning() {
     TaskId<Object> id =
         start(

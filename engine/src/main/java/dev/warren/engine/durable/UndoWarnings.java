@@ -11,6 +11,7 @@ import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -60,7 +61,11 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
     }
     StepRecord last = outline.get(outline.size() - 1);
     TaskError error = last.error();
+    // A replay that has failed or was skipped may have had more undo calls to record.
+    boolean lacksReplay =
+        Objects.requireNonNull(task.error()).message().contains("its undo replay");
     return (last.kind() == Kind.STEP && error == null)
+            || (last.kind() == Kind.UNDO && lacksReplay)
             || (error != null && error.type().equals(FailedStep.COMMITTING))
         ? List.of(
             "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run. %s"
@@ -119,6 +124,8 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
 
   private static String quoted(List<String> names) {
     String first = names.stream().limit(MAX_NAMES).collect(Collectors.joining("', '", "'", "'"));
-    return names.size() > MAX_NAMES ? first + " and others" : first;
+    return names.size() > MAX_NAMES
+        ? first + " and " + (names.size() - MAX_NAMES) + " more"
+        : first;
   }
 }

@@ -8,6 +8,7 @@ import dev.warren.engine.flow.TurnRequests.Kind;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.CountedTask;
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoredTask;
@@ -148,13 +149,14 @@ public final class CancelStatements {
   }
 
   private static boolean isReplayOverdue(StoredTask task, Instant now) {
-    Instant first = task.steps().durable().cancelledAt();
+    Instant first = task.steps().durable().story().cancelledAt();
     return first != null && first.plus(REPLAY_WAIT).isBefore(now);
   }
 
   private static Cancelled requested(StoredTask task, Instant now) {
+    DurableState durable = task.steps().durable();
     return new Cancelled(
-        task.steps().isDurable() ? task.with(task.steps().durable().cancelled(now)) : task,
+        task.steps().isDurable() ? task.with(durable.with(durable.story().cancelled(now))) : task,
         false,
         true);
   }

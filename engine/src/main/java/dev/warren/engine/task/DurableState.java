@@ -19,7 +19,6 @@ import tools.jackson.databind.json.JsonMapper;
  * @param heldBy the builds that have held it since then
  * @param skipsUndo whether an operator has failed it without its undo
  * @param origin null while all steps are from the build of {@code code}
- * @param cancelledAt the time of the first cancel, if that has not ended the task at once
  */
 public record DurableState(
     @Nullable CodeVersion code,
@@ -29,10 +28,9 @@ public record DurableState(
     List<String> warnings,
     boolean skipsUndo,
     TaskStory story,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepOrigin origin,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant cancelledAt) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StepOrigin origin) {
   public static final DurableState NONE =
-      new DurableState(null, 0, 0, List.of(), List.of(), false, TaskStory.NONE, null, null);
+      new DurableState(null, 0, 0, List.of(), List.of(), false, TaskStory.NONE, null);
 
   private static final int MOST_BUILDS = 20;
   private static final int MOST_WARNINGS = 5;
@@ -87,41 +85,23 @@ public record DurableState(
             ? origin
             : new StepOrigin(build, now, before.firstVersion);
     return new DurableState(
-        other,
-        round,
-        retriesBefore,
-        heldBy,
-        warnings,
-        skipsUndo,
-        story,
-        hasSteps ? next : null,
-        cancelledAt);
+        other, round, retriesBefore, heldBy, warnings, skipsUndo, story, hasSteps ? next : null);
   }
 
   /** Returns the state of a retry that keeps the steps of an earlier task. */
   public DurableState withStepsOf(DurableState earlier) {
     return new DurableState(
-        code,
-        round,
-        retriesBefore,
-        heldBy,
-        warnings,
-        skipsUndo,
-        story,
-        earlier.stepOrigin(),
-        cancelledAt);
+        code, round, retriesBefore, heldBy, warnings, skipsUndo, story, earlier.stepOrigin());
   }
 
   /** After a new step of a task that has had this many retries. */
   public DurableState advanced(int retries) {
-    return new DurableState(
-        code, round, retries, List.of(), warnings, skipsUndo, story, origin, cancelledAt);
+    return new DurableState(code, round, retries, List.of(), warnings, skipsUndo, story, origin);
   }
 
   /** The task gets its retries anew. */
   public DurableState resumed(int retries) {
-    return new DurableState(
-        code, round, retries, heldBy, warnings, skipsUndo, story, origin, cancelledAt);
+    return new DurableState(code, round, retries, heldBy, warnings, skipsUndo, story, origin);
   }
 
   /** The build of the last run has held the task. */
@@ -138,14 +118,13 @@ public record DurableState(
         warnings,
         skipsUndo,
         story,
-        origin,
-        cancelledAt);
+        origin);
   }
 
   /** An undo is held. The calls that its resume starts again get new ids. */
   DurableState nextRound() {
     return new DurableState(
-        code, round + 1, retriesBefore, heldBy, warnings, skipsUndo, story, origin, cancelledAt);
+        code, round + 1, retriesBefore, heldBy, warnings, skipsUndo, story, origin);
   }
 
   public DurableState warned(List<String> more) {
@@ -161,45 +140,26 @@ public record DurableState(
         latest(warnings, brief, MOST_WARNINGS),
         skipsUndo,
         story,
-        origin,
-        cancelledAt);
+        origin);
   }
 
   /** Returns the state without the warnings that begin with a text. */
   public DurableState withoutWarnings(String prefix) {
     List<String> others = warnings.stream().filter(text -> !text.startsWith(prefix)).toList();
-    return new DurableState(
-        code, round, retriesBefore, heldBy, others, skipsUndo, story, origin, cancelledAt);
+    return new DurableState(code, round, retriesBefore, heldBy, others, skipsUndo, story, origin);
   }
 
   public DurableState continued(int retries) {
     return new DurableState(
-        code,
-        round + 1,
-        retries,
-        List.of(),
-        warnings,
-        skipsUndo,
-        story.continued(),
-        null,
-        cancelledAt);
+        code, round + 1, retries, List.of(), warnings, skipsUndo, story.continued(), null);
   }
 
   public DurableState with(TaskStory other) {
-    return new DurableState(
-        code, round, retriesBefore, heldBy, warnings, skipsUndo, other, origin, cancelledAt);
-  }
-
-  /** Returns the state after a cancel. The time of the first one stays. */
-  public DurableState cancelled(Instant now) {
-    Instant first = Objects.requireNonNullElse(cancelledAt, now);
-    return new DurableState(
-        code, round, retriesBefore, heldBy, warnings, skipsUndo, story, origin, first);
+    return new DurableState(code, round, retriesBefore, heldBy, warnings, skipsUndo, other, origin);
   }
 
   public DurableState withoutUndo() {
-    return new DurableState(
-        code, round, retriesBefore, heldBy, warnings, true, story, origin, cancelledAt);
+    return new DurableState(code, round, retriesBefore, heldBy, warnings, true, story, origin);
   }
 
   private static List<String> latest(List<String> known, List<String> more, int most) {

@@ -12,21 +12,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a durable task or a workflow keeps only for those who look at it. No rule depends on it, so
- * an engine of an earlier release may drop it.
+ * What a durable task or a workflow keeps mainly for those who look at it. An engine of an earlier
+ * release may drop it, which costs at most a needless warning or a later second cancel.
  *
  * @param firstStartedAt when its first run began; null until a second one has begun
  * @param tries of the steps that have failed last
  * @param stages what each stage of a plan calls, in words
  * @param passedChildren see {@link StepRequest.Remarks}
+ * @param cancelledAt the time of the first cancel, if that has not ended the task at once
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TaskStory(
     @Nullable Instant firstStartedAt,
     List<FailedTries> tries,
     List<String> stages,
-    String passedChildren) {
-  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "");
+    String passedChildren,
+    @Nullable Instant cancelledAt) {
+  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "", null);
 
   // Each read of the task's row includes this record.
   private static final int MOST_STEPS = 20;
@@ -39,7 +41,9 @@ public record TaskStory(
 
   /** A run begins after one that began at this time, if that is not null. */
   public TaskStory after(@Nullable Instant run) {
-    return firstStartedAt == null ? new TaskStory(run, tries, stages, passedChildren) : this;
+    return firstStartedAt == null
+        ? new TaskStory(run, tries, stages, passedChildren, cancelledAt)
+        : this;
   }
 
   /** More tries have failed. */
@@ -54,7 +58,8 @@ public record TaskStory(
         firstStartedAt,
         byStep.values().stream().skip(Math.max(0, byStep.size() - MOST_STEPS)).toList(),
         stages,
-        passedChildren);
+        passedChildren,
+        cancelledAt);
   }
 
   /** Returns the failed tries of a step; null if none are known. */
@@ -63,18 +68,26 @@ public record TaskStory(
   }
 
   public TaskStory planned(List<String> calls) {
-    return new TaskStory(firstStartedAt, tries, calls, passedChildren);
+    return new TaskStory(firstStartedAt, tries, calls, passedChildren, cancelledAt);
+  }
+
+  /** The task is cancelled. The time of the first cancel stays. */
+  public TaskStory cancelled(Instant now) {
+    return cancelledAt == null
+        ? new TaskStory(firstStartedAt, tries, stages, passedChildren, now)
+        : this;
   }
 
   /** The code has gone on from more children. */
   public TaskStory passed(String children) {
     BitSet all = StepRequest.Condition.numbers(passedChildren);
     all.or(StepRequest.Condition.numbers(children));
-    return new TaskStory(firstStartedAt, tries, stages, StepRequest.Condition.text(all));
+    return new TaskStory(
+        firstStartedAt, tries, stages, StepRequest.Condition.text(all), cancelledAt);
   }
 
   /** The steps of the next round have the same names. */
   TaskStory continued() {
-    return new TaskStory(firstStartedAt, List.of(), stages, "");
+    return new TaskStory(firstStartedAt, List.of(), stages, "", cancelledAt);
   }
 }

@@ -159,7 +159,8 @@ public final class StepRun implements StepLine {
                 request.condition(),
                 request.remarks(),
                 request.writing()));
-    if (answer.verdict() == Verdict.GO_ON && request.advances()) {
+    if (answer.verdict() == (isUndoReplay() ? Verdict.CANCELLED : Verdict.GO_ON)
+        && request.advances()) {
       hasAdvanced = true;
       progressed.run();
     }
@@ -213,7 +214,10 @@ public final class StepRun implements StepLine {
   }
 
   /** Unless it is "terminated", the store warns that an undo call may be missing. */
-  private static Outcome afterUndoReplay(Outcome replay) {
+  private Outcome afterUndoReplay(Outcome replay) {
+    if (hasAdvanced && replay.hasTimeLimitError()) {
+      return Outcome.beforeUndoReplay(); // the limit on a task's steps bounds the number of replays
+    }
     TaskError error = replay.error();
     return error == null || error.type().equals(StepJournal.Unwinding.class.getSimpleName())
         ? Outcome.terminated()

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StepRunTest {
   @Test
@@ -44,6 +46,23 @@ class StepRunTest {
 
     assertThat(run.killedByCancel()).isEqualTo(Outcome.terminated());
     assertThat(requests.get(1).remarks().warnings()).singleElement().asString().contains("killed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, ABANDONED", "false, REVOKED"})
+  void anUndoReplayThatTimesOutGoesOnOnlyIfItHasRecordedACall(boolean records, Outcome.Kind end) {
+    List<StepRecord> undo =
+        List.of(
+            new StepRecord("u", 1, StepRecord.Kind.UNDO, "{}", null, null, Instant.EPOCH, null));
+    StepAnswer cancelled = new StepAnswer(StepAnswer.Verdict.CANCELLED, null, undo, false, null);
+    UUID id = UUID.randomUUID();
+    StepRun run = new StepRun(id, mock(), WarrenTelemetry.NONE, request -> cancelled, () -> {});
+    run.claim(new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
+    run.ask(
+        new StepRequest(
+            StepRequest.Verb.RECORD, id, id, null, List.of(), records ? undo : List.of(), null));
+
+    assertThat(run.ended(Outcome.failedAs("TimeLimitExceeded", "10 s")).kind()).isEqualTo(end);
   }
 
   @Test
