@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.TaskId;
+import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Race;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
@@ -100,6 +101,19 @@ class ChildUndoTest extends UndoFixture {
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(warnings(id)).singleElement().asString().contains("'refund'");
+  }
+
+  @Test
+  void aTaskThatFailsBeforeItReadsItsChildrenWarnsOfThem() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.awaitAll(startChildren(c));
+              throw new DoNotRetry("sold out");
+            });
+    probe.advance(Duration.ofDays(2));
+
+    assertThat(warnings(id)).singleElement().asString().contains("'charge', 'ship'");
   }
 
   @Test

@@ -43,10 +43,7 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
 
   /** Returns the warnings at the end of the task. */
   List<String> all() {
-    boolean isCutOff = task.state() == TaskState.REVOKED || wasInterrupted();
-    return Stream.of(ofLastStep(), ofLostWorker(), isCutOff ? ofChildren() : List.<String>of())
-        .flatMap(List::stream)
-        .toList();
+    return Stream.of(ofLastStep(), ofLostWorker(), ofChildren()).flatMap(List::stream).toList();
   }
 
   private List<String> ofLastStep() {
