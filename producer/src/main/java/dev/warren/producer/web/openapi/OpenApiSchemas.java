@@ -50,15 +50,27 @@ final class OpenApiSchemas {
     for (String time : List.of("finishedAt", "dueAt", "since", "until", "expectedStart")) {
       reason.addProperty(time, new StringSchema().format("date-time"));
     }
-    for (String text : List.of("state", "worker", "error", "by", "reason")) {
+    for (String text :
+        List.of(
+            "state", "worker", "error", "by", "reason", "signal", "step", "key", "limit", "task")) {
       reason.addProperty(text, new StringSchema());
     }
     for (String seconds : List.of("runningFor", "workerSilentFor", "perSecond")) {
       reason.addProperty(seconds, new NumberSchema());
     }
-    for (String count : List.of("size", "maxLength", "ahead", "workersAsked", "busy", "slots")) {
+    for (String count :
+        List.of(
+            "size",
+            "maxLength",
+            "ahead",
+            "workersAsked",
+            "busy",
+            "slots",
+            "admitted",
+            "children")) {
       reason.addProperty(count, new IntegerSchema().format("int64"));
     }
+    reason.addProperty("signals", new ArraySchema().items(new StringSchema()));
     reason.addProperty("progress", any());
     reason.addProperty("longest", new ArraySchema().items(any()));
   }

@@ -408,6 +408,22 @@ class OpenApiTest {
   }
 
   @Test
+  void eachMemberOfAReasonIsDeclared() throws Exception {
+    Pattern member = Pattern.compile("\\.with\\(\\s*\"(\\w+)\"");
+    Set<String> members = new TreeSet<>();
+    try (var sources = Files.list(Path.of("../engine/src/main/java/dev/warren/engine/why"))) {
+      for (Path source : sources.toList()) {
+        member
+            .matcher(Files.readString(source))
+            .results()
+            .forEach(one -> members.add(one.group(1)));
+      }
+    }
+
+    assertThat(members).contains("signal").isSubsetOf(fields("Reason"));
+  }
+
+  @Test
   void eachOperationHasAJavaCallOrAReason() throws Exception {
     Pattern code = Pattern.compile("`([^`]+)`");
     List<String> listed = new ArrayList<>();
