@@ -5,17 +5,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Class-data sharing for a program that tests start many times and end with {@code kill -9}. The
- * first start lists the classes that it loads, and later starts use an archive of them.
+ * first start lists the classes that it loads, and later starts use an archive of them once that is
+ * written. No start waits for it.
  */
 final class ClassArchive {
 
   private final String libraries;
   private final Path classList = LoggedProcess.folder().resolve(TestBroker.uniqueName("classes"));
   private final Path archive = Path.of(classList + ".jsa");
+  private final Path log = Path.of(classList + ".log");
+  private Process dump;
 
   ClassArchive(List<String> jars) {
     libraries = String.join(File.pathSeparator, jars);
@@ -28,25 +30,33 @@ final class ClassArchive {
     if (!Files.exists(classList)) {
       return List.of("-XX:DumpLoadedClassList=" + classList, "-cp", classPath);
     }
-    if (!Files.exists(archive)) {
-      dump();
+    if (dump == null) {
+      dump = startDump();
+    }
+    if (dump.isAlive()) {
+      return List.of("-cp", classPath);
+    }
+    if (dump.exitValue() != 0) {
+      throw new AssertionError("the class archive could not be written; see " + log);
     }
     return List.of("-XX:SharedArchiveFile=" + archive, "-cp", classPath);
   }
 
-  private void dump() throws IOException {
+  private Process startDump() throws IOException {
     String listed = Files.readString(classList);
     Path wholeLines =
         Files.writeString(
             Path.of(classList + ".whole"), listed.substring(0, listed.lastIndexOf('\n') + 1));
-    CommandLine.output(
-        List.of(
-            AppProcess.JAVA,
-            "-Xshare:dump",
-            "-XX:SharedClassListFile=" + wholeLines,
-            "-XX:SharedArchiveFile=" + archive,
-            "-cp",
-            libraries),
-        Map.of());
+    return LiveProcesses.register(
+        new ProcessBuilder(
+                AppProcess.JAVA,
+                "-Xshare:dump",
+                "-XX:SharedClassListFile=" + wholeLines,
+                "-XX:SharedArchiveFile=" + archive,
+                "-cp",
+                libraries)
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start());
   }
 }
