@@ -564,6 +564,7 @@ final class RunningSteps implements Steps {
   private <T> Optional<T> await(String name, Signal<T> signal, @Nullable Long millis) {
     JsonNode places = SecretParameters.placesIn(signal.type(), wire.mapper());
     return awaitFitting(
+        name,
         begin(name, Kind.SIGNAL),
         places.equals(BooleanNode.FALSE) ? null : places.toString(),
         () -> new Condition(millis, null, signal.name(), null, 0, schemas(List.of(signal))),
@@ -584,6 +585,7 @@ final class RunningSteps implements Steps {
     BitSet children = new BitSet();
     records(race.children()).forEach(child -> children.set(child.number()));
     return awaitFitting(
+        name,
         children.isEmpty() ? begin(name, Kind.SIGNAL) : beginRace(name, race),
         places.toString(),
         () ->
@@ -669,11 +671,12 @@ final class RunningSteps implements Steps {
 
   /** Waits until a signal comes whose value can be read, or the wait ends otherwise. */
   private <R> R awaitFitting(
+      String name,
       Begun begun,
       @Nullable String places,
       Supplier<Condition> condition,
       Function<StepRecord, R> reader) {
-    StepRecord step = await(begun, Kind.SIGNAL, places, condition);
+    StepRecord step = await(name, begun, Kind.SIGNAL, places, condition);
     while (true) {
       try {
         return reader.apply(step);
@@ -687,16 +690,16 @@ final class RunningSteps implements Steps {
   }
 
   private StepRecord await(String name, Kind kind, @Nullable String places, Condition condition) {
-    return await(begin(name, kind), kind, places, () -> condition);
+    return await(name, begin(name, kind), kind, places, () -> condition);
   }
 
   private StepRecord await(
-      Begun begun, Kind kind, @Nullable String places, Supplier<Condition> condition) {
+      String name, Begun begun, Kind kind, @Nullable String places, Supplier<Condition> condition) {
     StepRecord step = begun.recorded();
     if (step != null && step.endedAt() != null) {
       return step;
     }
-    span(kind == Kind.SLEEP ? "sleep" : "await", begun.name()).close();
+    span(kind == Kind.SLEEP ? "sleep" : "await", name).close();
     return journal.suspend(
         step == null ? journal.next(begun.name(), kind, places, wire.clock().now()) : step,
         condition.get());

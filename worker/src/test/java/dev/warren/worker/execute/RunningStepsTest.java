@@ -1,0 +1,27 @@
+package dev.warren.worker.execute;
+
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import dev.warren.wire.step.StepRecord.Kind;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class RunningStepsTest {
+  @Test
+  void theSpanOfARenamedWaitHasTheNameInTheCode() {
+    RunningTask task = mock(RETURNS_DEEP_STUBS);
+    when(task.id()).thenReturn(UUID.randomUUID().toString());
+    when(task.name()).thenReturn("order");
+    StepJournal journal = mock();
+    when(journal.begin("new", Kind.SLEEP)).thenReturn(new StepJournal.Begun("old", mock(), null));
+    StepLine line = mock(RETURNS_DEEP_STUBS);
+
+    new RunningSteps(task, journal, mock(), line, mock()).sleep("new", Duration.ofDays(1));
+
+    verify(line.telemetry()).step("order", "sleep", "new");
+  }
+}
