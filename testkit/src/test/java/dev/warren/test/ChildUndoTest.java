@@ -3,6 +3,7 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.Signal;
 import dev.warren.TaskId;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Race;
@@ -114,6 +115,43 @@ class ChildUndoTest extends UndoFixture {
     probe.advance(Duration.ofDays(2));
 
     assertThat(warnings(id)).singleElement().asString().contains("'charge', 'ship'");
+  }
+
+  @Test
+  void aChoiceAmongOtherChildrenKeepsTheWarningOfAChildThatWasRead() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              List<Subtask<Object>> children = startChildren(c);
+              children.get(0).get();
+              c.awaitAny("next", children.subList(1, 2));
+              c.undoWith("refund", BOOK.with("refund"));
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    tasks.cancel(id);
+
+    assertThat(warnings(id)).singleElement().asString().contains("'charge'");
+  }
+
+  @Test
+  void aQueuedTaskThatHasGoneOnFromAllItsChildrenIsCancelledWithoutAWorker() {
+    Signal<Boolean> paid = Signal.of("paid", Boolean.class);
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.apply("seat", BOOK.with("seat"));
+              c.undoWith("release", BOOK.with("release"));
+              c.awaitSignal("payment", paid);
+            });
+    tasks.signal(id, paid, true);
+    int before = runs.get();
+
+    tasks.cancel(id);
+    probe.drain();
+
+    assertThat(runs).hasValue(before);
+    assertThat(ledger).containsExactly("seat", "release");
   }
 
   @Test

@@ -21,9 +21,11 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepRequest.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -133,19 +135,21 @@ public final class CancelStatements {
         : mayHaveUnreadResult(task);
   }
 
-  /** Whether the task's wait is over, and its next run may get to a child that has succeeded. */
+  /** Whether the task's wait is over, and its next run may get to a new result of a child. */
   private boolean mayHaveUnreadResult(StoredTask task) {
+    BitSet passed = Condition.numbers(task.steps().durable().story().passedChildren());
     return task.state() == TaskState.QUEUED
         && task.steps().isDurable()
         && !PlanFormat.is(task.task())
         && database
             .sql(
-                "select name from task_step where task_id = ? and kind = 'CHILD'"
-                    + " and ended_at is not null and error_type is null limit 1")
+                "select step_number from task_step where task_id = ? and kind = 'CHILD'"
+                    + " and ended_at is not null and error_type is null")
             .param(task.id())
-            .query(String.class)
-            .optional()
-            .isPresent();
+            .query(Integer.class)
+            .list()
+            .stream()
+            .anyMatch(number -> !passed.get(number));
   }
 
   private static boolean isReplayOverdue(StoredTask task, Instant now) {

@@ -162,6 +162,7 @@ public final class ResultUpdates {
     relatives.changed(changed, now);
     changed.stream()
         .filter(task -> task.state() == TaskState.RETRYING && batch.cancelled.contains(task.id()))
+        .filter(task -> task.steps().isDurable())
         .forEach(task -> relatives.cancelChildren(task, now));
     FailPoint.S12_BEFORE_COMMIT.hit();
     return new Applied(shown, List.copyOf(batch.late.values()), batch.unknown, locked);
