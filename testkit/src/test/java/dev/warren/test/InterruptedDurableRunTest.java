@@ -3,64 +3,37 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.StoredTasks;
 import dev.warren.TaskId;
-import dev.warren.TaskRef;
-import dev.warren.engine.api.QueriesApi;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.worker.DoNotRetry;
-import dev.warren.worker.Durable;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
-import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ObjIntConsumer;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a durable task ends if its run has not reached the code after a step. */
-class InterruptedDurableRunTest {
-  private static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
-
-  private final AtomicInteger charges = new AtomicInteger();
-  private final AtomicInteger runs = new AtomicInteger();
-  private volatile ObjIntConsumer<TaskContext> afterCharge = (c, run) -> {};
-  @AutoClose private final WarrenProbe probe = WarrenProbe.of(new Orders());
-  private final StoredTasks tasks = probe.warren().stored();
-
-  final class Orders {
-    @Durable("order")
-    public void order(TaskContext c) {
-      c.step("charge", Integer.class, charges::incrementAndGet);
-      afterCharge.accept(c, runs.incrementAndGet());
-    }
-  }
-
-  private TaskId<Object> start(int losses, ObjIntConsumer<TaskContext> code) {
-    afterCharge = code;
+class InterruptedDurableRunTest extends UndoFixture {
+  private TaskId<Object> start(int losses, ObjIntConsumer<TaskContext> afterCharge) {
     for (int i = 0; i < losses; i++) {
       probe.loseWorker();
     }
-    TaskId<Object> id = tasks.enqueue(ORDER.with());
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("charge", () -> {});
+              afterCharge.accept(c, runs.get());
+            });
     probe.advance(Duration.ofMinutes(1));
     return id;
-  }
-
-  private StoredTask stored(TaskId<?> id) {
-    UUID uuid = UUID.fromString(id.toString());
-    return probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
   }
 
   private void assertEnded(TaskId<?> id, int count) {
     probe.drain();
     assertThat(stored(id).state().isFinished()).isTrue();
-    List<String> warnings = stored(id).steps().durable().warnings();
-    assertThat(warnings).hasSize(count).allMatch(text -> text.contains("'charge'"));
+    assertThat(warnings(id)).hasSize(count).allMatch(text -> text.contains("'charge'"));
   }
 
   @ParameterizedTest
@@ -119,6 +92,40 @@ class InterruptedDurableRunTest {
   }
 
   @Test
+  void aCancelBetweenTwoUndoCallsOfOneStepRunsBoth() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("charge", () -> {});
+              c.undoWith("refund", BOOK.with("refund"));
+              if (runs.get() == 1) {
+                awaitCancel(c);
+              }
+              c.undoWith("apologize", BOOK.with("apologize"));
+              c.step("ship", Boolean.class, () -> ledger.add("ship"));
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(ledger).containsExactly("apologize", "refund");
+    assertEnded(id, 0);
+  }
+
+  @Test
+  void aCancelBetweenAnUndoCallAndTheFirstStepNeedsNoReplay() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.undoWith("refund", BOOK.with("refund"));
+              awaitCancel(c);
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(ledger).containsExactly("refund");
+    assertThat(runs).hasValue(1);
+    assertEnded(id, 0);
+  }
+
+  @Test
   void aHeldTaskWarnsOfAStepInAThreadThatIsNotItsNewest() {
     TaskId<Object> id =
         start(
@@ -131,8 +138,7 @@ class InterruptedDurableRunTest {
     tasks.cancel(id);
     probe.drain();
 
-    assertThat(stored(id).steps().durable().warnings().toString())
-        .contains("in other threads", "'reserve'");
+    assertThat(warnings(id).toString()).contains("in other threads", "'reserve'");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.engine.api.QueriesApi;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -45,10 +46,13 @@ abstract class UndoFixture {
     return id;
   }
 
-  List<String> warnings(TaskId<?> id) {
+  StoredTask stored(TaskId<?> id) {
     UUID uuid = UUID.fromString(id.toString());
-    var task = probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
-    return task.steps().durable().warnings();
+    return probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(uuid)).orElseThrow();
+  }
+
+  List<String> warnings(TaskId<?> id) {
+    return stored(id).steps().durable().warnings();
   }
 
   void awaitCancel(TaskContext c) throws InterruptedException {

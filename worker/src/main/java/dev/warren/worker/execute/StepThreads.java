@@ -21,7 +21,8 @@ final class StepThreads {
   private static final ThreadLocal<AtomicBoolean> IS_LATEST =
       ThreadLocal.withInitial(AtomicBoolean::new);
 
-  private record Call(String name, Kind kind, @Nullable CallSite site, AtomicBoolean isLatest) {
+  private record Call(
+      String name, Kind kind, @Nullable CallSite site, AtomicBoolean isLatest, boolean undoesStep) {
     boolean isInRunningJob() {
       return isLatest.get() && site != null && site.isLoose() && site.isRunningInOtherThread();
     }
@@ -38,7 +39,9 @@ final class StepThreads {
   void begin(String name, Kind kind, @Nullable CallSite site) {
     IS_LATEST.get().set(false);
     IS_LATEST.set(new AtomicBoolean(true));
-    lastCalls.put(Thread.currentThread(), new Call(name, kind, site, IS_LATEST.get()));
+    Call last = lastCalls.get(Thread.currentThread());
+    boolean undoesStep = kind == Kind.UNDO && last != null && isAfterStep(last);
+    lastCalls.put(Thread.currentThread(), new Call(name, kind, site, IS_LATEST.get(), undoesStep));
   }
 
   /** Notes that the calling thread does not go on behind its step. */
@@ -46,9 +49,9 @@ final class StepThreads {
     lastCalls.remove(Thread.currentThread());
   }
 
-  /** Whether the last call of any thread was a step or a child that has succeeded. */
+  /** Whether any thread has called only undoWith since a step or a child that has succeeded. */
   boolean isAnyAfterStep() {
-    return lastCalls.values().stream().anyMatch(this::hasSucceeded);
+    return lastCalls.values().stream().anyMatch(this::isAfterStep);
   }
 
   /** Whether a call follows a step or an undoWith of its own job, and not just of its thread. */
@@ -79,6 +82,10 @@ final class StepThreads {
         .sorted()
         .limit(MAX_NAMES)
         .toList();
+  }
+
+  private boolean isAfterStep(Call call) {
+    return call.undoesStep || hasSucceeded(call);
   }
 
   private boolean mayPrecedeUndo(Call call) {
