@@ -235,11 +235,17 @@ final class Reasons {
   private void position(QueueStatus queue, long behind) {
     long ahead = Math.max(0, queue.size() + queue.due() - 1 - behind);
     double perSecond = facts.workers().perSecond();
+    boolean isStalled =
+        reasons.stream()
+            .map(Reason::code)
+            .anyMatch(List.of("paused", "no-consumer", "task-unknown")::contains);
     add("position", "the task waits in the queue")
         .with("ahead", ahead)
         .with("perSecond", perSecond)
         .with(
             "expectedStart",
-            perSecond > 0 ? facts.now().plusMillis((long) (ahead / perSecond * MILLIS)) : null);
+            perSecond > 0 && !isStalled
+                ? facts.now().plusMillis((long) (ahead / perSecond * MILLIS))
+                : null);
   }
 }

@@ -131,6 +131,23 @@ class ReasonsTest {
   }
 
   @Test
+  void noStartIsExpectedWhileNoWorkerWouldTakeTheTask() {
+    StoredTask task = task(TaskState.QUEUED, null);
+    BrokerFacts served = broker(Broker.State.UP, queue(3, 4));
+    QueuePause pause = new QueuePause("tasks", true, "why", "me", AGO, null, 1, true);
+
+    assertThat(
+            List.of(
+                facts(task, PUBLISHED, broker(Broker.State.UP, queue(3, 0)), IDLE),
+                facts(task, PUBLISHED, served, workers(false, null, 0)),
+                new Facts(task, PUBLISHED, pause, served, IDLE, NOW, null)))
+        .flatExtracting(Reasons::of)
+        .filteredOn(reason -> reason.code().equals("position"))
+        .extracting(reason -> reason.fields().get("expectedStart"))
+        .containsExactly(null, null, null);
+  }
+
+  @Test
   void aPositionGivesTheExpectedStart() {
     Facts facts =
         facts(task(TaskState.QUEUED, null), PUBLISHED, broker(Broker.State.UP, queue(8, 4)), IDLE);
