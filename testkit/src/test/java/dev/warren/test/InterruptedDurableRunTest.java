@@ -30,6 +30,13 @@ class InterruptedDurableRunTest extends UndoFixture {
     return id;
   }
 
+  private void pollForCancel(TaskContext c) {
+    new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
+    for (int i = 0; i < 30 && !c.isCancelled(); i++) {
+      LockSupport.parkNanos(1_000_000_000);
+    }
+  }
+
   private void assertEnded(TaskId<?> id, int count) {
     probe.drain();
     assertThat(stored(id).state().isFinished()).isTrue();
@@ -77,15 +84,7 @@ class InterruptedDurableRunTest extends UndoFixture {
 
   @Test
   void aTaskThatReturnsForItsCancelAfterAStepWarnsAndIsNotReplayed() {
-    TaskId<Object> id =
-        start(
-            0,
-            (c, run) -> {
-              new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
-              for (int i = 0; i < 30 && !c.isCancelled(); i++) {
-                LockSupport.parkNanos(1_000_000_000);
-              }
-            });
+    TaskId<Object> id = start(0, (c, run) -> pollForCancel(c));
 
     assertEnded(id, 1);
     assertThat(runs).hasValue(1);
@@ -154,5 +153,29 @@ class InterruptedDurableRunTest extends UndoFixture {
 
     assertEnded(failed, 0);
     assertEnded(waiting, 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"held and cancelled", "held and failed", "returns for its cancel"})
+  void aTaskThatEndsBetweenTwoUndoCallsWarns(String end) {
+    TaskId<Object> id =
+        start(
+            0,
+            (c, run) -> {
+              c.undoWith("refund", BOOK.with("refund"));
+              if (end.startsWith("held")) {
+                throw new NoSuchMethodError("before the next undoWith");
+              }
+              pollForCancel(c);
+            });
+    if (end.equals("held and cancelled")) {
+      tasks.cancel(id);
+    } else if (end.equals("held and failed")) {
+      tasks.fail(id, true);
+    }
+    probe.drain();
+
+    assertThat(ledger).containsExactly("refund");
+    assertThat(warnings(id)).singleElement().asString().contains("after step 'refund'");
   }
 }

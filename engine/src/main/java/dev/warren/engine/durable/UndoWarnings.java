@@ -8,10 +8,8 @@ import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
-import dev.warren.wire.step.StepRequest;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -58,11 +56,11 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
     }
     StepRecord last = outline.get(outline.size() - 1);
     TaskError error = last.error();
-    // A replay that has failed or was skipped may have had more undo calls to record.
-    boolean lacksReplay =
-        Objects.requireNonNull(task.error()).message().contains("its undo replay");
+    // A step may have more than one undoWith.
+    boolean isUndoOfStep =
+        last.kind() == Kind.UNDO && outline.stream().anyMatch(step -> step.kind() != Kind.UNDO);
     return (last.kind() == Kind.STEP && error == null)
-            || (last.kind() == Kind.UNDO && lacksReplay)
+            || isUndoOfStep
             || (error != null && error.type().equals(FailedStep.COMMITTING))
         ? List.of(
             "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run. %s"
@@ -105,7 +103,7 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
 
   /** A worker of an earlier release reports no child as passed, so all are named then. */
   List<String> ofChildren() {
-    BitSet passed = StepRequest.Condition.numbers(task.steps().durable().story().passedChildren());
+    BitSet passed = task.steps().durable().story().passedChildNumbers();
     List<String> names =
         outline.stream()
             .filter(step -> step.kind() == Kind.CHILD && step.hasSucceeded())

@@ -21,7 +21,6 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.PlanFormat;
-import dev.warren.wire.step.StepRequest.Condition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -137,7 +136,7 @@ public final class CancelStatements {
 
   /** Whether the task's wait is over, and its next run may get to a new result of a child. */
   private boolean mayHaveUnreadResult(StoredTask task) {
-    BitSet passed = Condition.numbers(task.steps().durable().story().passedChildren());
+    BitSet passed = task.steps().durable().story().passedChildNumbers();
     return task.state() == TaskState.QUEUED
         && task.steps().isDurable()
         && !PlanFormat.is(task.task())

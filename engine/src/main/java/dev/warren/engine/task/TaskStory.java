@@ -78,9 +78,14 @@ public record TaskStory(
         : this;
   }
 
+  /** Returns the step numbers of the children that the code has gone on from. */
+  public BitSet passedChildNumbers() {
+    return StepRequest.Condition.numbers(passedChildren);
+  }
+
   /** The code has gone on from more children. */
   public TaskStory passed(String children) {
-    BitSet all = StepRequest.Condition.numbers(passedChildren);
+    BitSet all = passedChildNumbers();
     all.or(StepRequest.Condition.numbers(children));
     return new TaskStory(
         firstStartedAt, tries, stages, StepRequest.Condition.text(all), cancelledAt);
