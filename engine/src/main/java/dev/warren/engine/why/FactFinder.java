@@ -12,7 +12,6 @@ import dev.warren.engine.why.Facts.BrokerFacts;
 import dev.warren.engine.why.Facts.LongTask;
 import dev.warren.engine.why.Facts.WorkerFacts;
 import dev.warren.engine.worker.KnownWorker;
-import dev.warren.engine.worker.Throughput;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import java.time.Clock;
@@ -42,7 +41,6 @@ public final class FactFinder {
   private final PausedQueues paused;
   private final WorkerRegistry workers;
   private final RemoteControl commands;
-  private final Throughput throughput;
   private final Clock clock;
 
   FactFinder(
@@ -52,7 +50,6 @@ public final class FactFinder {
       PausedQueues paused,
       WorkerRegistry workers,
       RemoteControl commands,
-      Throughput throughput,
       Clock clock) {
     this.broker = broker;
     this.watch = watch;
@@ -60,7 +57,6 @@ public final class FactFinder {
     this.paused = paused;
     this.workers = workers;
     this.commands = commands;
-    this.throughput = throughput;
     this.clock = clock;
   }
 
@@ -89,13 +85,13 @@ public final class FactFinder {
     Broker.State state = broker.state();
     TaskPlace place = backlogs.place(task.id(), task.queue()).orElse(null);
     boolean isParked = place == null && task.takesTurns() && !task.state().isFinished();
+    QueueStatus queue = state == Broker.State.DOWN ? null : status(task.queue());
     return new Facts(
         task,
         place,
         paused.find(task.queue()).orElse(null),
-        new BrokerFacts(
-            state, watch.since(), state == Broker.State.DOWN ? null : status(task.queue())),
-        workers(task, messageId, state != Broker.State.DOWN && !task.state().isFinished()),
+        new BrokerFacts(state, watch.since(), queue),
+        workers(task, messageId, queue, state != Broker.State.DOWN && !task.state().isFinished()),
         clock.instant(),
         isParked ? backlogs.held(task, clock.instant()) : null);
   }
@@ -108,18 +104,26 @@ public final class FactFinder {
     }
   }
 
-  private WorkerFacts workers(StoredTask task, @Nullable String messageId, boolean isAsking) {
+  private WorkerFacts workers(
+      StoredTask task, @Nullable String messageId, @Nullable QueueStatus queue, boolean isAsking) {
     List<KnownWorker> ofQueue =
         workers.live().stream().filter(one -> one.consumes(task.queue())).toList();
-    Work.Slots slots = Work.Slots.of(ofQueue);
     List<String> names = isAsking ? ofQueue.stream().map(KnownWorker::name).toList() : List.of();
     String id = messageId != null ? messageId : task.idInMessage().toString();
     CompletableFuture<Map<String, JsonNode>> held =
         ask(names, "query_task", Map.of("ids", List.of(id)));
     CompletableFuture<Map<String, JsonNode>> registered = ask(names, "registered", Map.of());
-    CompletableFuture<Map<String, JsonNode>> active =
-        ask(slots.all() > 0 && slots.busy() >= slots.all() ? names : List.of(), "active", Map.of());
     Map<String, JsonNode> known = registered.join();
+    // A killed worker stays online until it has missed some heartbeats.
+    boolean mayBeConsumed = queue == null || queue.consumers() > 0;
+    List<KnownWorker> working =
+        ofQueue.stream()
+            .filter(one -> known.containsKey(one.name()) || (one.isOnline() && mayBeConsumed))
+            .toList();
+    Work.Slots slots = Work.Slots.of(working);
+    boolean isBusy = slots.all() > 0 && slots.busy() >= slots.all();
+    CompletableFuture<Map<String, JsonNode>> active =
+        ask(isBusy ? List.copyOf(known.keySet()) : List.of(), "active", Map.of());
     return new WorkerFacts(
         known.size(),
         known.isEmpty() || known.values().stream().anyMatch(one -> knows(one, task.task())),
@@ -130,7 +134,7 @@ public final class FactFinder {
         slots.busy(),
         slots.all(),
         longest(active.join()),
-        throughput.perSecond(task.queue()));
+        working.stream().mapToDouble(one -> workers.serviceRate(one.name(), task.queue())).sum());
   }
 
   /** Without names the question would go to all workers. */

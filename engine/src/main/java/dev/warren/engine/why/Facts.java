@@ -46,7 +46,7 @@ record Facts(
    * @param busy slots that run tasks
    * @param slots all slots
    * @param longest the longest-running tasks, if all slots are busy
-   * @param perSecond tasks that end per second
+   * @param perSecond tasks that the workers end per second while they have some
    */
   record WorkerFacts(
       int asked,

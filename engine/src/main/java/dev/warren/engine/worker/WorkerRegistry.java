@@ -4,6 +4,7 @@ import dev.warren.engine.worker.KnownWorker.Status;
 import dev.warren.rabbit.connection.BoundedMaps;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +35,12 @@ public final class WorkerRegistry {
   /** By name, in the order of their last events. Guarded by this. */
   private final Map<String, Heard> workers = BoundedMaps.fifo(MOST);
 
-  /** An event, and when it came. */
-  private record Heard(WorkerEvent event, long at) {}
+  /** An event, when it came, and the worker's rates by queue. */
+  private record Heard(WorkerEvent event, long at, Map<String, ServiceRate> rates) {
+    ServiceRate rate(String queue) {
+      return rates.getOrDefault(queue, ServiceRate.UNKNOWN);
+    }
+  }
 
   /**
    * An empty registry.
@@ -55,16 +60,24 @@ public final class WorkerRegistry {
     long now = nanoTime.getAsLong();
     Heard last = workers.remove(event.worker()); // to the end of the order
     WorkerEvent before = last == null ? null : last.event;
-    WorkerEvent complete =
-        event.isWarren()
-            ? event
-            : celery.complete(event, before, last == null ? 0 : (now - last.at) / NANOS);
-    complete
-        .queues()
-        .forEach(
-            (queue, share) ->
-                throughput.add(queue, before == null ? null : before.queues().get(queue), share));
-    workers.put(event.worker(), new Heard(complete, now));
+    double seconds = last == null ? 0 : (now - last.at) / NANOS;
+    WorkerEvent complete = event.isWarren() ? event : celery.complete(event, before, seconds);
+    Map<String, ServiceRate> rates = new HashMap<>();
+    for (Map.Entry<String, QueueShare> share : complete.queues().entrySet()) {
+      String queue = share.getKey();
+      QueueShare earlier = before == null ? null : before.queues().get(queue);
+      throughput.add(queue, earlier, share.getValue());
+      if (last != null && earlier != null) {
+        rates.put(queue, last.rate(queue).plus(earlier, share.getValue(), seconds));
+      }
+    }
+    workers.put(event.worker(), new Heard(complete, now, rates));
+  }
+
+  /** How many attempts of a queue a worker ends per second while it has some; 0 if not known. */
+  public synchronized double serviceRate(String worker, String queue) {
+    Heard heard = workers.get(worker);
+    return heard == null ? 0 : heard.rate(queue).perSecond();
   }
 
   /** Forgets all workers. */

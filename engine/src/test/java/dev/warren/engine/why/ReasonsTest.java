@@ -36,7 +36,7 @@ class ReasonsTest {
   private static final TaskPlace IN_OUTBOX = new TaskPlace(false, AGO, 7, 0);
   private static final TaskPlace PUBLISHED = new TaskPlace(true, AGO, 0, 2);
 
-  private static StoredTask task(TaskState state, @Nullable Instant dueAt) {
+  static StoredTask task(TaskState state, @Nullable Instant dueAt) {
     boolean hasRun = state != TaskState.SCHEDULED && state != TaskState.QUEUED;
     return new StoredTask(
         UUID.randomUUID(),
