@@ -134,10 +134,28 @@ public final class TaskCommands {
 
   @Command(name = "why", description = "Says why a task waits.")
   static final class Why extends IdCommand {
+    /** A table has those that a reason gives. CSV keeps a fixed header. */
+    private static final List<Column> FIGURES =
+        List.of(
+            new Column("ahead", false),
+            new Column("expectedStart", true),
+            new Column("dueAt", true));
+
     @Override
     public Integer call() {
       Answer answer = api().get(ShortId.path(api(), id) + "/why");
-      return showList(answer, "reasons", Column.of("code", "detail"));
+      List<Column> columns = new ArrayList<>(Column.of("code", "detail"));
+      for (Column figure : FIGURES) {
+        if (output().isForPeople()
+            && answer
+                .json()
+                .path("reasons")
+                .valueStream()
+                .anyMatch(one -> one.has(figure.title()))) {
+          columns.add(figure);
+        }
+      }
+      return showList(answer, "reasons", columns);
     }
   }
 

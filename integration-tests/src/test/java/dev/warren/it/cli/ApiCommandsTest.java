@@ -266,6 +266,16 @@ class ApiCommandsTest {
   }
 
   @Test
+  void theTableOfReasonsSaysHowLongATaskWaits() {
+    String id =
+        run("task", "submit", "text.word_count", "a", "--in", "1h").json().path("id").asString();
+
+    assertThat(run("task", "why", id, "-o", "table").out()).contains("DUE").doesNotContain("AHEAD");
+    assertThat(run("task", "why", id, "-o", "csv").out().lines()).startsWith("code,detail");
+    assertThat(run("task", "cancel", id).exitCode()).isZero();
+  }
+
+  @Test
   void eachKindOfErrorHasItsExitCode() {
     assertThat(run("task", "get", "11111111-1111-4111-8111-111111111111").exitCode()).isEqualTo(3);
     assertThat(run("task", "get", "nonsense").exitCode()).isEqualTo(2);
