@@ -31,7 +31,7 @@ public final class WaitingTasksLog {
         && causes.tryAcquire("queue " + queue)) {
       log.warn(
           "{} tasks of this client wait in queue '{}', on which no worker listens. Is a worker for"
-              + " this queue running?",
+              + " this queue running? Resume the queue if it is paused",
           tasks,
           queue);
     }

@@ -21,6 +21,6 @@ class WaitingTasksLogTest {
     assertThat(log).doesNotContain("'orders'");
 
     waiting.silent("orders", 3, noConsumer, Duration.ofSeconds(30));
-    assertThat(log).contains("'orders', on which no worker listens");
+    assertThat(log).contains("'orders', on which no worker listens", "if it is paused");
   }
 }
