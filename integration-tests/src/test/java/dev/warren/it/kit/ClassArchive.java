@@ -16,8 +16,7 @@ final class ClassArchive {
   private final String libraries;
   private final Path classList = LoggedProcess.folder().resolve(TestBroker.uniqueName("classes"));
   private final Path archive = Path.of(classList + ".jsa");
-  private final Path log = Path.of(classList + ".log");
-  private Process dump;
+  private LoggedProcess dump;
 
   ClassArchive(List<String> jars) {
     libraries = String.join(File.pathSeparator, jars);
@@ -36,27 +35,25 @@ final class ClassArchive {
     if (dump.isAlive()) {
       return List.of("-cp", classPath);
     }
-    if (dump.exitValue() != 0) {
-      throw new AssertionError("the class archive could not be written; see " + log);
+    if (dump.awaitExit(Deadline.APP_STOP) != 0) {
+      throw new AssertionError("the class archive could not be written\n" + dump.logTail());
     }
     return List.of("-XX:SharedArchiveFile=" + archive, "-cp", classPath);
   }
 
-  private Process startDump() throws IOException {
+  private LoggedProcess startDump() throws IOException {
     String listed = Files.readString(classList);
     Path wholeLines =
         Files.writeString(
             Path.of(classList + ".whole"), listed.substring(0, listed.lastIndexOf('\n') + 1));
-    return LiveProcesses.register(
+    return LoggedProcess.start(
+        "class-archive",
         new ProcessBuilder(
-                AppProcess.JAVA,
-                "-Xshare:dump",
-                "-XX:SharedClassListFile=" + wholeLines,
-                "-XX:SharedArchiveFile=" + archive,
-                "-cp",
-                libraries)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start());
+            AppProcess.JAVA,
+            "-Xshare:dump",
+            "-XX:SharedClassListFile=" + wholeLines,
+            "-XX:SharedArchiveFile=" + archive,
+            "-cp",
+            libraries));
   }
 }
