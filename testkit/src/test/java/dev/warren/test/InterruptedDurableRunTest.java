@@ -3,6 +3,7 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.Signal;
 import dev.warren.TaskId;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.TaskContext;
@@ -11,11 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ObjIntConsumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a durable task ends if its run has not reached the code after a step. */
 class InterruptedDurableRunTest extends UndoFixture {
+  private static final Signal<Boolean> PAID = Signal.of("paid", Boolean.class);
+
   private TaskId<Object> start(int losses, ObjIntConsumer<TaskContext> afterCharge) {
     for (int i = 0; i < losses; i++) {
       probe.loseWorker();
@@ -27,6 +31,30 @@ class InterruptedDurableRunTest extends UndoFixture {
               afterCharge.accept(c, runs.get());
             });
     probe.advance(Duration.ofMinutes(1));
+    return id;
+  }
+
+  /** Passes a signal, or a step and a sleep. An undoWith follows the given code. */
+  private TaskId<Object> startWithWait(String wait, ThrowingConsumer<TaskContext> afterWait) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              if (wait.equals("signal")) {
+                c.awaitSignal("charge", PAID);
+              } else {
+                c.step("charge", () -> {});
+                c.sleep("settle", Duration.ofSeconds(30));
+              }
+              if (runs.get() == 2) {
+                afterWait.accept(c);
+              }
+              c.undoWith("refund", BOOK.with("refund"));
+              c.step("ship", Boolean.class, () -> ledger.add("ship"));
+            });
+    if (wait.equals("signal")) {
+      tasks.signal(id, PAID, true);
+    }
+    probe.advance(Duration.ofMinutes(2));
     return id;
   }
 
@@ -109,6 +137,41 @@ class InterruptedDurableRunTest extends UndoFixture {
     assertEnded(id, 0);
   }
 
+  @ParameterizedTest
+  @CsvSource({"signal", "sleep"})
+  void aCancelBetweenAWaitAndAnUndoCallRunsTheCall(String wait) {
+    assertEnded(startWithWait(wait, this::awaitCancel), 0);
+    assertThat(ledger).containsExactly("refund");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"signal", "sleep"})
+  void aTaskThatGivesUpForItsCancelAfterAWaitWarns(String wait) {
+    TaskId<Object> id =
+        startWithWait(
+            wait,
+            c -> {
+              pollForCancel(c);
+              throw new DoNotRetry("cancelled");
+            });
+
+    assertEnded(id, 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"signal", "sleep"})
+  void aTaskThatWasHeldAfterAWaitWarns(String wait) {
+    TaskId<Object> id =
+        startWithWait(
+            wait,
+            c -> {
+              throw new NoSuchMethodError("a bug");
+            });
+    tasks.cancel(id);
+
+    assertEnded(id, 1);
+  }
+
   @Test
   void aCancelBetweenAnUndoCallAndTheFirstStepNeedsNoReplay() {
     TaskId<Object> id =
@@ -176,6 +239,6 @@ class InterruptedDurableRunTest extends UndoFixture {
     probe.drain();
 
     assertThat(ledger).containsExactly("refund");
-    assertThat(warnings(id)).singleElement().asString().contains("after step 'refund'");
+    assertThat(warnings(id)).singleElement().asString().contains("after step 'charge'");
   }
 }

@@ -143,6 +143,11 @@ public record StepRecord(
     return (kind == Kind.STEP || kind == Kind.CHILD) && endedAt != null && error == null;
   }
 
+  /** Whether this is a sleep or a wait for a signal, and is over. */
+  public boolean hasWaited() {
+    return (kind == Kind.SLEEP || kind == Kind.SIGNAL) && endedAt != null;
+  }
+
   /** Returns whether this is a child that was cancelled or has expired. */
   public boolean wasRevoked() {
     return kind == Kind.CHILD && error != null && error.type().equals(TaskError.REVOKED);

@@ -3,6 +3,7 @@ package dev.warren.engine.durable;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
@@ -10,6 +11,7 @@ import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -54,18 +56,33 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
           "the task has ended early, and has run steps in other threads or in a catch or finally block, such as %s. Any of its steps may lack the call of its undoWith, so compare them with the recorded undo calls. %s"
               .formatted(quoted(loose), REMEDY));
     }
-    StepRecord last = outline.get(outline.size() - 1);
+    if (!mayPrecedeUndoCall(outline.get(outline.size() - 1))) {
+      return List.of();
+    }
+    return lastStepExcept(Kind.SLEEP).stream()
+        .map(
+            step ->
+                "the task has ended early, after step '%s'. An undoWith that it has not reached is not recorded, and its call does not run. %s"
+                    .formatted(step.name(), REMEDY))
+        .toList();
+  }
+
+  private boolean mayPrecedeUndoCall(StepRecord last) {
+    if (last.hasWaited()) {
+      // A task that is cancelled in the queue has not gone on from its wait.
+      return task.steps().run().waits() != null || !TaskStateMachine.CANCELLED.equals(task.error());
+    }
     TaskError error = last.error();
-    // A step may have more than one undoWith.
-    boolean isUndoOfStep =
-        last.kind() == Kind.UNDO && outline.stream().anyMatch(step -> step.kind() != Kind.UNDO);
-    return (last.kind() == Kind.STEP && error == null)
-            || isUndoOfStep
-            || (error != null && error.type().equals(FailedStep.COMMITTING))
-        ? List.of(
-            "the task has ended early, after step '%s'. If an undoWith follows that step, its call is not recorded and does not run. %s"
-                .formatted(last.name(), REMEDY))
-        : List.of();
+    return error == null
+        ? last.kind() == Kind.STEP || last.kind() == Kind.UNDO
+        : error.type().equals(FailedStep.COMMITTING);
+  }
+
+  /** Returns the last step that is neither an undo call nor of this kind. */
+  private Optional<StepRecord> lastStepExcept(Kind kind) {
+    return outline.stream()
+        .filter(step -> step.kind() != Kind.UNDO && step.kind() != kind)
+        .reduce((earlier, later) -> later);
   }
 
   /** Whether the last run has neither failed by itself, nor reached a wait, nor seen the cancel. */
@@ -91,9 +108,7 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
       return List.of();
     }
     String step =
-        outline.stream()
-            .filter(one -> one.kind() != Kind.UNDO && one.kind() != Kind.ATTEMPT)
-            .reduce((earlier, later) -> later)
+        lastStepExcept(Kind.ATTEMPT)
             .map(last -> "the step after '%s'".formatted(last.name()))
             .orElse("its first step");
     return List.of(

@@ -22,7 +22,11 @@ final class StepThreads {
       ThreadLocal.withInitial(AtomicBoolean::new);
 
   private record Call(
-      String name, Kind kind, @Nullable CallSite site, AtomicBoolean isLatest, boolean undoesStep) {
+      String name,
+      Kind kind,
+      @Nullable CallSite site,
+      AtomicBoolean isLatest,
+      boolean followsStep) {
     boolean isInRunningJob() {
       return isLatest.get() && site != null && site.isLoose() && site.isRunningInOtherThread();
     }
@@ -40,8 +44,8 @@ final class StepThreads {
     IS_LATEST.get().set(false);
     IS_LATEST.set(new AtomicBoolean(true));
     Call last = lastCalls.get(Thread.currentThread());
-    boolean undoesStep = kind == Kind.UNDO && last != null && isAfterStep(last);
-    lastCalls.put(Thread.currentThread(), new Call(name, kind, site, IS_LATEST.get(), undoesStep));
+    boolean followsStep = last != null && isAfterStep(last);
+    lastCalls.put(Thread.currentThread(), new Call(name, kind, site, IS_LATEST.get(), followsStep));
   }
 
   /** Notes that the calling thread does not go on behind its step. */
@@ -49,7 +53,10 @@ final class StepThreads {
     lastCalls.remove(Thread.currentThread());
   }
 
-  /** Whether any thread has called only undoWith since a step or a child that has succeeded. */
+  /**
+   * Whether any thread has only slept or called undoWith since a signal, or since a step or a child
+   * that has succeeded.
+   */
   boolean isAnyAfterStep() {
     return lastCalls.values().stream().anyMatch(this::isAfterStep);
   }
@@ -85,7 +92,11 @@ final class StepThreads {
   }
 
   private boolean isAfterStep(Call call) {
-    return call.undoesStep || hasSucceeded(call);
+    StepRecord step = history.get(call.name);
+    if (step != null && step.hasWaited()) {
+      return call.followsStep || call.kind == Kind.SIGNAL;
+    }
+    return call.kind == Kind.UNDO ? call.followsStep : hasSucceeded(call);
   }
 
   private boolean mayPrecedeUndo(Call call) {
