@@ -11,6 +11,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -245,7 +246,10 @@ final class Reasons {
         .with(
             "expectedStart",
             perSecond > 0 && !isStalled
-                ? facts.now().plusMillis((long) (ahead / perSecond * MILLIS))
+                ? facts
+                    .now()
+                    .plusMillis((long) (ahead / perSecond * MILLIS))
+                    .truncatedTo(ChronoUnit.MILLIS)
                 : null);
   }
 }

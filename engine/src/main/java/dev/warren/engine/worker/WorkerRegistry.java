@@ -68,7 +68,9 @@ public final class WorkerRegistry {
       QueueShare earlier = before == null ? null : before.queues().get(queue);
       throughput.add(queue, earlier, share.getValue());
       if (last != null && earlier != null) {
-        rates.put(queue, last.rate(queue).plus(earlier, share.getValue(), seconds));
+        ServiceRate rate = last.rate(queue);
+        boolean wasSilent = status(last, now) != Status.ONLINE;
+        rates.put(queue, wasSilent ? rate : rate.plus(earlier, share.getValue(), seconds));
       }
     }
     workers.put(event.worker(), new Heard(complete, now, rates));

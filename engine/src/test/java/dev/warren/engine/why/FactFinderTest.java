@@ -122,6 +122,15 @@ class FactFinderTest {
   }
 
   @Test
+  void theTimeInWhichAWorkerWasFrozenDoesNotLowerTheRate() {
+    work(10, 2, "a");
+    work(44, 0);
+    work(4, 2, "a");
+
+    assertRate(2);
+  }
+
+  @Test
   void aWorkerWhoseTasksHangHasNoRate() {
     work(22, 1_000, "a");
     work(60, 0.001, "a");
