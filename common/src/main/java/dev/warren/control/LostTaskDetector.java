@@ -69,6 +69,11 @@ public final class LostTaskDetector implements AutoCloseable {
       return false;
     }
 
+    /** Whether a queue is known to be paused, so that its lack of consumers needs no warning. */
+    default boolean isPaused(String queue) {
+      return false;
+    }
+
     /**
      * Reports lost tasks. A reply to one of them may have arrived since {@link #silentFor} returned
      * it.

@@ -55,7 +55,7 @@ final class LostTaskRounds {
   private final ControlSender control;
   private final TaskSender sender;
   private final Duration silence = Pace.of(LostTaskDetector.SILENCE);
-  private final WaitingTasksLog waiting = new WaitingTasksLog();
+  private final WaitingTasksLog waiting;
   private final ConcurrentMap<String, LostTaskSearch> searches = new ConcurrentHashMap<>();
 
   /** Open questions by their ticket. */
@@ -67,6 +67,7 @@ final class LostTaskRounds {
     this.broker = broker;
     this.tracked = tracked;
     this.control = control;
+    this.waiting = new WaitingTasksLog(tracked::isPaused);
     this.sender = new TaskSender(broker, wire);
   }
 

@@ -3,6 +3,7 @@ package dev.warren.control;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.QueueCounts;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +19,16 @@ public final class WaitingTasksLog {
   private static final Duration RECONNECT_GRACE = Duration.ofSeconds(15);
 
   private final OncePerMinute causes = new OncePerMinute();
+  private final Predicate<String> isPaused;
+
+  /** Creates the log of a client that does not know which queues are paused. */
+  public WaitingTasksLog() {
+    this(queue -> false);
+  }
+
+  WaitingTasksLog(Predicate<String> isPaused) {
+    this.isPaused = isPaused;
+  }
 
   /**
    * Records the state of a queue in which tasks have been silent for a while.
@@ -28,6 +39,7 @@ public final class WaitingTasksLog {
     if (counts.consumers() == 0
         && counts.ready() > 0
         && sinceOutage.compareTo(RECONNECT_GRACE) > 0
+        && !isPaused.test(queue)
         && causes.tryAcquire("queue " + queue)) {
       log.warn(
           "{} tasks of this client wait in queue '{}', on which no worker listens. Is a worker for"

@@ -23,4 +23,13 @@ class WaitingTasksLogTest {
     waiting.silent("orders", 3, noConsumer, Duration.ofSeconds(30));
     assertThat(log).contains("'orders', on which no worker listens", "if it is paused");
   }
+
+  @Test
+  void aQueueThatIsKnownToBePausedMissesNoWorker(CapturedOutput log) {
+    WaitingTasksLog waiting = new WaitingTasksLog("mail"::equals);
+
+    waiting.silent("mail", 3, new QueueCounts(3, 0, 0), Duration.ofSeconds(30));
+
+    assertThat(log).doesNotContain("'mail'");
+  }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,8 +34,8 @@ public final class Reconciler implements LostTaskDetector.Tracked {
   private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
 
   private final Supplier<Set<String>> queues;
+  private final Predicate<String> isPaused;
   private final OutboxClaims store;
-
   private final ReplyBatches results;
   private final Clock clock;
 
@@ -45,12 +46,21 @@ public final class Reconciler implements LostTaskDetector.Tracked {
    * @param queues the queues to search
    */
   public Reconciler(
-      Supplier<Set<String>> queues, OutboxClaims store, ReplyBatches results, Clock clock) {
+      Supplier<Set<String>> queues,
+      Predicate<String> isPaused,
+      OutboxClaims store,
+      ReplyBatches results,
+      Clock clock) {
     this.queues = queues;
+    this.isPaused = isPaused;
     this.store = store;
-
     this.results = results;
     this.clock = clock;
+  }
+
+  @Override
+  public boolean isPaused(String queue) {
+    return isPaused.test(queue);
   }
 
   @Override

@@ -341,10 +341,11 @@ class TaskConfiguration {
       OutboxRelay relay,
       ControlSender control,
       EngineLease lease,
+      PausedQueues paused,
       Clock clock) {
     Supplier<Set<String>> queues = () -> lease.serves() ? broker.knownQueues().names() : Set.of();
     return results -> {
-      Reconciler reconciler = new Reconciler(queues, store, results, clock);
+      Reconciler reconciler = new Reconciler(queues, paused::isPaused, store, results, clock);
       relay.readsRepliesFirst(reconciler::hasUnheardReplies);
       return new LostTaskDetector(broker, wire, reconciler, control);
     };
