@@ -101,7 +101,7 @@ class ChildUndoTest extends UndoFixture {
             });
     probe.advance(Duration.ofMinutes(1));
 
-    assertThat(warnings(id)).singleElement().asString().contains("'reserve'");
+    assertThat(warnings(id)).singleElement().asString().contains("'refund'");
   }
 
   @Test

@@ -173,6 +173,16 @@ class InterruptedDurableRunTest extends UndoFixture {
   }
 
   @Test
+  void aTaskThatIsCancelledInTheQueueAfterItsSignalWarns() {
+    TaskId<Object> id = start(c -> c.awaitSignal("charge", PAID));
+    tasks.signal(id, PAID, true);
+    tasks.cancel(id);
+
+    assertEnded(id, 1);
+    assertThat(runs).hasValue(1);
+  }
+
+  @Test
   void aCancelBetweenAnUndoCallAndTheFirstStepNeedsNoReplay() {
     TaskId<Object> id =
         start(

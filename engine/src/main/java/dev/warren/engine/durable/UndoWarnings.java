@@ -56,21 +56,26 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
           "the task has ended early, and has run steps in other threads or in a catch or finally block, such as %s. Any of its steps may lack the call of its undoWith, so compare them with the recorded undo calls. %s"
               .formatted(quoted(loose), REMEDY));
     }
-    if (!mayPrecedeUndoCall(outline.get(outline.size() - 1))) {
+    StepRecord last = outline.get(outline.size() - 1);
+    if (!mayPrecedeUndoCall(last)) {
       return List.of();
     }
-    return lastStepExcept(Kind.SLEEP).stream()
-        .map(
-            step ->
-                "the task has ended early, after step '%s'. An undoWith that it has not reached is not recorded, and its call does not run. %s"
-                    .formatted(step.name(), REMEDY))
-        .toList();
+    StepRecord step = lastStepExcept(Kind.SLEEP).orElse(null);
+    if (step == null) {
+      return List.of();
+    }
+    String then = step.equals(last) ? "" : " and then '%s'".formatted(last.name());
+    return List.of(
+        "the task has ended early, after step '%s'%s. An undoWith that it has not reached is not recorded, and its call does not run. %s"
+            .formatted(step.name(), then, REMEDY));
   }
 
   private boolean mayPrecedeUndoCall(StepRecord last) {
     if (last.hasWaited()) {
-      // A task that is cancelled in the queue has not gone on from its wait.
-      return task.steps().run().waits() != null || !TaskStateMachine.CANCELLED.equals(task.error());
+      // A signal may stand for an effect. Time that has passed matters only once a run has gone on.
+      boolean wasQueued =
+          task.steps().run().waits() == null && TaskStateMachine.CANCELLED.equals(task.error());
+      return !wasQueued || (last.kind() == Kind.SIGNAL && !last.hasTimedOut());
     }
     TaskError error = last.error();
     return error == null

@@ -144,8 +144,8 @@ public final class StepRun implements StepLine {
         == Verb.COMMIT) { // the page after the last name is empty, and has the verdict
       return send(new StepRequest(Verb.PAGE, task, run, null, List.of("\uffff"), List.of(), null));
     }
-    if (request.verb() == Verb.RECORD) {
-      hasSentSteps = true;
+    if (request.verb() == Verb.RECORD || !request.steps().isEmpty()) {
+      hasSentSteps = true; // also by a wait, which may be over at once
     }
     StepAnswer answer =
         send(

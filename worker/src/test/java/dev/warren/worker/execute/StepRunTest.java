@@ -49,6 +49,18 @@ class StepRunTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"SUSPEND", "RACE"})
+  void aRunWhoseProcessIsKilledAfterAnEarlySignalGetsAnUndoReplay(StepRequest.Verb wait) {
+    StepAnswer goOn = StepAnswer.of(StepAnswer.Verdict.GO_ON);
+    UUID id = UUID.randomUUID();
+    StepRun run = new StepRun(id, mock(), WarrenTelemetry.NONE, request -> goOn, () -> {});
+    run.claim(new RunClaim(new Ticket(0, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
+    run.ask(new StepRequest(wait, id, id, null, List.of(), List.of(mock(StepRecord.class)), null));
+
+    assertThat(run.killedByCancel()).isEqualTo(Outcome.beforeUndoReplay());
+  }
+
+  @ParameterizedTest
   @CsvSource({"true, ABANDONED", "false, REVOKED"})
   void anUndoReplayThatTimesOutGoesOnOnlyIfItHasRecordedACall(boolean records, Outcome.Kind end) {
     List<StepRecord> undo =
