@@ -29,7 +29,7 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
 
   private static final int MAX_NAMES = 5;
   private static final String REMEDY =
-      "Make up for a missing call yourself, unless you retry the task and the retry keeps that step";
+      "Make up for a missing call yourself, unless you retry the task and the retry keeps the step that the call would undo";
 
   /** Returns whether a task has ended in a way that runs the undo calls of its own code. */
   static boolean applyTo(StoredTask task) {
