@@ -26,9 +26,6 @@ record ServiceRate(Window previous, Window current) {
 
   /** Adds the time between two heartbeats. */
   ServiceRate plus(QueueShare before, QueueShare now, double seconds) {
-    if (now.finished() < before.finished()) {
-      return UNKNOWN; // the worker has started again under its name
-    }
     if (isIdle(before) || isIdle(now)) {
       return this;
     }

@@ -67,13 +67,17 @@ public final class WorkerRegistry {
       String queue = share.getKey();
       QueueShare earlier = before == null ? null : before.queues().get(queue);
       throughput.add(queue, earlier, share.getValue());
-      if (last != null && earlier != null) {
+      if (last != null && earlier != null && !hasRestarted(earlier, share.getValue())) {
         ServiceRate rate = last.rate(queue);
         boolean wasSilent = status(last, now) != Status.ONLINE;
         rates.put(queue, wasSilent ? rate : rate.plus(earlier, share.getValue(), seconds));
       }
     }
     workers.put(event.worker(), new Heard(complete, now, rates));
+  }
+
+  private static boolean hasRestarted(QueueShare before, QueueShare now) {
+    return now.finished() < before.finished();
   }
 
   /** How many attempts of a queue a worker ends per second while it has some; 0 if not known. */

@@ -107,6 +107,17 @@ class FactFinderTest {
     assertRate(2);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0", "40"})
+  void aWorkerThatRestartsUnderItsNameGetsANewRate(int silence) {
+    work(60, 10, "a");
+    work(silence, 0);
+    finished.clear();
+    work(6, 2, "a");
+
+    assertRate(2);
+  }
+
   @Test
   void theRateFollowsWorkersThatComeAndGo() {
     work(60, 2, "a");
