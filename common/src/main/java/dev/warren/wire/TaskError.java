@@ -52,6 +52,11 @@ public record TaskError(
   /** The type in the notice that a worker has put a task off, without running it. */
   public static final String DEFERRED = "Deferred";
 
+  /** Returns whether a soft or a hard time limit has ended the run. */
+  public boolean exceedsTimeLimit() {
+    return type.equals(TIME_LIMIT_EXCEEDED) || type.equals(SOFT_TIME_LIMIT_EXCEEDED);
+  }
+
   /** Returns whether this error only asks a store to send the remaining items of a chunk. */
   public boolean continuesChunk() {
     return type.equals(CHUNK_FULL) || type.equals(SUSPECT_ITEM);

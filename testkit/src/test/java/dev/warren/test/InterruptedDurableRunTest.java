@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Signal;
 import dev.warren.TaskId;
+import dev.warren.TaskRef;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Retry;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.ObjIntConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,37 +32,6 @@ class InterruptedDurableRunTest extends UndoFixture {
             });
     probe.advance(Duration.ofMinutes(1));
     return id;
-  }
-
-  /** Passes a signal, or a step and a sleep. An undoWith follows the given code. */
-  private TaskId<Object> startWithWait(String wait, ThrowingConsumer<TaskContext> afterWait) {
-    TaskId<Object> id =
-        start(
-            c -> {
-              if (wait.equals("signal")) {
-                c.awaitSignal("charge", PAID);
-              } else {
-                c.step("charge", () -> {});
-                c.sleep("settle", Duration.ofSeconds(30));
-              }
-              if (runs.get() == 2) {
-                afterWait.accept(c);
-              }
-              c.undoWith("refund", BOOK.with("refund"));
-              c.step("ship", Boolean.class, () -> ledger.add("ship"));
-            });
-    if (wait.equals("signal")) {
-      tasks.signal(id, PAID, true);
-    }
-    probe.advance(Duration.ofMinutes(2));
-    return id;
-  }
-
-  private void pollForCancel(TaskContext c) {
-    new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
-    for (int i = 0; i < 30 && !c.isCancelled(); i++) {
-      LockSupport.parkNanos(1_000_000_000);
-    }
   }
 
   private void assertEnded(TaskId<?> id, int count) {
@@ -137,37 +106,56 @@ class InterruptedDurableRunTest extends UndoFixture {
     assertEnded(id, 0);
   }
 
-  @ParameterizedTest
-  @CsvSource({"signal", "sleep"})
-  void aCancelBetweenAWaitAndAnUndoCallRunsTheCall(String wait) {
-    assertEnded(startWithWait(wait, this::awaitCancel), 0);
-    assertThat(ledger).containsExactly("refund");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"signal", "sleep"})
-  void aTaskThatGivesUpForItsCancelAfterAWaitWarns(String wait) {
+  @Test
+  void aCatchBlockThatHasRefundedIsNotFollowedByASecondRefund() {
     TaskId<Object> id =
-        startWithWait(
-            wait,
+        start(
             c -> {
-              pollForCancel(c);
-              throw new DoNotRetry("cancelled");
+              c.step("charge", () -> {});
+              try {
+                if (runs.get() == 1) {
+                  awaitCancel(c);
+                }
+              } catch (InterruptedException e) {
+                c.step("refund at once", () -> ledger.add("refund"));
+                throw e;
+              }
+              c.undoWith("refund", BOOK.with("refund"));
+              c.step("ship", () -> {});
             });
 
-    assertEnded(id, 1);
+    assertThat(ledger).containsExactly("refund");
+    assertThat(warnings(id)).hasSize(1);
   }
 
   @ParameterizedTest
-  @CsvSource({"signal", "sleep"})
-  void aTaskThatWasHeldAfterAWaitWarns(String wait) {
+  @CsvSource({"interrupted", "held", "backing off"})
+  void aTaskThatIsCancelledInAStepHasNeitherAReplayNorAWarning(String step) {
     TaskId<Object> id =
-        startWithWait(
-            wait,
+        start(
             c -> {
-              throw new NoSuchMethodError("a bug");
+              c.step("charge", () -> {});
+              c.undoWith("refund", BOOK.with("refund"));
+              c.step(
+                  "ship",
+                  Retry.times(step.equals("held") ? 1 : 2).backoff("1m"),
+                  () -> {
+                    if (step.equals("interrupted")) {
+                      awaitCancel(c);
+                    }
+                    throw new IllegalStateException("no van");
+                  });
             });
     tasks.cancel(id);
+
+    assertEnded(id, 0);
+    assertThat(ledger).containsExactly("refund");
+    assertThat(runs).hasValue(1);
+  }
+
+  @Test
+  void aTaskThatFailsAtItsTimeLimitAfterAStepWarns() {
+    TaskId<Object> id = tasks.enqueue(TaskRef.of("slow", Object.class).with());
 
     assertEnded(id, 1);
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
@@ -31,6 +32,12 @@ abstract class UndoFixture {
     public void order(TaskContext c) throws Throwable {
       runs.incrementAndGet();
       code.accept(c);
+    }
+
+    @Task(value = "slow", durable = true, softTimeLimit = "2s")
+    public void slow(TaskContext c) throws InterruptedException {
+      c.step("charge", () -> {});
+      Thread.sleep(30_000);
     }
 
     @Task("book")
@@ -53,6 +60,13 @@ abstract class UndoFixture {
 
   List<String> warnings(TaskId<?> id) {
     return stored(id).steps().durable().warnings();
+  }
+
+  void pollForCancel(TaskContext c) {
+    new Thread(() -> tasks.cancel(TaskId.of(c.id()))).start();
+    for (int i = 0; i < 30 && !c.isCancelled(); i++) {
+      LockSupport.parkNanos(1_000_000_000);
+    }
   }
 
   void awaitCancel(TaskContext c) throws InterruptedException {

@@ -138,9 +138,14 @@ public record StepRecord(
     return "{\"child\":%s}".formatted(Json.forTrees().writeValueAsString(name));
   }
 
-  /** Returns whether this is code or a child that has succeeded, so that an undoWith may follow. */
+  /** Returns whether this is code or a child that has succeeded. */
   public boolean hasSucceeded() {
     return (kind == Kind.STEP || kind == Kind.CHILD) && endedAt != null && error == null;
+  }
+
+  /** Whether this may stand for something that an undo call takes back. */
+  public boolean mayHaveEffect() {
+    return kind != Kind.SLEEP && kind != Kind.UNDO;
   }
 
   /** Whether this is a sleep or a wait for a signal, and is over. */

@@ -332,11 +332,16 @@ public final class OutboxClaims {
   }
 
   /**
-   * Ends those of some lost tasks that were cancelled while they ran, and need no replay. Call it
-   * in a transaction.
+   * Ends those of some lost tasks that were cancelled while they ran, and need no replay. Of the
+   * others, only the children end. Call it in a transaction.
    */
   List<UUID> revokeCancelled(Collection<UUID> lost, Instant now) {
     Set<UUID> replayed = new TaskReads(database).withCodeSteps(lost);
+    for (TaskReads.Locked row : new TaskReads(database).lock(List.copyOf(replayed))) {
+      if (row.cancelRequested()) {
+        relatives.cancelChildren(row.task(), now);
+      }
+    }
     List<UUID> revoked =
         database.changed(
             """

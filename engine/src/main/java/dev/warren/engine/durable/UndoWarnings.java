@@ -70,17 +70,29 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
             .formatted(step.name(), then, REMEDY));
   }
 
+  /** True unless the code is known not to have got past its last call. */
   private boolean mayPrecedeUndoCall(StepRecord last) {
-    if (last.hasWaited()) {
-      // A signal may stand for an effect. Time that has passed matters only once a run has gone on.
-      boolean wasQueued =
-          task.steps().run().waits() == null && TaskStateMachine.CANCELLED.equals(task.error());
-      return !wasQueued || (last.kind() == Kind.SIGNAL && !last.hasTimedOut());
-    }
-    TaskError error = last.error();
-    return error == null
-        ? last.kind() == Kind.STEP || last.kind() == Kind.UNDO
-        : error.type().equals(FailedStep.COMMITTING);
+    boolean isHeld = StepState.Wait.REPAIR.equals(task.steps().run().waits());
+    boolean wasBetweenRuns = !isHeld && TaskStateMachine.CANCELLED.equals(task.error());
+    boolean wasWoken = wasBetweenRuns && task.retries() == 0 && last.endedAt() != null;
+    return switch (last.kind()) {
+      case STEP, UNDO -> true;
+      case SLEEP -> last.hasWaited() && !wasWoken;
+      case SIGNAL -> last.hasWaited() && !(wasWoken && last.hasTimedOut());
+      case CHILD -> !wasWoken && !unpassedChildren().contains(last.name());
+      case ATTEMPT -> isCommitting(last) || (isHeld ? !hasHeldTask(last) : !wasBetweenRuns);
+    };
+  }
+
+  private static boolean isCommitting(StepRecord attempt) {
+    TaskError error = attempt.error();
+    return error != null && error.type().equals(FailedStep.COMMITTING);
+  }
+
+  /** A step whose exception has left the method gets all its tries anew. */
+  private boolean hasHeldTask(StepRecord attempt) {
+    return tables.steps(task.id(), List.of(attempt.name())).stream()
+        .allMatch(step -> FailedStep.of(step).tries() == 0);
   }
 
   /** Returns the last step that is neither an undo call nor of this kind. */
@@ -101,7 +113,7 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
       return wait.equals(StepState.Wait.REPAIR);
     }
     return task.state() == TaskState.FAILED
-        ? error.type().equals(TaskError.WORKER_LOST)
+        ? error.type().equals(TaskError.WORKER_LOST) || error.exceedsTimeLimit()
         : !error.message().equals("terminated");
   }
 
@@ -123,18 +135,21 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
 
   /** A worker of an earlier release reports no child as passed, so all are named then. */
   List<String> ofChildren() {
-    BitSet passed = task.steps().durable().story().passedChildNumbers();
-    List<String> names =
-        outline.stream()
-            .filter(step -> step.kind() == Kind.CHILD && step.hasSucceeded())
-            .filter(step -> !passed.get(step.number()) && !step.name().equals(PlanFormat.UNDO))
-            .map(StepRecord::name)
-            .toList();
+    List<String> names = unpassedChildren();
     return names.isEmpty()
         ? List.of()
         : List.of(
             "%s%s. If they need an undo, look for it among the recorded undo calls. %s"
                 .formatted(OF_CHILDREN, quoted(names), REMEDY));
+  }
+
+  private List<String> unpassedChildren() {
+    BitSet passed = task.steps().durable().story().passedChildNumbers();
+    return outline.stream()
+        .filter(step -> step.kind() == Kind.CHILD && step.hasSucceeded())
+        .filter(step -> !passed.get(step.number()) && !step.name().equals(PlanFormat.UNDO))
+        .map(StepRecord::name)
+        .toList();
   }
 
   private static String quoted(List<String> names) {

@@ -215,9 +215,9 @@ public final class TaskReads {
           .formatted(TaskRows.COLUMNS);
 
   /**
-   * Returns the durable ones of some tasks that have run the code of a step or awaited a signal, or
-   * whose child has succeeded. If such a task has lost its worker, it may not have recorded the
-   * step's undo call. So a worker replays it before a cancel ends it.
+   * Returns the durable ones of some tasks that have recorded more than sleeps and undo calls. If
+   * such a task has lost its worker, it may not have recorded the step's undo call. So a worker
+   * replays it before a cancel ends it.
    */
   public Set<UUID> withCodeSteps(Collection<UUID> ids) {
     return ids.isEmpty()
@@ -225,8 +225,7 @@ public final class TaskReads {
         : database
             .sql(
                 "select id from task where id = any(:ids) and stepless is not true and exists"
-                    + " (select 1 from task_step where task_id = task.id and (kind in ('STEP', 'ATTEMPT')"
-                    + " or (kind in ('CHILD', 'SIGNAL') and ended_at is not null and error_type is null)))",
+                    + " (select 1 from task_step where task_id = task.id and kind not in ('SLEEP', 'UNDO'))",
                 ids)
             .query(UUID.class)
             .set();

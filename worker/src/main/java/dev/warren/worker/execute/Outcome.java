@@ -276,9 +276,7 @@ public record Outcome(
 
   /** As above, also if a retry follows. */
   boolean hasTimeLimitError() {
-    return error != null
-        && (error.type().equals(TaskError.TIME_LIMIT_EXCEEDED)
-            || error.type().equals(TaskError.SOFT_TIME_LIMIT_EXCEEDED));
+    return error != null && error.exceedsTimeLimit();
   }
 
   /** The task exceeded its time limit, ignores its interrupt, and still runs. */

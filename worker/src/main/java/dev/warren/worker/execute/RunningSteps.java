@@ -500,8 +500,8 @@ final class RunningSteps implements Steps {
     if (step == null
         ? pass(() -> journal.begin(name, Kind.UNDO)).recorded() == null
         : journal.beginUndoInside(name, step.isOnce)) {
-      journal.record(
-          List.of(journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now())));
+      journal.recordUndo(
+          journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now()));
     }
   }
 
@@ -612,7 +612,7 @@ final class RunningSteps implements Steps {
     StepRecord won =
         journal.next(begun.name(), Kind.SIGNAL, null, now).ended(first.asWinner(), null, now);
     journal.record(List.of(won));
-    return new Begun(begun.name(), won, null);
+    return new Begun(begun.name(), won);
   }
 
   private First winner(StepRecord step, Race race) {

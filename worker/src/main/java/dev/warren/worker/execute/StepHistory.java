@@ -168,10 +168,10 @@ final class StepHistory {
     return unasked.values().stream().anyMatch(this::isBinding);
   }
 
-  /** Whether a loose step has succeeded that this run has not asked for. */
+  /** Whether this run has not asked for a loose step that an undoWith may follow. */
   boolean hasUnaskedLooseStep() {
     return unasked.values().stream()
-        .filter(step -> step.kind() == Kind.STEP && step.error() == null)
+        .filter(step -> step.mayHaveEffect() && step.kind() != Kind.ATTEMPT)
         .anyMatch(step -> loose.contains(step.name()) && !step.name().startsWith(StepRecord.SINCE));
   }
 

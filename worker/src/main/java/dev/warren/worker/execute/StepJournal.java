@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,9 @@ import org.slf4j.LoggerFactory;
  *       the task if the code then asks for a recorded step. Otherwise the next run begins the step.
  *   <li>J6: a run whose task was cancelled before its claim passes the recorded steps, and records
  *       the undo calls behind them. It runs the code of no step. Each thread goes on until its own
- *       first new step, or a wait that was not over before the cancel.
+ *       first new step, or a wait that was not over before the cancel. An undo call ahead of a
+ *       recorded step counts only if the run then asks for that step, as a finally block does. A
+ *       catch block may have undone the effect itself.
  *   <li>J7: after a change of the build, a new step in another thread waits until the replay has
  *       caught up. An earlier run got that far without this step, so a replay that stalls holds the
  *       task.
@@ -109,8 +112,17 @@ final class StepJournal {
    * @param name under which it is recorded
    * @param recorded null if it has to run
    * @param site null if it is recorded
+   * @param followsInterrupt whether an interrupt of the run may have come before it
    */
-  record Begun(String name, @Nullable StepRecord recorded, @Nullable CallSite site) {}
+  record Begun(
+      String name,
+      @Nullable StepRecord recorded,
+      @Nullable CallSite site,
+      boolean followsInterrupt) {
+    Begun(String name, StepRecord recorded) {
+      this(name, recorded, null, false);
+    }
+  }
 
   /**
    * An exception of a step or a child that the code has got.
@@ -130,9 +142,10 @@ final class StepJournal {
 
   // all guarded by this
   private final StepHistory history = new StepHistory();
-  private final StepThreads threads = new StepThreads(history);
+  private final StepThreads threads = new StepThreads(history, own);
   private final ChildReads children = new ChildReads();
   private final List<Failure> unrecorded = new ArrayList<>();
+  private final List<StepRecord> earlyUndoCalls = new ArrayList<>(); // see J6
   private final IdentityHashMap<Throwable, Failure> failures = new IdentityHashMap<>();
   private final Set<String> loose = new HashSet<>(); // not yet sent, as is the next
   private final Set<String> warnings = new LinkedHashSet<>();
@@ -250,7 +263,8 @@ final class StepJournal {
   synchronized boolean mayLackUndoCall() {
     return running > 0
         || children.isReading()
-        || threads.isAnyAfterStep()
+        || (!threads.hasStoppedInCall()
+            && history.all().stream().anyMatch(StepRecord::mayHaveEffect))
         || history.hasMissed()
         || history.hasUnaskedLooseStep();
   }
@@ -282,6 +296,11 @@ final class StepJournal {
   /** What a cancelled run has just done must be undone, too. */
   private void requireUndoRecordable(String name) {
     if (isUnwinding && !threads.continuesJob(CallSite.here(own))) {
+      if (isUndoReplay && history.get(name) == null) {
+        warnings.add(
+            "the undo replay has not recorded undoWith '%s', because it may belong to a step that has not run. If its step has run, make the call yourself"
+                .formatted(name));
+      }
       throw unwind();
     }
     if (hasEnded || isReleased) {
@@ -310,7 +329,7 @@ final class StepJournal {
   }
 
   private Unwinding unwind() {
-    threads.unwind();
+    threads.unwind(context.isAskedToEnd());
     isUnwinding = true;
     return new Unwinding();
   }
@@ -456,7 +475,7 @@ final class StepJournal {
       }
       boolean needsSite = isUndoReplay || !own.equals(Thread.currentThread());
       threads.begin(name, kind, needsSite ? CallSite.here(own) : null);
-      return new Begun(name, step, null);
+      return new Begun(name, step);
     }
     // A stepOnce with a marker may have committed. Its result is in the application's database
     // then.
@@ -471,7 +490,7 @@ final class StepJournal {
     CallSite site = CallSite.here(own);
     threads.begin(name, kind, site);
     StepRecord missed = step != null ? null : site.isLoose() ? awaitReplay(kind) : history.missed();
-    if (missed != null) {
+    if (missed != null && !(kind == Kind.UNDO && isAheadOfCleanUp())) {
       object(
           "step '%s' is no longer asked for, and '%s' would begin in its place; declare the change with renamed, dropped or since"
               .formatted(missed.name(), name));
@@ -489,7 +508,7 @@ final class StepJournal {
       loose.add(name);
     }
     goOn(site);
-    return new Begun(name, null, site);
+    return new Begun(name, null, site, context.isAskedToEnd());
   }
 
   /** Asks for the step that records which child has ended first. It runs no code. */
@@ -549,11 +568,11 @@ final class StepJournal {
 
   /** J3. */
   private void goOn(CallSite site) {
-    List<Failure> caught =
-        unrecorded.stream()
-            .filter(
-                failure -> failure.isAlone || site.follows(Objects.requireNonNull(failure.site)))
-            .toList();
+    recordCaught(failure -> failure.isAlone || site.follows(Objects.requireNonNull(failure.site)));
+  }
+
+  private void recordCaught(Predicate<Failure> isCaught) {
+    List<Failure> caught = unrecorded.stream().filter(isCaught).toList();
     unrecorded.removeAll(caught);
     record(caught.stream().map(Failure::step).toList());
   }
@@ -573,6 +592,22 @@ final class StepJournal {
     UUID child = kind == Kind.CHILD ? StepRecord.childId(scope, name) : null;
     Instant endedAt = kind == Kind.STEP || kind == Kind.UNDO ? line.wire().clock().now() : null;
     return new StepRecord(name, history.nextNumber(), kind, value, null, child, startedAt, endedAt);
+  }
+
+  /** Stores an undo call, at the end of the run if J6 says so. */
+  synchronized void recordUndo(StepRecord call) {
+    if (isAheadOfCleanUp()) {
+      earlyUndoCalls.add(call);
+    } else {
+      record(List.of(call));
+    }
+  }
+
+  private boolean isAheadOfCleanUp() {
+    return isUndoReplay
+        && buildSince == null
+        && own.equals(Thread.currentThread())
+        && history.hasMissed();
   }
 
   /** Stores steps. */
@@ -786,7 +821,9 @@ final class StepJournal {
     requireLive();
     requireNoUndoReplay();
     if (condition == null || !Long.valueOf(0).equals(condition.millis())) {
+      threads.beginWait();
       awaitOtherThreads();
+      threads.endWait();
     }
     requireLive();
     CallSite site = CallSite.here(own);
@@ -828,7 +865,11 @@ final class StepJournal {
             history.place(),
             step.site,
             running == 1 && !Objects.requireNonNull(step.site).isLoose());
-    threads.unwind();
+    if (context.isAskedToEnd()) {
+      threads.unwind(step.followsInterrupt);
+    } else {
+      threads.failed(step.name);
+    }
     unrecorded.add(failure);
     failures.put(thrown, failure);
   }
@@ -877,7 +918,10 @@ final class StepJournal {
     } else if ((isUnwound || thrown != null) && (!awaitUndoCalls(UNDO_TIMEOUT) || running > 0)) {
       warnOfRunningJobs();
     }
-    if (isCancelled && !isReleased && children.hasUnsent()) {
+    if (context.isOnlyCancelled() && !isReleased) {
+      recordCaught(failure -> threads.hasFailed(failure.step.name())); // so that a replay passes it
+    }
+    if (isCancelled && !isReleased && (children.hasUnsent() || !warnings.isEmpty())) {
       ask(Verb.RECORD, List.of(), List.of(), null);
     }
     hasEnded = true;
@@ -915,6 +959,9 @@ final class StepJournal {
   /** A future may have wrapped the error that ends a complete replay. */
   private @Nullable Throwable endUndoReplay(@Nullable Throwable thrown) {
     boolean isComplete = awaitUndoCalls(UNDO_REPLAY_TIMEOUT);
+    if (!history.hasMissed() && !isReleased) {
+      record(earlyUndoCalls);
+    }
     if (thrown != null && Causes.of(thrown).stream().noneMatch(Unwinding.class::isInstance)) {
       return thrown;
     }

@@ -3,8 +3,10 @@ package dev.warren.worker.execute;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -21,21 +23,22 @@ final class StepThreads {
   private static final ThreadLocal<AtomicBoolean> IS_LATEST =
       ThreadLocal.withInitial(AtomicBoolean::new);
 
-  private record Call(
-      String name,
-      Kind kind,
-      @Nullable CallSite site,
-      AtomicBoolean isLatest,
-      boolean followsStep) {
+  private record Call(String name, Kind kind, @Nullable CallSite site, AtomicBoolean isLatest) {
     boolean isInRunningJob() {
       return isLatest.get() && site != null && site.isLoose() && site.isRunningInOtherThread();
     }
   }
 
   private final StepHistory history;
+  private final Thread own;
   private final Map<Thread, Call> lastCalls = new HashMap<>();
+  private final Set<String> failedSteps = new HashSet<>();
+  private final Set<Thread> waiting = new HashSet<>();
+  private boolean hasForked;
+  private boolean hasStoppedInCall;
 
-  StepThreads(StepHistory history) {
+  StepThreads(StepHistory history, Thread own) {
+    this.own = own;
     this.history = history;
   }
 
@@ -43,25 +46,46 @@ final class StepThreads {
   void begin(String name, Kind kind, @Nullable CallSite site) {
     IS_LATEST.get().set(false);
     IS_LATEST.set(new AtomicBoolean(true));
-    Call last = lastCalls.get(Thread.currentThread());
-    boolean followsStep = last != null && isAfterStep(last);
-    lastCalls.put(Thread.currentThread(), new Call(name, kind, site, IS_LATEST.get(), followsStep));
+    lastCalls.put(Thread.currentThread(), new Call(name, kind, site, IS_LATEST.get()));
+    hasForked |= site != null && site.isLoose();
+    hasStoppedInCall = false;
   }
 
-  /** Notes that the calling thread does not go on behind its step. */
-  void unwind() {
-    lastCalls.remove(Thread.currentThread());
+  /** Notes that the code has got a step's exception, and may go on from it. */
+  void failed(String name) {
+    failedSteps.add(name);
+  }
+
+  /** Whether a step has failed in this run, and not for an interrupt. */
+  boolean hasFailed(String name) {
+    return failedSteps.contains(name);
+  }
+
+  /** Notes that the calling thread is in a wait, until it calls {@link #endWait}. */
+  void beginWait() {
+    waiting.add(Thread.currentThread());
+  }
+
+  void endWait() {
+    waiting.remove(Thread.currentThread());
   }
 
   /**
-   * Whether any thread has only slept or called undoWith since a signal, or since a step or a child
-   * that has succeeded.
+   * Notes that the calling thread does not go on behind its call.
+   *
+   * @param mayBeCleanUp whether an interrupt may have led to this call, past an undoWith
    */
-  boolean isAnyAfterStep() {
-    return lastCalls.values().stream().anyMatch(this::isAfterStep);
+  void unwind(boolean mayBeCleanUp) {
+    lastCalls.remove(Thread.currentThread());
+    hasStoppedInCall |= !mayBeCleanUp && own.equals(Thread.currentThread());
   }
 
-  /** Whether a call follows a step or an undoWith of its own job, and not just of its thread. */
+  /** Whether the code has certainly reached each undoWith before the call that has ended it. */
+  boolean hasStoppedInCall() {
+    return hasStoppedInCall && !hasForked;
+  }
+
+  /** Whether a call follows another one of its own job, and not just of its thread. */
   boolean continuesJob(CallSite site) {
     Call last = lastCalls.get(site.thread());
     return last != null
@@ -84,27 +108,22 @@ final class StepThreads {
   /** Returns some of the steps that jobs in other threads are in, or right behind. */
   List<String> stepsOfRunningJobs() {
     return lastCalls.values().stream()
-        .filter(call -> (call.kind == Kind.STEP || hasSucceeded(call)) && call.isInRunningJob())
+        .filter(call -> call.kind == Kind.STEP || (call.kind != Kind.UNDO && mayPrecedeUndo(call)))
+        .filter(Call::isInRunningJob)
         .map(Call::name)
         .sorted()
         .limit(MAX_NAMES)
         .toList();
   }
 
-  private boolean isAfterStep(Call call) {
-    StepRecord step = history.get(call.name);
-    if (step != null && step.hasWaited()) {
-      return call.followsStep || call.kind == Kind.SIGNAL;
-    }
-    return call.kind == Kind.UNDO ? call.followsStep : hasSucceeded(call);
-  }
-
+  /** Whether the call is over, and its thread is back in the task's code. */
   private boolean mayPrecedeUndo(Call call) {
-    return call.kind == Kind.UNDO || hasSucceeded(call);
-  }
-
-  private boolean hasSucceeded(Call call) {
+    if (call.site != null && waiting.contains(call.site.thread())) {
+      return false;
+    }
     StepRecord step = history.get(call.name);
-    return step != null && step.hasSucceeded();
+    return call.kind == Kind.UNDO
+        || hasFailed(call.name)
+        || (step != null && step.kind() != Kind.ATTEMPT);
   }
 }

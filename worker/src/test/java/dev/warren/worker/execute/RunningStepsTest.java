@@ -17,7 +17,7 @@ class RunningStepsTest {
     when(task.id()).thenReturn(UUID.randomUUID().toString());
     when(task.name()).thenReturn("order");
     StepJournal journal = mock();
-    when(journal.begin("new", Kind.SLEEP)).thenReturn(new StepJournal.Begun("old", mock(), null));
+    when(journal.begin("new", Kind.SLEEP)).thenReturn(new StepJournal.Begun("old", mock()));
     StepLine line = mock(RETURNS_DEEP_STUBS);
 
     new RunningSteps(task, journal, mock(), line, mock()).sleep("new", Duration.ofDays(1));

@@ -13,11 +13,11 @@ class StepThreadsTest {
     CallSite sameCode = mock();
     when(sameCode.isLoose()).thenReturn(true);
     when(sameCode.isRunningInOtherThread()).thenReturn(true);
-    StepThreads first = new StepThreads(new StepHistory());
+    StepThreads first = new StepThreads(new StepHistory(), Thread.currentThread());
     first.begin("refund", Kind.UNDO, sameCode);
     assertThat(first.mayStillRecordUndo()).isTrue();
 
-    new StepThreads(new StepHistory()).begin("charge", Kind.STEP, sameCode);
+    new StepThreads(new StepHistory(), Thread.currentThread()).begin("charge", Kind.STEP, sameCode);
 
     assertThat(first.mayStillRecordUndo()).isFalse();
   }
