@@ -8,6 +8,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Retry;
+import dev.warren.worker.Steps;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -106,8 +107,16 @@ class InterruptedDurableRunTest extends UndoFixture {
     assertEnded(id, 0);
   }
 
-  @Test
-  void aCatchBlockThatHasRefundedIsNotFollowedByASecondRefund() {
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void aFinallyBlockThatHasRefundedIsNotFollowedByASecondRefund(boolean thenThrows) {
+    Steps.StepAction<RuntimeException> refund =
+        () -> {
+          ledger.add("refund");
+          if (thenThrows) {
+            throw new IllegalStateException("no answer");
+          }
+        };
     TaskId<Object> id =
         start(
             c -> {
@@ -116,16 +125,35 @@ class InterruptedDurableRunTest extends UndoFixture {
                 if (runs.get() == 1) {
                   awaitCancel(c);
                 }
-              } catch (InterruptedException e) {
-                c.step("refund at once", () -> ledger.add("refund"));
-                throw e;
+                c.undoWith("refund", BOOK.with("refund"));
+                c.step("ship", () -> {});
+              } finally {
+                c.step("settle", refund);
               }
-              c.undoWith("refund", BOOK.with("refund"));
-              c.step("ship", () -> {});
             });
 
     assertThat(ledger).containsExactly("refund");
     assertThat(warnings(id)).hasSize(1);
+  }
+
+  @Test
+  void aReplayDoesNotUndoAJoinedStepThatHasNotRun() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("charge", () -> {});
+              c.now("then");
+              if (runs.get() == 1) {
+                awaitCancel(c);
+              }
+              CompletableFuture.runAsync(() -> c.step("pack", () -> {}))
+                  .exceptionally(e -> null)
+                  .join();
+              c.undoWith("unpack", BOOK.with("unpack"));
+            });
+
+    assertThat(ledger).isEmpty();
+    assertThat(warnings(id)).singleElement().asString().contains("'unpack'");
   }
 
   @ParameterizedTest

@@ -336,8 +336,9 @@ public final class OutboxClaims {
    * others, only the children end. Call it in a transaction.
    */
   List<UUID> revokeCancelled(Collection<UUID> lost, Instant now) {
-    Set<UUID> replayed = new TaskReads(database).withCodeSteps(lost);
-    for (TaskReads.Locked row : new TaskReads(database).lock(List.copyOf(replayed))) {
+    TaskReads reads = new TaskReads(database);
+    Set<UUID> replayed = reads.withEffects(lost);
+    for (TaskReads.Locked row : reads.lock(replayed)) {
       if (row.cancelRequested()) {
         relatives.cancelChildren(row.task(), now);
       }
@@ -358,7 +359,7 @@ public final class OutboxClaims {
                     .text(TaskStateMachine.CANCELLED.type())
                     .text(TaskStateMachine.CANCELLED.message())
                     .id(id));
-    List<StoredTask> ended = new TaskReads(database).findAll(revoked);
+    List<StoredTask> ended = reads.findAll(revoked);
     after.count(ended.stream().map(task -> CountedTask.of(task, TaskOutcome.REVOKED)).toList());
     after.changed(ended);
     relatives.changed(ended, now);

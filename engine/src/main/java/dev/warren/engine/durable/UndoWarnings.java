@@ -95,10 +95,11 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
         .allMatch(step -> FailedStep.of(step).tries() == 0);
   }
 
-  /** Returns the last step that is neither an undo call nor of this kind. */
+  /** Returns the last step that is no undo call, no since, and not of this kind. */
   private Optional<StepRecord> lastStepExcept(Kind kind) {
     return outline.stream()
         .filter(step -> step.kind() != Kind.UNDO && step.kind() != kind)
+        .filter(step -> !step.name().startsWith(StepRecord.SINCE))
         .reduce((earlier, later) -> later);
   }
 
@@ -129,7 +130,7 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
             .map(last -> "the step after '%s'".formatted(last.name()))
             .orElse("its first step");
     return List.of(
-        "the task has lost a worker, which may have begun %s. Unless that is a stepOnce, its effect is neither recorded nor undone, so check for it"
+        "the task has lost a worker, which may have begun %s. Unless that is a stepOnce, its effect is neither recorded nor undone, so check for it. An undoWith behind that step is not recorded either"
             .formatted(step));
   }
 

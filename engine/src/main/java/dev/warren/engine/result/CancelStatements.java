@@ -130,7 +130,7 @@ public final class CancelStatements {
             || task.steps().run().losses() > 0
             || (error != null && error.type().equals(TaskError.WORKER_SHUTDOWN));
     return wasInterrupted
-        ? !reads.withCodeSteps(List.of(task.id())).isEmpty()
+        ? !reads.withEffects(List.of(task.id())).isEmpty()
         : mayHaveUnreadResult(task);
   }
 

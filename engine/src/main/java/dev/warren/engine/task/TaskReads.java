@@ -219,7 +219,7 @@ public final class TaskReads {
    * such a task has lost its worker, it may not have recorded the step's undo call. So a worker
    * replays it before a cancel ends it.
    */
-  public Set<UUID> withCodeSteps(Collection<UUID> ids) {
+  public Set<UUID> withEffects(Collection<UUID> ids) {
     return ids.isEmpty()
         ? Set.of()
         : database

@@ -500,8 +500,8 @@ final class RunningSteps implements Steps {
     if (step == null
         ? pass(() -> journal.begin(name, Kind.UNDO)).recorded() == null
         : journal.beginUndoInside(name, step.isOnce)) {
-      journal.recordUndo(
-          journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now()));
+      journal.record(
+          List.of(journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now())));
     }
   }
 

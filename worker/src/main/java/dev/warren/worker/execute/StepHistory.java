@@ -172,6 +172,7 @@ final class StepHistory {
   boolean hasUnaskedLooseStep() {
     return unasked.values().stream()
         .filter(step -> step.mayHaveEffect() && step.kind() != Kind.ATTEMPT)
+        .filter(step -> step.kind() != Kind.CHILD || !step.hasSucceeded()) // see ChildReads
         .anyMatch(step -> loose.contains(step.name()) && !step.name().startsWith(StepRecord.SINCE));
   }
 

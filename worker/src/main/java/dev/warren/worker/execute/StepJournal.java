@@ -58,8 +58,7 @@ import org.slf4j.LoggerFactory;
  *   <li>J6: a run whose task was cancelled before its claim passes the recorded steps, and records
  *       the undo calls behind them. It runs the code of no step. Each thread goes on until its own
  *       first new step, or a wait that was not over before the cancel. An undo call ahead of a
- *       recorded step counts only if the run then asks for that step, as a finally block does. A
- *       catch block may have undone the effect itself.
+ *       recorded step only warns, since that step may have undone the effect.
  *   <li>J7: after a change of the build, a new step in another thread waits until the replay has
  *       caught up. An earlier run got that far without this step, so a replay that stalls holds the
  *       task.
@@ -112,7 +111,7 @@ final class StepJournal {
    * @param name under which it is recorded
    * @param recorded null if it has to run
    * @param site null if it is recorded
-   * @param followsInterrupt whether an interrupt of the run may have come before it
+   * @param followsInterrupt whether it may handle an interrupt that has come between two calls
    */
   record Begun(
       String name,
@@ -145,7 +144,6 @@ final class StepJournal {
   private final StepThreads threads = new StepThreads(history, own);
   private final ChildReads children = new ChildReads();
   private final List<Failure> unrecorded = new ArrayList<>();
-  private final List<StepRecord> earlyUndoCalls = new ArrayList<>(); // see J6
   private final IdentityHashMap<Throwable, Failure> failures = new IdentityHashMap<>();
   private final Set<String> loose = new HashSet<>(); // not yet sent, as is the next
   private final Set<String> warnings = new LinkedHashSet<>();
@@ -159,6 +157,7 @@ final class StepJournal {
   private boolean isCancelled;
   private boolean isUndoReplay; // J6
   private boolean hasEnded;
+  private boolean hasCleanUpFailed;
   private @Nullable Deadline afterInterrupt;
   private boolean isUnwinding;
   private boolean isReleased;
@@ -269,6 +268,11 @@ final class StepJournal {
         || history.hasUnaskedLooseStep();
   }
 
+  /** Whether the code may have undone a step itself, in a way that a replay cannot see. */
+  synchronized boolean mayHaveUndoneItself() {
+    return context.hasSeenCancel() || hasCleanUpFailed;
+  }
+
   /** Whether the store has told this run of a cancel since its claim. */
   synchronized boolean hasMetCancel() {
     return isCancelled && !isUndoReplay;
@@ -296,12 +300,9 @@ final class StepJournal {
   /** What a cancelled run has just done must be undone, too. */
   private void requireUndoRecordable(String name) {
     if (isUnwinding && !threads.continuesJob(CallSite.here(own))) {
-      if (isUndoReplay && history.get(name) == null) {
-        warnings.add(
-            "the undo replay has not recorded undoWith '%s', because it may belong to a step that has not run. If its step has run, make the call yourself"
-                .formatted(name));
-      }
-      throw unwind();
+      throw isUndoReplay && history.get(name) == null
+          ? skipUndo(name, "it may belong to a step that has not run")
+          : unwind();
     }
     if (hasEnded || isReleased) {
       if (history.get(name) == null && !(line instanceof RehearsalLine)) {
@@ -312,6 +313,13 @@ final class StepJournal {
       }
       throw unwind();
     }
+  }
+
+  private Unwinding skipUndo(String name, String why) {
+    warnings.add(
+        "the undo replay has not recorded undoWith '%s', because %s. If there is something left to undo, make that call yourself"
+            .formatted(name, why));
+    return unwind();
   }
 
   /** Throws if the run may begin nothing new (J6). */
@@ -488,9 +496,13 @@ final class StepJournal {
               .formatted(StepRecord.MOST, name));
     }
     CallSite site = CallSite.here(own);
+    boolean followsInterrupt = context.isAskedToEnd() && !threads.hasStoppedInCall();
     threads.begin(name, kind, site);
     StepRecord missed = step != null ? null : site.isLoose() ? awaitReplay(kind) : history.missed();
-    if (missed != null && !(kind == Kind.UNDO && isAheadOfCleanUp())) {
+    if (missed != null && kind == Kind.UNDO && isUndoReplay) {
+      throw skipUndo(name, "step '%s' has run in its place".formatted(missed.name()));
+    }
+    if (missed != null) {
       object(
           "step '%s' is no longer asked for, and '%s' would begin in its place; declare the change with renamed, dropped or since"
               .formatted(missed.name(), name));
@@ -508,7 +520,7 @@ final class StepJournal {
       loose.add(name);
     }
     goOn(site);
-    return new Begun(name, null, site, context.isAskedToEnd());
+    return new Begun(name, null, site, followsInterrupt && !site.isLoose());
   }
 
   /** Asks for the step that records which child has ended first. It runs no code. */
@@ -592,22 +604,6 @@ final class StepJournal {
     UUID child = kind == Kind.CHILD ? StepRecord.childId(scope, name) : null;
     Instant endedAt = kind == Kind.STEP || kind == Kind.UNDO ? line.wire().clock().now() : null;
     return new StepRecord(name, history.nextNumber(), kind, value, null, child, startedAt, endedAt);
-  }
-
-  /** Stores an undo call, at the end of the run if J6 says so. */
-  synchronized void recordUndo(StepRecord call) {
-    if (isAheadOfCleanUp()) {
-      earlyUndoCalls.add(call);
-    } else {
-      record(List.of(call));
-    }
-  }
-
-  private boolean isAheadOfCleanUp() {
-    return isUndoReplay
-        && buildSince == null
-        && own.equals(Thread.currentThread())
-        && history.hasMissed();
   }
 
   /** Stores steps. */
@@ -867,6 +863,7 @@ final class StepJournal {
             running == 1 && !Objects.requireNonNull(step.site).isLoose());
     if (context.isAskedToEnd()) {
       threads.unwind(step.followsInterrupt);
+      hasCleanUpFailed |= step.followsInterrupt;
     } else {
       threads.failed(step.name);
     }
@@ -959,9 +956,6 @@ final class StepJournal {
   /** A future may have wrapped the error that ends a complete replay. */
   private @Nullable Throwable endUndoReplay(@Nullable Throwable thrown) {
     boolean isComplete = awaitUndoCalls(UNDO_REPLAY_TIMEOUT);
-    if (!history.hasMissed() && !isReleased) {
-      record(earlyUndoCalls);
-    }
     if (thrown != null && Causes.of(thrown).stream().noneMatch(Unwinding.class::isInstance)) {
       return thrown;
     }

@@ -85,11 +85,15 @@ final class StepThreads {
     return hasStoppedInCall && !hasForked;
   }
 
-  /** Whether a call follows another one of its own job, and not just of its thread. */
+  /**
+   * Whether a call follows another one of its own job, and not just of its thread. The task's own
+   * thread may have joined a job that has unwound, so there it must follow a success or an
+   * undoWith.
+   */
   boolean continuesJob(CallSite site) {
     Call last = lastCalls.get(site.thread());
     return last != null
-        && mayPrecedeUndo(last)
+        && (site.isLoose() ? mayPrecedeUndo(last) : last.kind == Kind.UNDO || hasSucceeded(last))
         && (last.site == null ? !site.isLoose() : site.follows(last.site));
   }
 
@@ -114,6 +118,11 @@ final class StepThreads {
         .sorted()
         .limit(MAX_NAMES)
         .toList();
+  }
+
+  private boolean hasSucceeded(Call call) {
+    StepRecord step = history.get(call.name);
+    return step != null && step.hasSucceeded();
   }
 
   /** Whether the call is over, and its thread is back in the task's code. */
