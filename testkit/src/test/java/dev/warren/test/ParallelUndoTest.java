@@ -12,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +93,47 @@ class ParallelUndoTest extends UndoFixture {
     boolean isInTime = gapMillis < 2000;
     assertThat(ledger.contains("refund")).isEqualTo(isInTime);
     assertThat(warnings(id)).hasSize(isInTime ? 0 : 1).allMatch(text -> text.contains("'charge'"));
+  }
+
+  @Test
+  void aJobThatHasStartedAChildRecordsItsUndoWhileTheTaskFails() {
+    start(
+        c -> {
+          var unused =
+              pool.submit(
+                  () -> {
+                    c.start("charge", BOOK.with("charge"));
+                    linger(50);
+                    c.undoWith("refund", BOOK.with("refund"));
+                    return null;
+                  });
+          charging.get(30, TimeUnit.SECONDS);
+          throw new DoNotRetry("sold out");
+        });
+
+    assertThat(ledger).containsOnlyOnce("refund");
+  }
+
+  @Test
+  void jobsThatEachAwaitAChildDoNotWarnOfEachOther() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              Phaser started = new Phaser(2);
+              Consumer<String> job =
+                  name -> {
+                    var child = c.start(name, BOOK.with(name));
+                    started.arriveAndAwaitAdvance();
+                    child.get();
+                  };
+              CompletableFuture.allOf(
+                      CompletableFuture.runAsync(() -> job.accept("hotel"), pool),
+                      CompletableFuture.runAsync(() -> job.accept("flight")))
+                  .get(30, TimeUnit.SECONDS);
+            });
+
+    assertThat(ledger).containsExactlyInAnyOrder("hotel", "flight");
+    assertThat(warnings(id)).isEmpty();
   }
 
   @Test

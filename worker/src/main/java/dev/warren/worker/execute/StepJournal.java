@@ -915,7 +915,7 @@ final class StepJournal {
     } else if ((isUnwound || thrown != null) && (!awaitUndoCalls(UNDO_TIMEOUT) || running > 0)) {
       warnOfRunningJobs();
     }
-    if (context.isOnlyCancelled() && !isReleased) {
+    if (context.isGivenUp() && !isReleased) {
       recordCaught(failure -> threads.hasFailed(failure.step.name())); // so that a replay passes it
     }
     if (isCancelled && !isReleased && (children.hasUnsent() || !warnings.isEmpty())) {

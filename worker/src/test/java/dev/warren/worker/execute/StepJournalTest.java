@@ -1,0 +1,49 @@
+package dev.warren.worker.execute;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.TaskError;
+import dev.warren.wire.step.FailedStep;
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRecord.Kind;
+import dev.warren.wire.step.StepRequest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StepJournalTest {
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 0"})
+  void aStoppedRunRecordsACaughtFailureUnlessTheStopHasCausedIt(boolean stopsInStep, int count) {
+    UUID id = UUID.randomUUID();
+    List<StepRecord> recorded = new ArrayList<>();
+    Function<StepRequest, StepAnswer> store =
+        request -> {
+          recorded.addAll(request.steps());
+          return StepAnswer.of(StepAnswer.Verdict.GO_ON);
+        };
+    RunningTask context = mock();
+    when(context.id()).thenReturn(id.toString());
+    StepRun run = new StepRun(id, mock(RETURNS_DEEP_STUBS), WarrenTelemetry.NONE, store, () -> {});
+    StepJournal journal = new StepJournal(run, mock(), context);
+
+    StepJournal.Begun step = journal.begin("mail", Kind.STEP);
+    when(context.isAskedToEnd()).thenReturn(stopsInStep);
+    TaskError error = new TaskError("Bounced", "no such address", null);
+    journal.failed(step, new FailedStep(1, null, null), error, Instant.EPOCH, new Exception());
+    when(context.isGivenUp()).thenReturn(true);
+    when(context.isStopped()).thenReturn(true);
+    journal.end(new InterruptedException());
+
+    assertThat(recorded).hasSize(count).allMatch(one -> error.equals(one.error()));
+  }
+}
