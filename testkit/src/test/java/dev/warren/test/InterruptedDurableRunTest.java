@@ -108,12 +108,15 @@ class InterruptedDurableRunTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"false", "true"})
-  void aFinallyBlockThatHasRefundedIsNotFollowedByASecondRefund(boolean thenThrows) {
+  @CsvSource({"returns", "throws", "loses its worker"})
+  void aFinallyBlockThatHasRefundedIsNotFollowedByASecondRefund(String then) {
     Steps.StepAction<RuntimeException> refund =
         () -> {
           ledger.add("refund");
-          if (thenThrows) {
+          if (then.equals("loses its worker")) {
+            probe.loseWorker();
+            throw new InternalError("no failure is recorded");
+          } else if (then.equals("throws")) {
             throw new IllegalStateException("no answer");
           }
         };
@@ -133,7 +136,7 @@ class InterruptedDurableRunTest extends UndoFixture {
             });
 
     assertThat(ledger).containsExactly("refund");
-    assertThat(warnings(id)).hasSize(1);
+    assertThat(warnings(id)).anyMatch(text -> text.contains("'refund', because step 'settle'"));
   }
 
   @Test

@@ -317,7 +317,7 @@ final class RunningSteps implements Steps {
     }
     if (step == null) {
       List<String> names = journal.names(name);
-      journal.enter();
+      journal.enter(begun);
       INSIDE.set(new Inside(begun.name(), names.get(names.size() - 1), isOnce));
       try {
         step = run(begun, retry, isOnce, code);

@@ -163,6 +163,15 @@ final class StepHistory {
         && (step.kind() != Kind.ATTEMPT || FailedStep.of(step).marker() != null);
   }
 
+  /** A step that the task's own thread has tried beyond this run's place; null if there is none. */
+  @Nullable StepRecord attemptAhead() {
+    return unasked.values().stream()
+        .filter(step -> step.kind() == Kind.ATTEMPT && step.number() > reached)
+        .filter(step -> !loose.contains(step.name()))
+        .findAny()
+        .orElse(null);
+  }
+
   /** Whether there is a {@link #missed} step. */
   boolean hasMissed() {
     return unasked.values().stream().anyMatch(this::isBinding);

@@ -48,8 +48,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>J1: a step is known here only after the store has committed it.
- *   <li>J2: once a call has unwound the run, no further step begins. Steps that run already are
- *       still recorded, unless the store has released the run.
+ *   <li>J2: once a call has unwound the run, or its worker stops it, no further step begins. Steps
+ *       that run already are still recorded, unless the store has released the run.
  *   <li>J3: a failure that the code has gone on from is recorded before whatever follows it.
  *   <li>J4: a wait, and the end of the run, come after the steps that run in other threads.
  *   <li>J5: a step that has held its task does not run behind the steps of its finally block. Only
@@ -157,7 +157,6 @@ final class StepJournal {
   private boolean isCancelled;
   private boolean isUndoReplay; // J6
   private boolean hasEnded;
-  private boolean hasCleanUpFailed;
   private @Nullable Deadline afterInterrupt;
   private boolean isUnwinding;
   private boolean isReleased;
@@ -253,9 +252,14 @@ final class StepJournal {
 
   /** Throws if the run must not go on. */
   synchronized void requireLive() {
-    if (isUndoReplay ? (hasEnded || isReleased) : (isUnwinding || isCancelled)) {
+    if (isUndoReplay ? (hasEnded || isReleased) : (isEnding() || isCancelled)) {
       throw unwind();
     }
+  }
+
+  /** The interrupt of a stop leads into catch and finally blocks, which the next run skips. */
+  private boolean isEnding() {
+    return isUnwinding || (context.isStopped() && !isUndoReplay);
   }
 
   /** Whether the run may have ended between a step and its undoWith. */
@@ -266,11 +270,6 @@ final class StepJournal {
             && history.all().stream().anyMatch(StepRecord::mayHaveEffect))
         || history.hasMissed()
         || history.hasUnaskedLooseStep();
-  }
-
-  /** Whether the code may have undone a step itself, in a way that a replay cannot see. */
-  synchronized boolean mayHaveUndoneItself() {
-    return context.hasSeenCancel() || hasCleanUpFailed;
   }
 
   /** Whether the store has told this run of a cancel since its claim. */
@@ -299,7 +298,7 @@ final class StepJournal {
 
   /** What a cancelled run has just done must be undone, too. */
   private void requireUndoRecordable(String name) {
-    if (isUnwinding && !threads.continuesJob(CallSite.here(own))) {
+    if (isEnding() && !threads.continuesJob(CallSite.here(own))) {
       throw isUndoReplay && history.get(name) == null
           ? skipUndo(name, "it may belong to a step that has not run")
           : unwind();
@@ -499,8 +498,11 @@ final class StepJournal {
     boolean followsInterrupt = context.isAskedToEnd() && !threads.hasStoppedInCall();
     threads.begin(name, kind, site);
     StepRecord missed = step != null ? null : site.isLoose() ? awaitReplay(kind) : history.missed();
-    if (missed != null && kind == Kind.UNDO && isUndoReplay) {
-      throw skipUndo(name, "step '%s' has run in its place".formatted(missed.name()));
+    if (kind == Kind.UNDO && isUndoReplay) {
+      StepRecord instead = missed != null || site.isLoose() ? missed : history.attemptAhead();
+      if (instead != null) {
+        throw skipUndo(name, "step '%s' has begun in its place".formatted(instead.name()));
+      }
     }
     if (missed != null) {
       object(
@@ -638,8 +640,14 @@ final class StepJournal {
   }
 
   /** The code of a step begins. Call {@link #leave} when it is recorded, or has thrown. */
-  synchronized void enter() {
+  synchronized void enter(Begun step) {
     requireLive();
+    if (step.followsInterrupt && context.isOnlyCancelled() && history.get(step.name) == null) {
+      // J6 must know of this step, even if its result is never recorded.
+      TaskError begun = new TaskError(TaskError.REVOKED, "it has begun after the cancel", null);
+      Instant now = line.wire().clock().now();
+      record(List.of(failure(step.name, Kind.ATTEMPT, tried(step.name), begun, now)));
+    }
     running++;
   }
 
@@ -863,7 +871,6 @@ final class StepJournal {
             running == 1 && !Objects.requireNonNull(step.site).isLoose());
     if (context.isAskedToEnd()) {
       threads.unwind(step.followsInterrupt);
-      hasCleanUpFailed |= step.followsInterrupt;
     } else {
       threads.failed(step.name);
     }

@@ -202,10 +202,9 @@ public final class ThreadExecutor implements TaskExecutor {
     StepJournal steps = context.journal();
     try {
       boolean isRevoked = revoked.getAsBoolean();
-      if (steps != null && (isRevoked || steps.hasMetCancel()) && steps.mayLackUndoCall()) {
-        return steps.mayHaveUndoneItself()
-            ? Outcome.terminatedAfterStep()
-            : Outcome.beforeUndoReplay();
+      if ((isRevoked || (steps != null && steps.hasMetCancel())) && mayLackUndoCall(context)) {
+        // Code that has seen the cancel may have undone its step itself.
+        return context.hasSeenCancel() ? Outcome.terminatedAfterStep() : Outcome.beforeUndoReplay();
       }
       Outcome ended = ended(task, thrown, null, limits, () -> isRevoked);
       Outcome decided = steps != null && isOwnFailure(ended) ? steps.outcome(ended) : null;

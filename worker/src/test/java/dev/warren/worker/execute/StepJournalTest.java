@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -21,21 +22,34 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StepJournalTest {
-  @ParameterizedTest
-  @CsvSource({"false, 1", "true, 0"})
-  void aStoppedRunRecordsACaughtFailureUnlessTheStopHasCausedIt(boolean stopsInStep, int count) {
-    UUID id = UUID.randomUUID();
-    List<StepRecord> recorded = new ArrayList<>();
+  private final List<StepRecord> recorded = new ArrayList<>();
+  private final RunningTask context = mock();
+  private final StepJournal journal = journal(UUID.randomUUID());
+
+  private StepJournal journal(UUID id) {
     Function<StepRequest, StepAnswer> store =
         request -> {
           recorded.addAll(request.steps());
           return StepAnswer.of(StepAnswer.Verdict.GO_ON);
         };
-    RunningTask context = mock();
     when(context.id()).thenReturn(id.toString());
     StepRun run = new StepRun(id, mock(RETURNS_DEEP_STUBS), WarrenTelemetry.NONE, store, () -> {});
-    StepJournal journal = new StepJournal(run, mock(), context);
+    return new StepJournal(run, mock(), context);
+  }
 
+  @ParameterizedTest
+  @CsvSource({"STEP", "CHILD", "SLEEP", "SIGNAL", "UNDO"})
+  void aStoppedRunBeginsNothingInACatchOrFinallyBlock(Kind kind) {
+    journal.begin("ship", Kind.STEP);
+    when(context.isStopped()).thenReturn(true);
+
+    assertThatThrownBy(() -> journal.begin("refund", kind))
+        .isInstanceOf(StepJournal.Unwinding.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 0"})
+  void aStoppedRunRecordsACaughtFailureUnlessTheStopHasCausedIt(boolean stopsInStep, int count) {
     StepJournal.Begun step = journal.begin("mail", Kind.STEP);
     when(context.isAskedToEnd()).thenReturn(stopsInStep);
     TaskError error = new TaskError("Bounced", "no such address", null);
