@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>J1: a step is known here only after the store has committed it.
  *   <li>J2: once a call has unwound the run, or its worker stops it, no further step begins. Steps
- *       that run already are still recorded, unless the store has released the run.
+ *       that run already are still recorded, unless the run is stopped or released.
  *   <li>J3: a failure that the code has gone on from is recorded before whatever follows it.
  *   <li>J4: a wait, and the end of the run, come after the steps that run in other threads.
  *   <li>J5: a step that has held its task does not run behind the steps of its finally block. Only
@@ -252,14 +252,17 @@ final class StepJournal {
 
   /** Throws if the run must not go on. */
   synchronized void requireLive() {
-    if (isUndoReplay ? (hasEnded || isReleased) : (isEnding() || isCancelled)) {
+    requireNotStopped();
+    if (isUndoReplay ? (hasEnded || isReleased) : (isUnwinding || isCancelled)) {
       throw unwind();
     }
   }
 
   /** The interrupt of a stop leads into catch and finally blocks, which the next run skips. */
-  private boolean isEnding() {
-    return isUnwinding || (context.isStopped() && !isUndoReplay);
+  private void requireNotStopped() {
+    if (context.isStopped()) {
+      throw unwind();
+    }
   }
 
   /** Whether the run may have ended between a step and its undoWith. */
@@ -298,7 +301,8 @@ final class StepJournal {
 
   /** What a cancelled run has just done must be undone, too. */
   private void requireUndoRecordable(String name) {
-    if (isEnding() && !threads.continuesJob(CallSite.here(own))) {
+    requireNotStopped();
+    if (isUnwinding && !threads.continuesJob(CallSite.here(own))) {
       throw isUndoReplay && history.get(name) == null
           ? skipUndo(name, "it may belong to a step that has not run")
           : unwind();

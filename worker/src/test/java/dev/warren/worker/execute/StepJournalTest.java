@@ -40,7 +40,9 @@ class StepJournalTest {
   @ParameterizedTest
   @CsvSource({"STEP", "CHILD", "SLEEP", "SIGNAL", "UNDO"})
   void aStoppedRunBeginsNothingInACatchOrFinallyBlock(Kind kind) {
-    journal.begin("ship", Kind.STEP);
+    journal.begin("charge", Kind.STEP);
+    Instant now = Instant.EPOCH;
+    journal.record(List.of(new StepRecord("charge", 1, Kind.STEP, "1", null, null, now, now)));
     when(context.isStopped()).thenReturn(true);
 
     assertThatThrownBy(() -> journal.begin("refund", kind))
