@@ -107,7 +107,7 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
                     .toList());
     Set<String> masked = Mentions.of(filter).values();
     return counted.saying(
-        "With their relatives, %d will be erased for good, and %d will stay because work is unfinished.%s%s"
+        "With their relatives, %d will be erased for good, and %d will stay because work is unfinished.%s%s%s"
             .formatted(
                 counted.of(ERASED),
                 counted.of(Leftover.UNFINISHED.reason()),
@@ -116,8 +116,18 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
                     " %d more might match, but will stay: no search sees their secret, encrypted or large arguments."),
                 masked.isEmpty()
                     ? ""
-                    : " The audit and the errors will no longer show: "
-                        + String.join(", ", masked)));
+                    : " The audit and the errors will no longer show: " + String.join(", ", masked),
+                counted.outcomes.isEmpty() && hasWord(filter)
+                    ? " A word without a field finds only names of tasks. To find it in arguments, put arg: before it."
+                    : ""));
+  }
+
+  /** A word without a field is read as a part of a task's name. */
+  private static boolean hasWord(TaskFilter filter) {
+    return filter.conditions().stream()
+        .filter(condition -> condition.field() == TaskFilter.Field.TASK && !condition.isNegated())
+        .flatMap(condition -> condition.values().stream())
+        .anyMatch(value -> value instanceof TaskFilter.Text text && text.pattern().startsWith("*"));
   }
 
   private static BulkForecast count(

@@ -288,7 +288,10 @@ class TenantDrillsTest {
     awaitCount("arg:\"sorry " + ada + "\" state:succeeded", 2);
 
     assertThat(run("bulk", "erase", "--search", "task:store.signUp arg:" + ada).err)
-        .contains("1 will stay", "no longer show: " + ada);
+        .contains("1 will stay", "no longer show: " + ada)
+        .doesNotContain("put arg:");
+    assertThat(run("bulk", "erase", "--search", ada).err)
+        .contains("0 will be erased", "put arg: before it");
     bulk("cancel", "arg:" + ada);
     awaitCount("arg:\"farewell " + ada + "\" state:succeeded", 2);
     Deadline.awaitAsserted(
