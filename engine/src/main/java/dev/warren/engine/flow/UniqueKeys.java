@@ -337,12 +337,7 @@ public final class UniqueKeys {
     if (unique == null || !unique.untilStarted()) {
       // A durable task may be cancelled, and wait for its replay.
       return (task.state() != TaskState.STARTED && !task.steps().isDurable())
-          || !database
-              .sql("select cancel_requested from task where id = ?")
-              .param(task.id())
-              .query(Boolean.class)
-              .optional()
-              .orElse(true);
+          || !reads.isCancelRequested(task.id()).orElse(true);
     }
     return lockUnadmitted(task); // the store hears of a start too late
   }

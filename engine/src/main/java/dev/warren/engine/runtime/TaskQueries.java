@@ -61,6 +61,11 @@ public final class TaskQueries implements QueryStore {
   }
 
   @Override
+  public boolean isCancelRequested(UUID id) {
+    return database.read(() -> reads.isCancelRequested(id).orElse(false));
+  }
+
+  @Override
   public FoundTasks list(TaskQuery query) {
     return database.read(() -> listing.list(query));
   }

@@ -68,4 +68,9 @@ public interface QueryStore {
   default boolean isRetried(UUID id) {
     return false;
   }
+
+  /** Whether a cancel has left it to a worker to end this task. */
+  default boolean isCancelRequested(UUID id) {
+    return false;
+  }
 }

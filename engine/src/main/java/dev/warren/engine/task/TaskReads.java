@@ -51,6 +51,15 @@ public final class TaskReads {
     return ids.isEmpty() ? List.of() : database.sql(sql, ids).query(TaskRows::task).list();
   }
 
+  /** Returns empty if the task is unknown. */
+  public Optional<Boolean> isCancelRequested(UUID id) {
+    return database
+        .sql("select cancel_requested from task where id = ?")
+        .param(id)
+        .query(Boolean.class)
+        .optional();
+  }
+
   public Optional<Content> content(UUID id) {
     return database
         .sql("select args, kwargs from task_content where task_id = :id")

@@ -8,8 +8,10 @@ import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.load.Work;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
 import dev.warren.engine.why.Facts.BrokerFacts;
 import dev.warren.engine.why.Facts.LongTask;
+import dev.warren.engine.why.Facts.Silence;
 import dev.warren.engine.why.Facts.WorkerFacts;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -124,13 +127,24 @@ public final class FactFinder {
     boolean isBusy = slots.all() > 0 && slots.busy() >= slots.all();
     CompletableFuture<Map<String, JsonNode>> active =
         ask(isBusy ? List.copyOf(known.keySet()) : List.of(), "active", Map.of());
+    Optional<KnownWorker> needed =
+        task.state() == TaskState.STARTED
+            ? Optional.ofNullable(task.worker()).flatMap(workers::find)
+            : ofQueue.stream()
+                .min(Comparator.comparing(KnownWorker::silence))
+                .filter(last -> working.isEmpty());
     return new WorkerFacts(
         known.size(),
         known.isEmpty() || known.values().stream().anyMatch(one -> knows(one, task.task())),
         holder(held.join(), id),
-        task.worker() == null
-            ? null
-            : workers.find(task.worker()).map(KnownWorker::silence).orElse(null),
+        needed
+            .map(
+                one ->
+                    new Silence(
+                        one.name(),
+                        one.silence(),
+                        isAsking && !one.isOnline() && !known.containsKey(one.name())))
+            .orElse(null),
         slots.busy(),
         slots.all(),
         longest(active.join()),

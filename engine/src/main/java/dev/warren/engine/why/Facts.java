@@ -42,7 +42,8 @@ record Facts(
    * @param asked how many workers of the queue were asked for the tasks that they know
    * @param isKnown whether one of them knows the task's name, or none has answered
    * @param holder the worker that holds the task; null if none does
-   * @param holderSilence the time since the task's worker reported last; null if it is not known
+   * @param silence of a started task's worker, or else of the queue's last one; null if there is
+   *     none
    * @param busy slots that run tasks
    * @param slots all slots
    * @param longest the longest-running tasks, if all slots are busy
@@ -52,11 +53,19 @@ record Facts(
       int asked,
       boolean isKnown,
       @Nullable String holder,
-      @Nullable Duration holderSilence,
+      @Nullable Silence silence,
       int busy,
       int slots,
       List<LongTask> longest,
       double perSecond) {}
+
+  /**
+   * The time since a worker reported last.
+   *
+   * @param isOverdue whether it has missed heartbeats and does not answer, although the broker is
+   *     up
+   */
+  record Silence(String worker, Duration time, boolean isOverdue) {}
 
   /** A running task. */
   record LongTask(String id, String task, String worker, double seconds) {}

@@ -6,6 +6,7 @@ import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.why.Facts.Silence;
 import dev.warren.engine.why.Facts.WorkerFacts;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.step.PlanFormat;
@@ -78,6 +79,10 @@ final class Reasons {
     return reason;
   }
 
+  private boolean has(String code) {
+    return reasons.stream().anyMatch(reason -> reason.code().equals(code));
+  }
+
   private static double seconds(Duration time) {
     return time.toMillis() / MILLIS;
   }
@@ -86,12 +91,16 @@ final class Reasons {
 
   private void running() {
     Instant startedAt = task.startedAt();
-    Duration silence = facts.workers().holderSilence();
-    add("running", "the task runs on worker " + task.worker())
+    Silence silence = facts.workers().silence();
+    add("running", "the task has started on worker " + task.worker())
         .with("worker", task.worker())
         .with("runningFor", startedAt == null ? null : age(startedAt))
         .with("progress", task.progress())
-        .with("workerSilentFor", silence == null ? null : seconds(silence));
+        .with("workerSilentFor", silence == null ? null : seconds(silence.time()));
+    silentWorker();
+    if (facts.workers().asked() == 0) {
+      noConsumer();
+    }
   }
 
   private void waiting(StepState.Wait wait) {
@@ -188,11 +197,31 @@ final class Reasons {
 
   private void workers() {
     QueueStatus queue = facts.broker().queue();
+    if (queue != null && queue.consumers() > 0) {
+      silentWorker();
+    }
+    noConsumer();
+    unknownName();
+  }
+
+  private void silentWorker() {
+    Silence silence = facts.workers().silence();
+    if (silence != null && silence.isOverdue()) {
+      add(
+              "worker-silent",
+              "worker %s does not report; its tasks go to another worker once the broker has dropped its connection"
+                  .formatted(silence.worker()))
+          .with("worker", silence.worker())
+          .with("workerSilentFor", seconds(silence.time()));
+    }
+  }
+
+  private void noConsumer() {
+    QueueStatus queue = facts.broker().queue();
     boolean isPaused = facts.pause() != null;
     if (queue != null && queue.consumers() == 0 && !isPaused && facts.workers().busy() < 1) {
       add("no-consumer", "no worker listens on queue '%s'".formatted(task.queue()));
     }
-    unknownName();
   }
 
   private void unknownName() {
@@ -223,7 +252,11 @@ final class Reasons {
                   + (workers.isKnown() ? ", and begins it when a slot is free" : ""))
           .with("worker", workers.holder())
           .with("since", place == null ? null : place.since());
-    } else if (place != null && queue != null && !isQueued && !isDelayed()) {
+    } else if (place != null
+        && queue != null
+        && !isQueued
+        && !isDelayed()
+        && !has("worker-silent")) {
       boolean isSearched = age(place.since()) >= seconds(SEARCHED);
       add(
           isSearched ? "searching" : "put-off",
@@ -236,10 +269,7 @@ final class Reasons {
   private void position(QueueStatus queue, long behind) {
     long ahead = Math.max(0, queue.size() + queue.due() - 1 - behind);
     double perSecond = facts.workers().perSecond();
-    boolean isStalled =
-        reasons.stream()
-            .map(Reason::code)
-            .anyMatch(List.of("paused", "no-consumer", "task-unknown")::contains);
+    boolean isStalled = has("paused") || has("no-consumer") || has("task-unknown");
     add("position", "the task waits in the queue")
         .with("ahead", ahead)
         .with("perSecond", perSecond)

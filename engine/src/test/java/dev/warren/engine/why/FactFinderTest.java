@@ -55,14 +55,18 @@ class FactFinderTest {
   }
 
   private List<Reason> reasons(int consumers) {
+    return reasons(TaskState.QUEUED, Broker.State.UP, consumers);
+  }
+
+  private List<Reason> reasons(TaskState state, Broker.State brokerState, int consumers) {
     Broker broker = mock();
-    when(broker.state()).thenReturn(Broker.State.UP);
+    when(broker.state()).thenReturn(brokerState);
     when(broker.queueStatus("tasks")).thenReturn(new QueueStatus("tasks", 50, 99, consumers, 0, 0));
     RemoteControl commands = mock();
     when(commands.askEach(any(), any(), any(), any()))
         .thenReturn(CompletableFuture.completedFuture(answers));
     return new FactFinder(broker, mock(), mock(), mock(), workers, commands, Clock.systemUTC())
-        .explain(ReasonsTest.task(TaskState.QUEUED, null), null)
+        .explain(ReasonsTest.task(state, null), null)
         .reasons();
   }
 
@@ -73,12 +77,12 @@ class FactFinderTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "just killed,         0, 0, false, no-consumer position, false",
-    "killed,             40, 0, false, no-consumer position, false",
-    "frozen,             40, 2, false, position,             false",
-    "slow to answer,      0, 2, false, position busy,        true",
-    "full of long tasks,  0, 0, true,  position busy,        true",
-    "heartbeats are late, 40, 2, true, position busy,        true"
+    "just killed,         0, 0, false, no-consumer position,   false",
+    "killed,             40, 0, false, no-consumer position,   false",
+    "frozen,             40, 2, false, worker-silent position, false",
+    "slow to answer,      0, 2, false, position busy,          true",
+    "full of long tasks,  0, 0, true,  position busy,          true",
+    "heartbeats are late, 40, 2, true, position busy,          true"
   })
   void onlyAWorkerThatShowsSignsOfLifeIsBusyAndGivesAnExpectedStart(
       String name, int silence, int consumers, boolean isAnswering, String codes, boolean starts) {
@@ -94,6 +98,46 @@ class FactFinderTest {
     assertThat(reasons)
         .filteredOn(reason -> reason.fields().containsKey("expectedStart"))
         .hasSize(starts ? 1 : 0);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "just killed,           0, 0, false, UP,   running no-consumer",
+    "killed,               40, 0, false, UP,   running worker-silent no-consumer",
+    "killed long ago,     700, 0, false, UP,   running worker-silent no-consumer",
+    "frozen,               40, 2, false, UP,   running worker-silent",
+    "slow to answer,        0, 2, false, UP,   running",
+    "full of long tasks,    0, 0, true,  UP,   running",
+    "heartbeats are late,  40, 2, true,  UP,   running",
+    "the broker is away,   40, 0, false, DOWN, running"
+  })
+  void aStartedTaskNamesItsWorkerIfThatShowsNoSignOfLife(
+      String name,
+      int silence,
+      int consumers,
+      boolean isAnswering,
+      Broker.State broker,
+      String codes) {
+    work(10, 2, "1@host");
+    work(silence, 0);
+    if (isAnswering) {
+      answers.put("1@host", JsonMapper.shared().readTree("[\"mail.send\"]"));
+    }
+
+    assertThat(reasons(TaskState.STARTED, broker, consumers))
+        .extracting(Reason::code)
+        .containsExactly(codes.split(" "));
+  }
+
+  @Test
+  void aSilentWorkerBesideAnotherOneDelaysOnlyItsOwnTasks() {
+    work(10, 2, "1@host", "2@host");
+    work(40, 2, "2@host");
+
+    assertThat(reasons(4)).extracting(Reason::code).containsExactly("position", "busy");
+    assertThat(reasons(TaskState.STARTED, Broker.State.UP, 4).get(1).fields())
+        .containsEntry("worker", "1@host")
+        .containsEntry("workerSilentFor", 40.0);
   }
 
   @Test

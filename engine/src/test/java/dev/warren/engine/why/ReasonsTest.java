@@ -11,6 +11,7 @@ import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.why.Facts.BrokerFacts;
+import dev.warren.engine.why.Facts.Silence;
 import dev.warren.engine.why.Facts.WorkerFacts;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.TaskError;
@@ -33,6 +34,9 @@ class ReasonsTest {
 
   private static final BrokerFacts EMPTY = broker(Broker.State.UP, queue(0, 4));
   private static final WorkerFacts IDLE = workers(true, null, 0);
+  private static final WorkerFacts FROZEN =
+      new WorkerFacts(
+          0, true, null, new Silence("1@host", Duration.ofSeconds(40), true), 0, 0, List.of(), 0);
   private static final TaskPlace IN_OUTBOX = new TaskPlace(false, AGO, 7, 0);
   private static final TaskPlace PUBLISHED = new TaskPlace(true, AGO, 0, 2);
 
@@ -68,7 +72,7 @@ class ReasonsTest {
   }
 
   private static WorkerFacts workers(boolean isKnown, @Nullable String holder, int busy) {
-    return new WorkerFacts(2, isKnown, holder, Duration.ofSeconds(1), busy, 4, List.of(), 0.5);
+    return new WorkerFacts(2, isKnown, holder, null, busy, 4, List.of(), 0.5);
   }
 
   private static Facts facts(
@@ -108,6 +112,7 @@ class ReasonsTest {
             "position busy",
             facts(queued, PUBLISHED, broker(Broker.State.UP, queue(3, 4)), workers(true, null, 4))),
         row("prefetched", facts(queued, PUBLISHED, EMPTY, workers(true, "1@host", 2))),
+        row("worker-silent", facts(queued, PUBLISHED, EMPTY, FROZEN)),
         row("put-off", facts(queued, PUBLISHED, EMPTY, IDLE)),
         row("searching", facts(queued, silent, EMPTY, IDLE)),
         row("busy prefetched", facts(queued, null, EMPTY, workers(true, "1@host", 4))),
