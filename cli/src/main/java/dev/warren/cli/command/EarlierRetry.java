@@ -55,10 +55,8 @@ final class EarlierRetry {
 
   /** Returns the warnings that an undo call of the task or of a descendant may be missing. */
   private static Stream<String> undoWarnings(Api api, String task) {
-    return api.getOrMissing(task + "/steps?values=false")
-        .path("warnings")
-        .valueStream()
-        .map(warning -> "Warning: " + warning.asString("") + ".")
+    return TaskInspection.warnings(api, task)
+        .map(warning -> "Warning: " + warning + ".")
         .filter(warning -> warning.contains("undo"));
   }
 

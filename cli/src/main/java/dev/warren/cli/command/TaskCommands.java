@@ -172,12 +172,12 @@ public final class TaskCommands {
         steps.addAll(page.path("steps").values());
         kept.addAll(page.path("retryKeeps").values());
       }
-      output()
-          .list(
-              steps,
-              first.json().has("next") ? null : first.text(),
-              Column.of("name", "kind", "state", "startedAt", "endedAt", "value"),
-              "name");
+      List<Column> columns =
+          new ArrayList<>(Column.of("name", "kind", "state", "startedAt", "endedAt", "value"));
+      if (output().isForPeople() && steps.stream().anyMatch(step -> step.hasNonNull("error"))) {
+        columns.addAll(Column.of("error"));
+      }
+      output().list(steps, first.json().has("next") ? null : first.text(), columns, "name");
       first.json().path("warnings").forEach(warning -> note("warning: " + warning.asString("")));
       for (JsonNode signal : first.json().path("signals")) {
         note(

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,6 +55,14 @@ final class TaskInspection {
         .toList();
   }
 
+  /** Returns the warnings of the durable task at this path; none if the caller may not know. */
+  static Stream<String> warnings(Api api, String task) {
+    return api.getOrMissing(task + "/steps?values=false")
+        .path("warnings")
+        .valueStream()
+        .map(warning -> warning.asString(""));
+  }
+
   @Command(name = "get", description = "Shows a task.")
   static final class Get extends IdCommand {
     @Override
@@ -61,6 +70,9 @@ final class TaskInspection {
       String path = ShortId.path(api(), id);
       Answer task = api().get(path);
       write(task, "id");
+      if (output().isForPeople()) {
+        warnings(api(), path).forEach(warning -> note("warning: " + warning));
+      }
       Optional<String> openUndo = Optional.empty();
       if (output().isForPeople() && task.json().has("finishedAt")) {
         EarlierRetry.of(api(), path).ifPresent(this::note);

@@ -274,7 +274,7 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
-  void theRetryCommandWarnsOfAStepThatMayLackItsUndo() {
+  void theCommandsGetAndRetryWarnOfAStepThatMayLackItsUndo() {
     DurableWork.Code code =
         c -> {
           c.step("charge", () -> {});
@@ -284,16 +284,63 @@ abstract class LongTasksContract extends DurableContract {
     tasks.cancel(id);
     awaitState(id, "REVOKED");
     note("mended");
+
+    assertThat(command("get", id, "table").err()).contains("warning: ", "after step 'charge'");
+    assertThat(command("get", id, "json").err()).as("for a program").isEmpty();
+    Printed retry = command("retry", id, "id");
+
+    awaitState(TaskId.of(retry.out().strip()), "SUCCEEDED");
+    assertThat(retry.err()).contains("after step 'charge'");
+  }
+
+  @Test
+  void theTableOfStepsTellsACancelledChildFromAFailedOne() {
+    DurableWork.Code code =
+        c ->
+            c.apply("nap", strict(child -> child.awaitSignal("go", Signal.of("go", Object.class))));
+    TaskId<Object> id = awaitWaiting(tasks.enqueue(strict(code)), "children");
+    assertThat(command("steps", id, "table").out()).doesNotContain("ERROR");
+
+    tasks.cancel(id);
+    awaitStep(id, "nap FAILED");
+
+    assertThat(command("steps", id, "table").out()).containsPattern("nap .* TaskRevokedError");
+    assertThat(command("steps", id, "csv").out().lines())
+        .startsWith("name,kind,state,startedAt,endedAt,value");
+  }
+
+  @Test
+  void aCancelThatARunHasNotFollowedYetIsAReason() {
+    CompletableFuture<Object> end = new CompletableFuture<>();
+    TaskId<Object> id =
+        tasks.enqueue(
+            strict(
+                c -> {
+                  note("begun");
+                  return end.join();
+                }));
+    try {
+      Deadline.await("it runs", Deadline.TASK, () -> journal.contains("begun"));
+      awaitState(id, "STARTED");
+      tasks.cancel(id);
+
+      assertThat(get(id, "/why").path("reasons").findValuesAsString("code"))
+          .containsExactly("running", "cancelling");
+    } finally {
+      end.complete("free");
+    }
+  }
+
+  private record Printed(String out, String err) {}
+
+  private Printed command(String name, TaskId<?> id, String format) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-
     Main.commandLine()
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
-        .execute("task", "retry", id.toString(), "-o", "id", "--url=" + producer.address());
-
-    awaitState(TaskId.of(out.toString().strip()), "SUCCEEDED");
-    assertThat(err.toString()).contains("after step 'charge'");
+        .execute("task", name, id.toString(), "-o", format, "--url=" + producer.address());
+    return new Printed(out.toString(), err.toString());
   }
 
   @Test
