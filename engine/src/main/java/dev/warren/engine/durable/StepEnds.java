@@ -26,9 +26,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -386,7 +388,7 @@ public final class StepEnds {
                     content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
             .isPresent();
     if (isSameCall && keepsSteps(earlier, outline)) {
-      inherit(earlier, retry, outline, NUMBER_OF_UNDO);
+      inherit(retry, new RetrySteps(earlier, outline, NUMBER_OF_UNDO));
     }
   }
 
@@ -398,7 +400,9 @@ public final class StepEnds {
 
   /** Returns the steps that a plain retry with the same arguments keeps. */
   public static List<StepRecord> keptByARetry(StoredTask earlier, List<StepRecord> outline) {
-    return keepsSteps(earlier, outline) ? kept(outline, NUMBER_OF_UNDO) : List.of();
+    return keepsSteps(earlier, outline)
+        ? new RetrySteps(earlier, outline, NUMBER_OF_UNDO).kept()
+        : List.of();
   }
 
   /**
@@ -408,7 +412,7 @@ public final class StepEnds {
    */
   public void inheritBefore(StoredTask earlier, NewRow retry, String from) {
     List<StepRecord> outline = tables.outline(earlier.id());
-    inherit(earlier, retry, outline, number(outline, from));
+    inherit(retry, new RetrySteps(earlier, outline, number(outline, from)));
   }
 
   private static int number(List<StepRecord> outline, String from) {
@@ -420,46 +424,41 @@ public final class StepEnds {
             () -> new IllegalArgumentException("must be the name of one of the task's steps"));
   }
 
-  private static List<StepRecord> kept(List<StepRecord> outline, int before) {
-    return outline.stream().filter(step -> step.number() < before && isKept(step)).toList();
-  }
-
-  private static boolean isKept(StepRecord step) {
-    return step.endedAt() != null
-        && step.kind() != Kind.ATTEMPT
-        && (step.kind() != Kind.CHILD || step.error() == null);
-  }
-
-  private void inherit(StoredTask earlier, NewRow retry, List<StepRecord> outline, int before) {
+  private void inherit(NewRow retry, RetrySteps from) {
     UUID id = retry.task().id();
-    List<String> kept = kept(outline, before).stream().map(StepRecord::name).toList();
+    StoredTask earlier = from.earlier();
+    List<String> kept = from.kept().stream().map(StepRecord::name).toList();
     tables.copySignals(earlier.id(), id);
-    if (adoptRetriedChildren(id, outline, before) || !kept.isEmpty()) {
+    Set<String> adopted = adoptRetriedChildren(id, from);
+    if (!adopted.isEmpty() || !kept.isEmpty()) {
       tables.copy(earlier.id(), id, kept);
       tables.copyValues(earlier.id(), id);
+      from.failedTries().stream()
+          .filter(step -> !adopted.contains(step.name()))
+          .forEach(step -> tables.add(id, step));
       // The retry fills the gap before it asks for the steps behind it.
       tables.loosen(
-          id, outline.stream().dropWhile(StepEnds::isKept).map(StepRecord::name).toList());
+          id, from.outline().stream().dropWhile(from::isFinal).map(StepRecord::name).toList());
       StepState steps = retry.task().steps().with(Run.NONE);
       tables.noted(
           retry.task().with(steps.with(steps.durable().withStepsOf(earlier.steps().durable()))));
     }
   }
 
-  /** Returns whether the task has got any step. */
-  private boolean adoptRetriedChildren(UUID task, List<StepRecord> outline, int before) {
+  /** Returns the names of the steps that the task has got. */
+  private Set<String> adoptRetriedChildren(UUID task, RetrySteps from) {
     ChildRetries retries = new ChildRetries(tables, now);
-    boolean hasAny = false;
-    for (StepRecord step : outline) {
+    Set<String> names = new HashSet<>();
+    for (StepRecord step : from.outline()) {
       StepRecord adopted =
-          step.number() < before && !isKept(step)
+          step.number() < from.before() && !from.isFinal(step)
               ? retries.adopt(task, step, retries.latest(step.child()))
               : null;
       if (adopted != null) {
         tables.add(task, adopted);
-        hasAny = true;
+        names.add(adopted.name());
       }
     }
-    return hasAny;
+    return names;
   }
 }

@@ -1,0 +1,193 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.Group;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.engine.api.ApiCaller;
+import dev.warren.engine.api.TasksApi;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** What a retry runs again in code with catch and finally blocks. */
+class DurableRetryTest extends UndoFixture {
+  private volatile boolean isMended;
+
+  enum Work {
+    DECLINED_STEP,
+    BROKEN_STEP,
+    CHILD,
+    CAUGHT_CHILD,
+    GROUP
+  }
+
+  enum Handler {
+    NONE,
+    CATCH,
+    FINALLY
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aStepThatTheCancelHasCutOffRunsAgain(Handler handler) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              book(c, "charge");
+              try {
+                c.step("ship", () -> ship(c));
+              } catch (Exception e) {
+                if (handler != Handler.CATCH) {
+                  throw e;
+                }
+                book(c, "refund");
+              } finally {
+                if (handler == Handler.FINALLY) {
+                  book(c, "unlock");
+                }
+              }
+            });
+    assertThat(stored(id).state()).isEqualTo(TaskState.REVOKED);
+
+    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
+
+    assertThat(ledger)
+        .startsWith("charge", "ship")
+        .doesNotContain("refund")
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aFailureThatTheCodeHasHandledBeforeTheCancelStays() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                work(c, Work.DECLINED_STEP);
+              } catch (DoNotRetry e) {
+                book(c, "fallback");
+              }
+              c.step("ship", () -> ship(c));
+            });
+
+    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
+
+    assertThat(ledger).containsExactly("fallback", "ship");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void failedWorkDoesNotRunBehindItsFinallyBlockButFromAnEarlierStep(Work work) {
+    TaskId<Object> id = start(c -> locked(c, () -> work(c, work)));
+    giveUp(id);
+    ledger.removeIf("other"::equals);
+
+    TaskId<Object> again = retry(id);
+
+    assertThat(ledger).containsExactly("lock", "unlock");
+    assertThat(stored(again).isHeld()).isTrue();
+    assertThat(stored(again).error().message()).contains("would run after its clean-up 'unlock'");
+
+    giveUp(again);
+    retryFrom(stored(again), "lock");
+    probe.advance(Duration.ofMinutes(1));
+    assertThat(ledger).containsSubsequence("lock", "unlock", "lock", "work", "unlock");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void failedWorkRunsAgainBehindACatchBlockThatHasRethrown(Work work) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                work(c, work);
+              } catch (RuntimeException e) {
+                book(c, "alert");
+                throw e;
+              }
+            });
+    giveUp(id);
+
+    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
+
+    assertThat(ledger).containsSubsequence("alert", "work").doesNotHaveDuplicates();
+  }
+
+  private void giveUp(TaskId<Object> id) {
+    probe.advance(Duration.ofMinutes(1));
+    if (stored(id).isHeld()) {
+      tasks.fail(id, true);
+      probe.drain();
+    }
+  }
+
+  private TaskId<Object> retry(TaskId<Object> id) {
+    isMended = true;
+    TaskId<Object> again = tasks.retry(id);
+    probe.advance(Duration.ofMinutes(1));
+    return again;
+  }
+
+  private void retryFrom(StoredTask task, String step) {
+    JsonNode change = JsonNodeFactory.instance.objectNode().put("from", step);
+    TasksApi.Retry retry = new TasksApi.Retry(null, change, null, false);
+    var unused =
+        probe.lookUps().rig().ask(TasksApi.class, api -> api.retry(ApiCaller.TEST, task, retry));
+  }
+
+  private void book(TaskContext c, String name) {
+    c.step(name, () -> ledger.add(name));
+  }
+
+  private void ship(TaskContext c) throws InterruptedException {
+    if (!isMended) {
+      awaitCancel(c);
+    }
+    ledger.add("ship");
+  }
+
+  private void locked(TaskContext c, Executable work) throws Throwable {
+    book(c, "lock");
+    try {
+      work.execute();
+    } finally {
+      book(c, "unlock");
+    }
+  }
+
+  private void work(TaskContext c, Work work) {
+    TaskCall<Object> child = isMended ? BOOK.with("work") : BOOK.with("too", "many");
+    switch (work) {
+      case DECLINED_STEP -> c.step("work", () -> workOrThrow(new DoNotRetry("declined")));
+      case BROKEN_STEP -> c.step("work", () -> workOrThrow(new IllegalStateException("a bug")));
+      case CHILD -> c.apply("work", child);
+      case CAUGHT_CHILD -> {
+        try {
+          c.apply("work", child);
+        } catch (RuntimeException e) {
+          throw new DoNotRetry("declined");
+        }
+      }
+      case GROUP -> c.apply("work", Group.of(List.of(child, BOOK.with("other"))));
+    }
+  }
+
+  private void workOrThrow(RuntimeException failure) {
+    if (!isMended) {
+      throw failure;
+    }
+    ledger.add("work");
+  }
+}
