@@ -69,7 +69,7 @@ public record Column(String title, boolean isTime) {
     return title.equals("error") && value.has("type") && value.has("message")
         ? value.path("type").asString("")
             + ": "
-            + value.path("message").asString("").lines().findFirst().orElse("")
+            + value.path("message").asString("").strip().lines().findFirst().orElse("")
         : text(row);
   }
 

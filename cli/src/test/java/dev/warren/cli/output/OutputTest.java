@@ -53,6 +53,13 @@ class OutputTest {
   }
 
   @Test
+  void anErrorShowsItsFirstLineWithText() {
+    JsonNode row = JsonText.parse("{\"error\": {\"type\": \"E\", \"message\": \"\\nno\\nluck\"}}");
+
+    assertThat(new Column("error", false).forPeople(row)).isEqualTo("E: no");
+  }
+
+  @Test
   void headingsAreWords() {
     assertThat(Column.of("maxLength", "submittedAt", "slots.all", "slots.busy", "paused.since"))
         .map(Column::heading)

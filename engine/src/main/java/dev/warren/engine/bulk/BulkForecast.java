@@ -114,12 +114,13 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
                 counted.ifAny(
                     Leftover.UNSEARCHABLE.reason(),
                     " %d more might match, but will stay: no search sees their secret, encrypted or large arguments."),
-                masked.isEmpty()
-                    ? ""
-                    : " The audit and the errors will no longer show: " + String.join(", ", masked),
                 counted.outcomes.isEmpty() && hasWord(filter)
                     ? " A word without a field finds only names of tasks. To find it in arguments, put arg: before it."
-                    : ""));
+                    : "",
+                masked.isEmpty()
+                    ? ""
+                    : " The audit and the errors will no longer show: %s."
+                        .formatted(String.join(", ", masked))));
   }
 
   /** A word without a field is read as a part of a task's name. */

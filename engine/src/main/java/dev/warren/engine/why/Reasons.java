@@ -92,12 +92,12 @@ final class Reasons {
   private void running() {
     Instant startedAt = task.startedAt();
     Silence silence = facts.workers().silence();
+    silentWorker();
     add("running", "the task has started on worker " + task.worker())
         .with("worker", task.worker())
         .with("runningFor", startedAt == null ? null : age(startedAt))
         .with("progress", task.progress())
         .with("workerSilentFor", silence == null ? null : seconds(silence.time()));
-    silentWorker();
     if (facts.workers().asked() == 0) {
       noConsumer();
     }
@@ -209,8 +209,8 @@ final class Reasons {
     if (silence != null && silence.isOverdue()) {
       add(
               "worker-silent",
-              "worker %s does not report; its tasks go to another worker once the broker has dropped its connection"
-                  .formatted(silence.worker()))
+              "worker %s has not reported for %d s; its tasks go to another worker once the broker has dropped its connection"
+                  .formatted(silence.worker(), silence.time().toSeconds()))
           .with("worker", silence.worker())
           .with("workerSilentFor", seconds(silence.time()));
     }

@@ -103,9 +103,9 @@ class FactFinderTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "just killed,           0, 0, false, UP,   running no-consumer",
-    "killed,               40, 0, false, UP,   running worker-silent no-consumer",
-    "killed long ago,     700, 0, false, UP,   running worker-silent no-consumer",
-    "frozen,               40, 2, false, UP,   running worker-silent",
+    "killed,               40, 0, false, UP,   worker-silent running no-consumer",
+    "killed long ago,     700, 0, false, UP,   worker-silent running no-consumer",
+    "frozen,               40, 2, false, UP,   worker-silent running",
     "slow to answer,        0, 2, false, UP,   running",
     "full of long tasks,    0, 0, true,  UP,   running",
     "heartbeats are late,  40, 2, true,  UP,   running",
@@ -135,7 +135,7 @@ class FactFinderTest {
     work(40, 2, "2@host");
 
     assertThat(reasons(4)).extracting(Reason::code).containsExactly("position", "busy");
-    assertThat(reasons(TaskState.STARTED, Broker.State.UP, 4).get(1).fields())
+    assertThat(reasons(TaskState.STARTED, Broker.State.UP, 4).get(0).fields())
         .containsEntry("worker", "1@host")
         .containsEntry("workerSilentFor", 40.0);
   }
