@@ -10,6 +10,7 @@ import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,7 @@ class DurableRetryTest extends UndoFixture {
     BROKEN_STEP,
     CHILD,
     CAUGHT_CHILD,
+    STARTED_CHILDREN,
     GROUP
   }
 
@@ -180,6 +182,13 @@ class DurableRetryTest extends UndoFixture {
           throw new DoNotRetry("declined");
         }
       }
+      case STARTED_CHILDREN ->
+          List.of(
+                  c.start("first", isMended ? BOOK.with("first") : child),
+                  c.start("other", BOOK.with("other")),
+                  c.start("second", isMended ? BOOK.with("second") : child),
+                  c.start("work", child))
+              .forEach(Subtask::get);
       case GROUP -> c.apply("work", Group.of(List.of(child, BOOK.with("other"))));
     }
   }

@@ -50,9 +50,11 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
   /**
    * Returns failed tries for the failures that kept steps follow. A worker checks at such a try
    * that it does not run behind its finally block. Each check costs a run, so of adjacent children
-   * only the last failure gets one.
+   * only the first and the last failure get one.
+   *
+   * @param adopted the children whose own retries count, and that therefore do not run again
    */
-  List<StepRecord> failedTries() {
+  List<StepRecord> failedTries(Set<String> adopted) {
     List<StepRecord> kept = kept();
     if (kept.isEmpty()
         || !earlier.steps().durable().holdsFailures()
@@ -65,16 +67,20 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
             .map(StepRecord::name)
             .collect(Collectors.toSet());
     List<StepRecord> tries = new ArrayList<>();
-    boolean hasAdjacentTry = false;
-    for (int i = outline.indexOf(kept.get(kept.size() - 1)) - 1; i >= 0; i--) {
-      StepRecord step = outline.get(i);
-      hasAdjacentTry &= step.kind() == Kind.CHILD;
-      if (!hasAdjacentTry
-          && step.error() != null
-          && !isFinal(step)
-          && !children.contains(ChildTry.of(step.name()).next().name())) {
+    int adjacent = 0;
+    for (StepRecord step : outline.subList(0, outline.indexOf(kept.get(kept.size() - 1)))) {
+      boolean needsTry =
+          step.error() != null
+              && !isFinal(step)
+              && !adopted.contains(step.name())
+              && !children.contains(ChildTry.of(step.name()).next().name());
+      if (step.kind() != Kind.CHILD) {
+        adjacent = 0;
+      } else if (needsTry && ++adjacent > 2) {
+        tries.remove(tries.size() - 1);
+      }
+      if (needsTry) {
         tries.add(failedTry(step));
-        hasAdjacentTry = step.kind() == Kind.CHILD;
       }
     }
     return tries;

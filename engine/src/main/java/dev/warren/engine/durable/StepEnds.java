@@ -433,9 +433,7 @@ public final class StepEnds {
     if (!adopted.isEmpty() || !kept.isEmpty()) {
       tables.copy(earlier.id(), id, kept);
       tables.copyValues(earlier.id(), id);
-      from.failedTries().stream()
-          .filter(step -> !adopted.contains(step.name()))
-          .forEach(step -> tables.add(id, step));
+      from.failedTries(adopted).forEach(step -> tables.add(id, step));
       // The retry fills the gap before it asks for the steps behind it.
       tables.loosen(
           id, from.outline().stream().dropWhile(from::isFinal).map(StepRecord::name).toList());
