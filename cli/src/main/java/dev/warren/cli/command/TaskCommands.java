@@ -139,7 +139,8 @@ public final class TaskCommands {
         List.of(
             new Column("ahead", false),
             new Column("expectedStart", true),
-            new Column("dueAt", true));
+            new Column("dueAt", true),
+            new Column("error", false));
 
     @Override
     public Integer call() {

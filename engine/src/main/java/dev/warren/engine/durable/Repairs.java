@@ -165,7 +165,7 @@ public final class Repairs {
           "unfinished",
           "only a task that has finished can be run again; it is "
               + task.state()
-              + (task.isHeld() ? " and held, so resume it" : ""));
+              + (task.isHeld() ? " and held, so resume it, or fail it first" : ""));
     }
     if (task.task().equals(Schedules.TASK)) {
       return new Obstacle(

@@ -281,6 +281,7 @@ abstract class LongTasksContract extends DurableContract {
           return journal.contains("mended") ? "done" : Integer.parseInt("x");
         };
     TaskId<Object> id = awaitWaiting(tasks.enqueue(strict(code)), "repair");
+    assertThat(command("why", id, "table").out()).contains("NumberFormatException");
     tasks.cancel(id);
     awaitState(id, "REVOKED");
     note("mended");

@@ -463,7 +463,7 @@ final class StepJournal {
         && own.equals(Thread.currentThread())
         && history.isCleanUp(history.recordedAs(given, kind), probed)) {
       throw hold(
-          "step '%s' would run after its clean-up '%s', which a finally block has run; fail the task and retry it from an earlier step, or declare the clean-up as dropped"
+          "step '%s' would run after its clean-up '%s', which a finally block has run; fail the task and retry it from the earlier step that the clean-up has reversed, or declare the clean-up as dropped"
               .formatted(probed.name(), given));
     }
     if (kind == Kind.UNDO) {
