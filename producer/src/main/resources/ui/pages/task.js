@@ -118,8 +118,6 @@ const stack = ({ worker, runs }) =>
 const REASONS = {
   ...TURN_REASONS,
   running: (one) => `It started on ${one.worker ?? "a worker"}${one.runningFor ? `, ${duration(one.runningFor)} ago` : ""}.`,
-  "worker-silent": (one) => `Worker ${one.worker} has not reported for ${duration(one.workerSilentFor)}. Its tasks go to another worker once the broker has dropped its connection.`,
-  cancelling: () => "It is cancelled, and ends once a worker has stopped or dropped it.",
   scheduled: (one) => html`It is scheduled: due ${time(one.dueAt)}.`,
   sleeping: (one) => html`It sleeps in step ${one.step}, and wakes ${time(one.dueAt)}.`,
   "awaits-signal": (one) => html`It waits for the signal <code>${one.signals?.join(" or ") ?? one.signal}</code>${one.dueAt ? html`, and gives up ${time(one.dueAt)}` : nothing}.`,
