@@ -13,6 +13,7 @@ final class SagaJournal {
   private record Seen(int line, int attempt, String value) {}
 
   private final Map<String, Run> runs = new HashMap<>();
+  private final Map<Run, String> displaced = new HashMap<>();
   private final Map<String, Seen> first = new HashMap<>();
   private final Map<Integer, List<String>> undone = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
@@ -24,8 +25,7 @@ final class SagaJournal {
       switch (words[0]) {
         case "run" -> runs.put(words[2], new Run(i, Integer.parseInt(words[3])));
         case "begin" -> begin(runs.get(words[2]), words[1] + " " + words[3]);
-        case "saw" ->
-            saw(words[1] + " " + words[3], new Seen(i, runs.get(words[2]).attempt, words[4]));
+        case "saw" -> saw(runs.get(words[2]), words[1] + " " + words[3], i, words[4]);
         case "undo" ->
             undone
                 .computeIfAbsent(Integer.parseInt(words[1]), task -> new ArrayList<>())
@@ -36,20 +36,36 @@ final class SagaJournal {
   }
 
   /**
-   * A run that froze between its claim and its first line has a lower attempt than its successor.
+   * A run that froze between its claim and its first line may begin a step that its successor has
+   * recorded. Its attempt is lower, or equal if the loss did not count. It never gets past that
+   * step, because the store refuses its record.
    */
   private void begin(Run run, String step) {
     begun++;
     Seen recorded = first.get(step);
-    if (recorded != null && recorded.line < run.line && recorded.attempt <= run.attempt) {
-      violations.add("step " + step + " began again in the run of line " + (run.line + 1));
+    if (recorded != null && recorded.line < run.line) {
+      if (recorded.attempt < run.attempt) {
+        beganAgain(run, step);
+      } else {
+        displaced.put(run, step);
+      }
     }
   }
 
-  private void saw(String step, Seen seen) {
-    if (!first.computeIfAbsent(step, name -> seen).value.equals(seen.value)) {
-      violations.add("step " + step + " has another value in line " + (seen.line + 1));
+  private void saw(Run run, String step, int line, String value) {
+    if (displaced.containsKey(run)) {
+      beganAgain(run, displaced.remove(run));
     }
+    if (!first
+        .computeIfAbsent(step, name -> new Seen(line, run.attempt, value))
+        .value
+        .equals(value)) {
+      violations.add("step " + step + " has another value in line " + (line + 1));
+    }
+  }
+
+  private void beganAgain(Run run, String step) {
+    violations.add("step " + step + " began again in the run of line " + (run.line + 1));
   }
 
   List<String> violations() {

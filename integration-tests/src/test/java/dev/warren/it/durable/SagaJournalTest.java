@@ -17,11 +17,22 @@ class SagaJournalTest {
 
   @Test
   void aRecordedStepMayBeginAgainOnlyInARunThatWasDisplaced() {
-    assertThat(violations("run 1 y 2", "begin 1 y a"))
+    assertThat(violations("run 1 y 3", "begin 1 y a"))
         .singleElement()
         .asString()
         .contains("began again");
     assertThat(violations("run 1 y 1", "begin 1 y a")).isEmpty();
+    assertThat(violations("run 1 y 2", "begin 1 y a")).isEmpty();
+  }
+
+  @Test
+  void aRunThatGetsPastARepeatedStepWasNotDisplaced() {
+    for (String run : List.of("run 1 y 1", "run 1 y 2")) {
+      assertThat(violations(run, "begin 1 y a", "saw 1 y a v"))
+          .singleElement()
+          .asString()
+          .contains("began again");
+    }
   }
 
   @Test
