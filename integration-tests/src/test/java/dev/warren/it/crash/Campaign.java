@@ -77,7 +77,9 @@ final class Campaign {
   void run() throws Exception {
     Path folder =
         Files.createDirectories(
-            ProjectFiles.module("integration-tests/target/crash/" + name + "-" + seed));
+            ProjectFiles.module(
+                "integration-tests/target/crash/%s-%d-%d"
+                    .formatted(name, seed, System.currentTimeMillis())));
     say("crash matrix %s: %d tasks, %d producer(s), seed %d", name, TASKS, producers, seed);
     try (History history = new History(folder.resolve("history.jsonl"))) {
       try (Cluster cluster = new Cluster(producers, MAX_LENGTH, database);
