@@ -1,6 +1,7 @@
 package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Group;
 import dev.warren.TaskCall;
@@ -103,7 +104,6 @@ class DurableRetryTest extends UndoFixture {
 
     giveUp(again);
     retryFrom(stored(again), "lock");
-    probe.advance(Duration.ofMinutes(1));
     assertThat(ledger).containsSubsequence("lock", "unlock", "lock", "work", "unlock");
   }
 
@@ -127,6 +127,42 @@ class DurableRetryTest extends UndoFixture {
     assertThat(ledger).containsSubsequence("alert", "work").doesNotHaveDuplicates();
   }
 
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CAUGHT_CHILD")
+  void aRetryFromAStepWarnsIfACleanUpMayHaveReversedAKeptStep(Work work) {
+    TaskId<Object> id = start(c -> locked(c, () -> work(c, work)));
+    giveUp(id);
+    isMended = true;
+
+    assertThat(warnings(retryFrom(stored(id), "work")))
+        .singleElement()
+        .asString()
+        .contains("before 'work'", "'unlock'")
+        .endsWith("retry from the reversed step");
+    assertThat(warnings(retryFrom(stored(id), "lock"))).isEmpty();
+  }
+
+  @Test
+  void aRetryFromAStepDoesNotWarnIfNothingHasFollowedTheFailure() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              book(c, "charge");
+              work(c, Work.DECLINED_STEP);
+            });
+
+    assertThat(warnings(retryFrom(stored(id), "work"))).isEmpty();
+  }
+
+  @Test
+  void aRetryFromAnUnknownStepNamesTheKnownOnes() {
+    TaskId<Object> id = start(c -> locked(c, () -> book(c, "work")));
+
+    assertThatThrownBy(() -> retryFrom(stored(id), "wrok"))
+        .hasMessageContaining("not 'wrok'")
+        .hasMessageContaining("[lock, work, unlock]");
+  }
+
   private void giveUp(TaskId<Object> id) {
     probe.advance(Duration.ofMinutes(1));
     if (stored(id).isHeld()) {
@@ -142,11 +178,13 @@ class DurableRetryTest extends UndoFixture {
     return again;
   }
 
-  private void retryFrom(StoredTask task, String step) {
+  private TaskId<Object> retryFrom(StoredTask task, String step) {
     JsonNode change = JsonNodeFactory.instance.objectNode().put("from", step);
     TasksApi.Retry retry = new TasksApi.Retry(null, change, null, false);
-    var unused =
+    var again =
         probe.lookUps().rig().ask(TasksApi.class, api -> api.retry(ApiCaller.TEST, task, retry));
+    probe.advance(Duration.ofMinutes(1));
+    return TaskId.of(again.stored().join().task().id().toString());
   }
 
   private void book(TaskContext c, String name) {

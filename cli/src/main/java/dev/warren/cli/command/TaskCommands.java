@@ -306,7 +306,12 @@ public final class TaskCommands {
             EarlierRetry.warnings(api(), task)
                 .filter(advice -> EarlierRetry.of(api(), task).isEmpty())
                 .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it all the same?"));
-            return retry(task + "/retry", body);
+            Answer retry = retry(task + "/retry", body);
+            if (from != null) {
+              TaskInspection.warnings(api(), "tasks/" + retry.json().path("id").asString())
+                  .forEach(warning -> note("warning: " + warning));
+            }
+            return retry;
           });
     }
 

@@ -1,6 +1,7 @@
 package dev.warren.engine.durable;
 
 import dev.warren.engine.task.StoredTask;
+import dev.warren.wire.codec.ShortText;
 import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
@@ -21,6 +22,52 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
+  private static final int MAX_LISTED_STEPS = 20;
+  private static final int MAX_QUOTED_LENGTH = 200;
+
+  /**
+   * Returns the steps of a retry that begins at a step, or at a group of children.
+   *
+   * @throws IllegalArgumentException if the earlier task has no such step
+   */
+  static RetrySteps from(StoredTask earlier, List<StepRecord> outline, String name) {
+    for (StepRecord step : outline) {
+      if (step.name().equals(name) || step.name().startsWith(name + "[")) {
+        return new RetrySteps(earlier, outline, step.number());
+      }
+    }
+    int more = outline.size() - MAX_LISTED_STEPS;
+    throw new IllegalArgumentException(
+        "must be the name of one of the task's steps, not '%s'; it has %s%s"
+            .formatted(
+                ShortText.of(name, MAX_QUOTED_LENGTH),
+                outline.stream().limit(MAX_LISTED_STEPS).map(StepRecord::name).toList(),
+                more > 0 ? " and " + more + " more" : ""));
+  }
+
+  /**
+   * Warns if the retry keeps a step that a catch or finally block may have reversed. Only the
+   * operator knows whether it has, so the retry runs.
+   *
+   * @param loose the loose steps, which include those that ran while a failure left the method
+   */
+  List<String> cleanUpWarnings(String from, Set<String> loose) {
+    if (kept().stream().noneMatch(StepRecord::hasSucceeded)) {
+      return List.of();
+    }
+    return outline.stream()
+        .dropWhile(this::isFinal)
+        .filter(step -> step.number() >= before && step.hasSucceeded())
+        .map(StepRecord::name)
+        .filter(name -> loose.contains(name) && !name.startsWith(StepRecord.SINCE))
+        .reduce((first, last) -> last)
+        .map(
+            name ->
+                "this retry keeps the steps before '%s', but '%s' ran after a failure. If that has reversed a kept step, as an unlock reverses a lock, the retry runs without that step's effect; in that case, retry from the reversed step"
+                    .formatted(from, name))
+        .stream()
+        .toList();
+  }
 
   /** Returns the steps that do not run again. */
   List<StepRecord> kept() {

@@ -412,16 +412,9 @@ public final class StepEnds {
    */
   public void inheritBefore(StoredTask earlier, NewRow retry, String from) {
     List<StepRecord> outline = tables.outline(earlier.id());
-    inherit(retry, new RetrySteps(earlier, outline, number(outline, from)));
-  }
-
-  private static int number(List<StepRecord> outline, String from) {
-    return outline.stream()
-        .filter(step -> step.name().equals(from) || step.name().startsWith(from + "["))
-        .mapToInt(StepRecord::number)
-        .min()
-        .orElseThrow(
-            () -> new IllegalArgumentException("must be the name of one of the task's steps"));
+    RetrySteps steps = RetrySteps.from(earlier, outline, from);
+    inherit(retry, steps);
+    warn(retry.task(), steps.cleanUpWarnings(from, tables.looseSteps(earlier.id())));
   }
 
   private void inherit(NewRow retry, RetrySteps from) {
