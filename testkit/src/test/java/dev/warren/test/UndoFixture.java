@@ -18,11 +18,12 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** A durable task whose code a test supplies, and a ledger of its effects. */
 abstract class UndoFixture {
-  private static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
+  static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
   static final TaskRef<Object> BOOK = TaskRef.of("book", Object.class);
 
   final List<String> ledger = new CopyOnWriteArrayList<>();
   final AtomicInteger runs = new AtomicInteger();
+  volatile List<String> broken = List.of(); // entries whose booking throws
   private volatile ThrowingConsumer<TaskContext> code = c -> {};
   @AutoClose final WarrenProbe probe = WarrenProbe.of(new Orders());
   final StoredTasks tasks = probe.warren().stored();
@@ -43,6 +44,9 @@ abstract class UndoFixture {
     @Task("book")
     public void book(String entry) {
       ledger.add(entry);
+      if (broken.contains(entry)) {
+        throw new IllegalStateException("a bug");
+      }
     }
   }
 

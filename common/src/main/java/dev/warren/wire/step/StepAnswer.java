@@ -62,6 +62,7 @@ public record StepAnswer(
    * @param scope stands for the task in what is derived from its id; null if the id itself does
    * @param build of the latest run; null if it is unknown
    * @param buildSince steps up to this time may be from other builds; null if none is
+   * @param lastStepAtResume the highest step number at the latest resume; null if there was none
    */
   public record Grant(
       String queue,
@@ -71,7 +72,8 @@ public record StepAnswer(
       int forgiven,
       @Nullable UUID scope,
       @Nullable String build,
-      @Nullable Instant buildSince) {}
+      @Nullable Instant buildSince,
+      @Nullable Integer lastStepAtResume) {}
 
   public static StepAnswer of(Verdict verdict) {
     return new StepAnswer(verdict, null, List.of(), false, null);

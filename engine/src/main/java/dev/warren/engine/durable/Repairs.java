@@ -6,6 +6,7 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.result.ResultUpdates;
+import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StepState;
@@ -14,6 +15,7 @@ import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStory;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.MapVerb;
 import dev.warren.wire.TaskStatus;
@@ -89,7 +91,11 @@ public final class Repairs {
         now,
         tables -> {
           List<StoredTask> held = held(tables, tasks).stream().filter(which).toList();
-          held.forEach(task -> tables.released(resumed(task, now)));
+          for (StoredTask task : held) {
+            DurableState durable = task.steps().durable();
+            TaskStory story = durable.story().resumed(tables.lastStepNumber(task.id()));
+            tables.released(resumed(task.with(durable.with(story)), now));
+          }
           return held.size();
         });
   }

@@ -166,7 +166,8 @@ final class RunClaims {
         task.steps().run().forgiven(),
         task.scope().equals(task.id()) ? null : task.scope(),
         origin.build(),
-        origin.buildSince());
+        origin.buildSince(),
+        task.steps().durable().story().lastStepAtResume());
   }
 
   private StepTables.StepPage page(StoredTask task, String after) {

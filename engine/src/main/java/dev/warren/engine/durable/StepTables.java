@@ -426,6 +426,16 @@ public final class StepTables {
         .list();
   }
 
+  /** Returns the highest step number of a task; 0 if it has no step. */
+  int lastStepNumber(UUID task) {
+    flushSteps();
+    return database
+        .sql("select coalesce(max(step_number), 0) from task_step where task_id = ?")
+        .param(task)
+        .query((row, index) -> row.getInt(1))
+        .single();
+  }
+
   /** The steps that exist of these. */
   List<StepRecord> steps(UUID task, Collection<String> names) {
     flushSteps();

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a durable task or a workflow keeps mainly for those who look at it. An engine of an earlier
- * release may drop it, which costs at most a needless warning or a later second cancel.
+ * release may drop it, which costs at most a needless warning, a later second cancel or another
+ * resume.
  *
  * @param firstStartedAt when its first run began; null until a second one has begun
  * @param tries of the steps that have failed last
  * @param stages what each stage of a plan calls, in words
  * @param passedChildren see {@link StepRequest.Remarks}
  * @param cancelledAt the time of the first cancel, if that has not ended the task at once
+ * @param lastStepAtResume the highest step number at the latest resume; null if there was none
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TaskStory(
@@ -27,8 +29,9 @@ public record TaskStory(
     List<FailedTries> tries,
     List<String> stages,
     String passedChildren,
-    @Nullable Instant cancelledAt) {
-  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "", null);
+    @Nullable Instant cancelledAt,
+    @Nullable Integer lastStepAtResume) {
+  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "", null, null);
 
   // Each read of the task's row includes this record.
   private static final int MOST_STEPS = 20;
@@ -42,7 +45,7 @@ public record TaskStory(
   /** A run begins after one that began at this time, if that is not null. */
   public TaskStory after(@Nullable Instant run) {
     return firstStartedAt == null
-        ? new TaskStory(run, tries, stages, passedChildren, cancelledAt)
+        ? new TaskStory(run, tries, stages, passedChildren, cancelledAt, lastStepAtResume)
         : this;
   }
 
@@ -59,7 +62,8 @@ public record TaskStory(
         byStep.values().stream().skip(Math.max(0, byStep.size() - MOST_STEPS)).toList(),
         stages,
         passedChildren,
-        cancelledAt);
+        cancelledAt,
+        lastStepAtResume);
   }
 
   /** Returns the failed tries of a step; null if none are known. */
@@ -68,14 +72,20 @@ public record TaskStory(
   }
 
   public TaskStory planned(List<String> calls) {
-    return new TaskStory(firstStartedAt, tries, calls, passedChildren, cancelledAt);
+    return new TaskStory(
+        firstStartedAt, tries, calls, passedChildren, cancelledAt, lastStepAtResume);
   }
 
   /** The task is cancelled. The time of the first cancel stays. */
   public TaskStory cancelled(Instant now) {
     return cancelledAt == null
-        ? new TaskStory(firstStartedAt, tries, stages, passedChildren, now)
+        ? new TaskStory(firstStartedAt, tries, stages, passedChildren, now, lastStepAtResume)
         : this;
+  }
+
+  /** Notes a resume of a task whose highest step number is {@code lastStep}. */
+  public TaskStory resumed(int lastStep) {
+    return new TaskStory(firstStartedAt, tries, stages, passedChildren, cancelledAt, lastStep);
   }
 
   /** Returns the step numbers of the children that the code has gone on from. */
@@ -88,11 +98,16 @@ public record TaskStory(
     BitSet all = passedChildNumbers();
     all.or(StepRequest.Condition.numbers(children));
     return new TaskStory(
-        firstStartedAt, tries, stages, StepRequest.Condition.text(all), cancelledAt);
+        firstStartedAt,
+        tries,
+        stages,
+        StepRequest.Condition.text(all),
+        cancelledAt,
+        lastStepAtResume);
   }
 
   /** The steps of the next round have the same names. */
   TaskStory continued() {
-    return new TaskStory(firstStartedAt, List.of(), stages, "", cancelledAt);
+    return new TaskStory(firstStartedAt, List.of(), stages, "", cancelledAt, null);
   }
 }

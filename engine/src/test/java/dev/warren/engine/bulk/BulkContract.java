@@ -382,7 +382,9 @@ public abstract class BulkContract {
         FailedTries.one("alice", now, now, new TaskError("Refused", "for alice", null));
     jdbc.update(
         "update task set durable_state = ?",
-        DurableState.NONE.with(new TaskStory(null, List.of(tries), List.of(), "", null)).text());
+        DurableState.NONE
+            .with(new TaskStory(null, List.of(tries), List.of(), "", null, null))
+            .text());
     String thrown =
         "[{'class':'alice','message':'for\\n%s','base':['%<s'],'fields':{'Refused.to':{'value':'%<s'}}}]"
             .replace('\'', '"');

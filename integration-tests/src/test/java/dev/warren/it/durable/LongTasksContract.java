@@ -144,6 +144,29 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
+  void oneDeploymentStartsAllFailedChildrenAgain() throws Exception {
+    TaskCall<Object> first = plain(c -> Integer.parseInt("x"));
+    TaskCall<Object> second = plain(c -> Integer.parseInt(note("y")));
+    TaskId<Object> id =
+        tasks.enqueue(
+            strict(
+                c -> {
+                  var children = List.of(c.start("first", first), c.start("second", second));
+                  c.awaitAll(children);
+                  children.forEach(child -> child.get());
+                  return "done";
+                }));
+    assertThat(heldFor(id)).contains("For input string");
+
+    DurableWork.deploy(first, c -> note("first"));
+    DurableWork.deploy(second, c -> note("second"));
+    deploy("children-mended");
+
+    assertThat(result(id)).isEqualTo("done");
+    assertThat(journal).containsExactly("y", "first", "second");
+  }
+
+  @Test
   void versionsGoByTheOldestStepAndIncludeCallsThatAreNoTasksYet() throws Exception {
     deploy("oldest");
     TaskCall<Object> order =

@@ -64,6 +64,9 @@ import org.slf4j.LoggerFactory;
  *       task.
  *   <li>J8: a thread may record the undo call behind its step, even while another unwinds. A wait,
  *       and any end but a success, give it a moment for that.
+ *   <li>J9: a resume counts for each child that was started before it. Only the code tells whether
+ *       it handles a child's failure, so that failure leaves the method first. Another run then
+ *       follows instead of a hold, and starts the child again.
  * </ul>
  */
 final class StepJournal {
@@ -151,6 +154,7 @@ final class StepJournal {
   private String queue = "";
   private UUID scope;
   private @Nullable Instant buildSince; // null if this build has recorded all steps
+  private int lastStepAtResume; // J9
   private int running;
   private boolean hasHistory;
   private boolean hasAdvanced;
@@ -187,6 +191,7 @@ final class StepJournal {
         line instanceof RehearsalLine rehearsal && !rehearsal.build().equals(grant.build())
             ? Instant.MAX
             : grant.buildSince();
+    lastStepAtResume = Objects.requireNonNullElse(grant.lastStepAtResume(), 0);
     hasHistory = !page.steps().isEmpty();
     isUndoReplay = isCancelled;
     while (true) {
@@ -463,7 +468,7 @@ final class StepJournal {
         && own.equals(Thread.currentThread())
         && history.isCleanUp(history.recordedAs(given, kind), probed)) {
       throw hold(
-          "step '%s' would run after its clean-up '%s', which a finally block has run; fail the task and retry it from the earlier step that the clean-up has reversed, or declare the clean-up as dropped"
+          "step '%s' would run after its clean-up '%s', which a finally block has run; fail the task and retry it from the earlier step that the clean-up has reversed, which repeats all later steps, or declare the clean-up as dropped"
               .formatted(probed.name(), given));
     }
     if (kind == Kind.UNDO) {
@@ -937,7 +942,7 @@ final class StepJournal {
       if (thrown != null) {
         escaped(thrown);
       }
-      return thrown;
+      return cause != null ? cause : thrown;
     }
     if (probed != null && note == null && !isReleased) {
       // The try gets a number behind the steps of the catch block, so no run unwinds at it again.
@@ -1035,6 +1040,22 @@ final class StepJournal {
     // What has handled the failure is not asked for once the step succeeds.
     loose.addAll(history.askedSince(out.stream().mapToInt(Failure::place).min().orElseThrow()));
     record(List.copyOf(again.values()));
+    if (!isCancelled
+        && !again.isEmpty()
+        && again.keySet().stream().allMatch(this::isCoveredByResume)) {
+      note = null;
+      backOff = Duration.ZERO;
+      cause = Snooze.of(Duration.ZERO);
+    }
+  }
+
+  /** Returns whether J9 allows a child's next try. A cancelled child needs a resume of its own. */
+  private boolean isCoveredByResume(String nextTry) {
+    StepRecord failed = history.get(ChildTry.of(nextTry).previous().name());
+    return failed != null
+        && failed.kind() == Kind.CHILD
+        && failed.number() <= lastStepAtResume
+        && !failed.wasRevoked();
   }
 
   private static StepRecord attempt(StepRecord failed, int tries) {
