@@ -9,7 +9,6 @@ import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
@@ -48,7 +47,10 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
         refused.add(step);
       }
     }
-    known.keySet().removeIf(name -> recorded.contains(name) || ChildTry.of(name).number() > 1);
+    known
+        .keySet()
+        .removeIf(
+            name -> recorded.contains(name) || retries.previousTry(parent.id(), name) != null);
     retries.linkToEarlier(parent, known);
     return refused;
   }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -77,6 +78,18 @@ final class LaneRows {
 
   List<LaneSet> sets() {
     return List.copyOf(sets.values());
+  }
+
+  /** Loads lanes, and returns the tasks that hold their keys. */
+  List<UUID> holders(Collection<UUID> ids) {
+    load(ids);
+    return ids.stream()
+        .distinct()
+        .map(lanes::get)
+        .filter(Objects::nonNull)
+        .map(lane -> lane.holder)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   void load(Collection<UUID> ids) {

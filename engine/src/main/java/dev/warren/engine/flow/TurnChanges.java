@@ -244,6 +244,7 @@ final class TurnChanges {
   }
 
   private void load(Set<UUID> ids, Collection<StoredTask> tasks) {
+    findRestartedChildren(tasks);
     for (StoredTask task : tasks) {
       UUID retryOf = task.options().origin().retryOf();
       if (retryOf != null) {
@@ -269,6 +270,37 @@ final class TurnChanges {
                     .map(turn -> turn.place().lane()),
                 tasks.stream().map(task -> Lane.id(task.queue(), task.options().flow())))
             .toList());
+  }
+
+  /**
+   * Finds the children that repeat the task which has stopped their key. A child that its parent
+   * starts again has no retryOf, so the search begins at the holder of the key.
+   */
+  private void findRestartedChildren(Collection<StoredTask> tasks) {
+    Map<UUID, UUID> laneByChild = new HashMap<>();
+    for (StoredTask task : tasks) {
+      Flow flow = task.options().flow();
+      if (task.steps().parent() != null && flow.order() != Flow.Order.NONE) {
+        laneByChild.put(task.id(), Lane.id(task.queue(), flow));
+      }
+    }
+    List<UUID> holders = lanes.holders(laneByChild.values());
+    if (holders.isEmpty()) {
+      return;
+    }
+    Identity identity = new Identity(database);
+    identity
+        .retries(holders)
+        .forEach(
+            (holder, retry) -> {
+              for (UUID next = retry;
+                  next != null;
+                  next = identity.retries(List.of(next)).get(next)) {
+                if (laneByChild.containsKey(next)) {
+                  predecessors.put(next, List.of(holder));
+                }
+              }
+            });
   }
 
   private void takeParked(Request request, StoredTask task) {
