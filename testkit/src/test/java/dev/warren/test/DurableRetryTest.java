@@ -3,9 +3,11 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.Workflows;
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.StoredTask;
@@ -32,7 +34,8 @@ class DurableRetryTest extends UndoFixture {
     CHILD,
     CAUGHT_CHILD,
     STARTED_CHILDREN,
-    GROUP
+    GROUP,
+    WORKFLOW
   }
 
   enum Handler {
@@ -128,7 +131,7 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CAUGHT_CHILD")
+  @EnumSource
   void aRetryFromAStepWarnsIfACleanUpMayHaveReversedAKeptStep(Work work) {
     TaskId<Object> id = start(c -> locked(c, () -> work(c, work)));
     giveUp(id);
@@ -137,7 +140,7 @@ class DurableRetryTest extends UndoFixture {
     assertThat(warnings(retryFrom(stored(id), "work")))
         .singleElement()
         .asString()
-        .contains("before 'work'", "'unlock'")
+        .contains("keeps the steps up to", "up to 'unlock'")
         .endsWith("retry from the reversed step");
     assertThat(warnings(retryFrom(stored(id), "lock"))).isEmpty();
   }
@@ -227,6 +230,7 @@ class DurableRetryTest extends UndoFixture {
                   c.start("second", isMended ? BOOK.with("second") : child),
                   c.start("work", child))
               .forEach(Subtask::get);
+      case WORKFLOW -> c.apply("work", Workflows.call(Chain.of(child)));
       case GROUP -> c.apply("work", Group.of(List.of(child, BOOK.with("other"))));
     }
   }

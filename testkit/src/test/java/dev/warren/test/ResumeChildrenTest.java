@@ -2,18 +2,26 @@ package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.Workflows;
 import dev.warren.engine.task.TaskState;
+import dev.warren.worker.Race;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One resume gives each child that was started before it one more try, if its parent needs it. */
 class ResumeChildrenTest extends UndoFixture {
@@ -173,14 +181,214 @@ class ResumeChildrenTest extends UndoFixture {
     assertHeld(id, "a");
   }
 
+  @Test
+  void aHandlerThatRunsAfterTheResumeHoldsTheTaskBeforeItsChildRunsAgain() {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              Subtask<Object> child = c.start("b", BOOK.with("b"));
+              getAll(c, "a");
+              try {
+                child.get();
+              } catch (RuntimeException e) {
+                getAll(c, "refund");
+                throw e;
+              }
+            },
+            "a",
+            "b");
+
+    resume(id);
+
+    assertHeld(id, "a", "refund");
+  }
+
+  @Test
+  void childrenRunAgainIfTheCodeThrowsItsOwnExceptionForThem() {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              List<String> errors = errorsOf(c, "a", "ok", "b");
+              if (!errors.isEmpty()) {
+                throw new IllegalStateException(errors.toString());
+              }
+            },
+            "a",
+            "b");
+
+    resume(id, "b");
+    assertThat(ledger).containsExactlyInAnyOrder("a", "b");
+
+    resume(id);
+    assertSucceeded(id, "b");
+  }
+
+  @Test
+  void aChildDoesNotRunAgainForABugBehindItsFallback() {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              errorsOf(c, "a").forEach(error -> c.step("fallback", () -> {}));
+              throw new IllegalStateException("a bug");
+            },
+            "a");
+
+    resume(id);
+
+    assertHeld(id);
+  }
+
+  @Test
+  void theStepsOfParallelJobsAreNeitherHandlersNorCleanUps() {
+    TaskId<Object> id =
+        hold(
+            c ->
+                startAll(c, "a", "ok", "b", "fine").parallelStream()
+                    .forEach(
+                        child -> {
+                          c.step("before-" + child.name(), () -> {});
+                          child.get();
+                          c.step("after-" + child.name(), () -> {});
+                        }),
+            "a",
+            "b");
+
+    resume(id);
+
+    assertSucceeded(id, "a", "b");
+  }
+
+  @Test
+  void theFailedWinnerOfARaceRunsAgain() {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              Subtask<Object> child = c.start("a", BOOK.with("a"));
+              if (c.awaitFirst("race", Race.of(child)).is(child)) {
+                child.get();
+              }
+            },
+            "a");
+
+    resume(id);
+
+    assertSucceeded(id, "a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void childrenThatWereStartedBeforeTheTryDoNotRunBehindItsFinallyBlock(int count) {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              var children = c.start("a", Group.of(Collections.nCopies(count, BOOK.with("a"))));
+              try {
+                children.forEach(Subtask::get);
+              } finally {
+                c.step("unlock", () -> {});
+              }
+            },
+            "a");
+
+    resume(id);
+
+    assertHeld(id);
+    assertThat(stored(id).error().message()).contains("after its clean-up 'unlock'");
+    assertHeld(failAndRetry(id));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+  void theNextTryOfAChildTakesItsPlaceAtAStrictKey(boolean isWorkflow, boolean isRetry) {
+    TaskCall<Object> child = isWorkflow ? Workflows.call(Chain.of(strict("a"))) : strict("a");
+    TaskId<Object> id = hold(c -> c.apply("a", child), "a");
+    tasks.enqueue(strict("next"));
+    resume(id, "a");
+    assertHeld(id, "a");
+
+    if (isRetry) {
+      id = failAndRetry(id);
+    } else {
+      resume(id);
+    }
+
+    assertThat(ledger).containsExactly("a", "next");
+    assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
+  void theChildOfARetryTakesTheStrictKeyFromALaterTry() {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              Subtask<Object> child = c.start("a", strict("a"));
+              c.step("own", () -> new Orders().book("own"));
+              try {
+                child.get();
+              } catch (RuntimeException e) {
+                c.step("alert-" + child.id(), () -> {});
+                throw e;
+              }
+            },
+            "a");
+    resume(id, "a");
+
+    assertSucceeded(failAndRetry(id), "a");
+  }
+
+  @Test
+  void aRetryRepeatsNoMemberOfAChildWorkflowThatHasSucceeded() {
+    TaskCall<Object> chain = Workflows.call(Chain.of(BOOK.with("ok")).thenOnly(BOOK.with("a")));
+    TaskId<Object> id = hold(c -> c.apply("chain", chain), "a");
+
+    assertSucceeded(failAndRetry(id), "a");
+  }
+
+  @Test
+  void anotherTasksChildWaitsBehindAStoppedKey() {
+    ThrowingConsumer<TaskContext> code = c -> c.apply("a", strict("a"));
+    hold(code, "a");
+
+    start(code);
+
+    assertThat(ledger).containsExactly("a");
+  }
+
+  private TaskId<Object> failAndRetry(TaskId<Object> id) {
+    tasks.fail(id, false);
+    broken = List.of();
+    ledger.clear();
+    TaskId<Object> retry = tasks.retry(id);
+    probe.advance(DELAY);
+    return retry;
+  }
+
+  private static List<String> errorsOf(TaskContext c, String... names) {
+    List<String> errors = new ArrayList<>();
+    for (Subtask<Object> child : startAll(c, names)) {
+      try {
+        child.get();
+      } catch (RuntimeException e) {
+        errors.add(e.getMessage());
+      }
+    }
+    return errors;
+  }
+
+  private static TaskCall<Object> strict(String entry) {
+    return BOOK.with(entry).key("account").strictlyInOrder();
+  }
+
   private static TaskCall<Object> late(String entry) {
     return BOOK.with(entry).countdown(DELAY);
   }
 
   private static void getAll(TaskContext c, String... names) {
-    List<Subtask<Object>> children =
-        Stream.of(names).map(name -> c.start(name, BOOK.with(name))).toList();
-    children.forEach(Subtask::get);
+    startAll(c, names).forEach(Subtask::get);
+  }
+
+  private static List<Subtask<Object>> startAll(TaskContext c, String... names) {
+    return Stream.of(names).map(name -> c.start(name, BOOK.with(name))).toList();
   }
 
   private TaskId<Object> hold(ThrowingConsumer<TaskContext> code, String... failing) {

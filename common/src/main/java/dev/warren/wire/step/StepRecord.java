@@ -101,6 +101,12 @@ public record StepRecord(
     return new StepRecord(name, number, kind, result, failure, child, startedAt, now);
   }
 
+  /** Returns the place at which the next run starts this failed child again. */
+  public StepRecord nextTry(int number, Instant now) {
+    return new StepRecord(
+        ChildTry.of(name).next().name(), number, Kind.ATTEMPT, null, error, null, now, now);
+  }
+
   /** Returns this step with another value. */
   public StepRecord with(@Nullable String other) {
     return new StepRecord(name, number, kind, other, error, child, startedAt, endedAt);

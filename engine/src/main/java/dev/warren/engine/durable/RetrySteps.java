@@ -9,10 +9,15 @@ import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which steps a retry gets from its earlier task.
@@ -46,27 +51,26 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
   }
 
   /**
-   * Warns if the retry keeps a step that a catch or finally block may have reversed. Only the
-   * operator knows whether it has, so the retry runs.
-   *
-   * @param loose the loose steps, which include those that ran while a failure left the method
+   * Warns if the retry keeps a step that a later one may have reversed. Only the operator knows
+   * whether it has, so the retry runs.
    */
-  List<String> cleanUpWarnings(String from, Set<String> loose) {
-    if (kept().stream().noneMatch(StepRecord::hasSucceeded)) {
-      return List.of();
-    }
+  List<String> cleanUpWarnings() {
+    String kept = lastSuccess(number -> number < before);
+    String later = lastSuccess(number -> number > before);
+    return kept == null || later == null
+        ? List.of()
+        : List.of(
+            "this retry keeps the steps up to '%s', and the earlier task has run further ones, up to '%s'. That is safe unless one of them has reversed a kept step, as an unlock reverses a lock; in that case, cancel this retry and retry from the reversed step"
+                .formatted(kept, later));
+  }
+
+  private @Nullable String lastSuccess(IntPredicate numbers) {
     return outline.stream()
-        .dropWhile(this::isFinal)
-        .filter(step -> step.number() >= before && step.hasSucceeded())
+        .filter(step -> step.hasSucceeded() && numbers.test(step.number()))
         .map(StepRecord::name)
-        .filter(name -> loose.contains(name) && !name.startsWith(StepRecord.SINCE))
+        .filter(name -> !name.startsWith(StepRecord.SINCE))
         .reduce((first, last) -> last)
-        .map(
-            name ->
-                "this retry keeps the steps before '%s', but '%s' ran after a failure. If that has reversed a kept step, as an unlock reverses a lock, the retry runs without that step's effect; in that case, retry from the reversed step"
-                    .formatted(from, name))
-        .stream()
-        .toList();
+        .orElse(null);
   }
 
   /** Returns the steps that do not run again. */
@@ -99,20 +103,14 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
    * that it does not run behind its finally block. Each check costs a run, so of adjacent children
    * only the first and the last failure get one.
    *
-   * @param adopted the children whose own retries count, and that therefore do not run again
+   * @param adopted the children that the retry has got already
    */
   List<StepRecord> failedTries(Set<String> adopted) {
     List<StepRecord> kept = kept();
-    if (kept.isEmpty()
-        || !earlier.steps().durable().holdsFailures()
-        || PlanFormat.is(earlier.task())) {
+    if (kept.isEmpty() || !hasDurableCode()) {
       return List.of();
     }
-    Set<String> children =
-        outline.stream()
-            .filter(step -> step.kind() == Kind.CHILD)
-            .map(StepRecord::name)
-            .collect(Collectors.toSet());
+    Set<String> children = childNames();
     List<StepRecord> tries = new ArrayList<>();
     int adjacent = 0;
     for (StepRecord step : outline.subList(0, outline.indexOf(kept.get(kept.size() - 1)))) {
@@ -131,6 +129,35 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
       }
     }
     return tries;
+  }
+
+  /** Returns the last tries of the failed children that can have another, by their ids. */
+  Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
+    Set<String> children = childNames();
+    Map<UUID, StepRecord> failed = new HashMap<>();
+    for (StepRecord step : hasDurableCode() ? outline : List.<StepRecord>of()) {
+      String next = ChildTry.of(step.name()).next().name();
+      if (step.child() != null
+          && step.error() != null
+          && step.number() < before
+          && !adopted.contains(step.name())
+          && !children.contains(next)
+          && StepRecord.isName(next)) {
+        failed.put(step.child(), step);
+      }
+    }
+    return failed;
+  }
+
+  private boolean hasDurableCode() {
+    return earlier.steps().durable().holdsFailures() && !PlanFormat.is(earlier.task());
+  }
+
+  private Set<String> childNames() {
+    return outline.stream()
+        .filter(step -> step.kind() == Kind.CHILD)
+        .map(StepRecord::name)
+        .collect(Collectors.toSet());
   }
 
   private static StepRecord failedTry(StepRecord step) {

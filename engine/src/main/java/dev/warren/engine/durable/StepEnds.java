@@ -414,7 +414,7 @@ public final class StepEnds {
     List<StepRecord> outline = tables.outline(earlier.id());
     RetrySteps steps = RetrySteps.from(earlier, outline, from);
     inherit(retry, steps);
-    warn(retry.task(), steps.cleanUpWarnings(from, tables.looseSteps(earlier.id())));
+    warn(retry.task(), steps.cleanUpWarnings());
   }
 
   private void inherit(NewRow retry, RetrySteps from) {
@@ -423,6 +423,7 @@ public final class StepEnds {
     List<String> kept = from.kept().stream().map(StepRecord::name).toList();
     tables.copySignals(earlier.id(), id);
     Set<String> adopted = adoptRetriedChildren(id, from);
+    adopted.addAll(continueWorkflows(id, from, adopted));
     if (!adopted.isEmpty() || !kept.isEmpty()) {
       tables.copy(earlier.id(), id, kept);
       tables.copyValues(earlier.id(), id);
@@ -434,6 +435,25 @@ public final class StepEnds {
       tables.noted(
           retry.task().with(steps.with(steps.durable().withStepsOf(earlier.steps().durable()))));
     }
+  }
+
+  /**
+   * Gives a retry each failed child workflow and the place of its next try, as a hold does. That
+   * try keeps the members that have succeeded. Returns the names of the failed steps.
+   */
+  private List<String> continueWorkflows(UUID task, RetrySteps from, Set<String> adopted) {
+    Map<UUID, StepRecord> failed = from.restartableChildren(adopted);
+    List<String> names = new ArrayList<>();
+    for (StoredTask child :
+        failed.isEmpty() ? List.<StoredTask>of() : tables.find(failed.keySet())) {
+      if (child.task().equals(PlanFormat.WORKFLOW)) {
+        StepRecord step = Objects.requireNonNull(failed.get(child.id()));
+        tables.add(task, step.with(null));
+        tables.add(task, step.nextTry(step.number(), now));
+        names.add(step.name());
+      }
+    }
+    return names;
   }
 
   /** Returns the names of the steps that the task has got. */

@@ -145,7 +145,7 @@ abstract class LongTasksContract extends DurableContract {
 
   @Test
   void oneDeploymentStartsAllFailedChildrenAgain() throws Exception {
-    TaskCall<Object> first = plain(c -> Integer.parseInt("x"));
+    TaskCall<Object> first = plain(c -> Integer.parseInt("x")).key("child").strictlyInOrder();
     TaskCall<Object> second = plain(c -> Integer.parseInt(note("y")));
     TaskId<Object> id =
         tasks.enqueue(
@@ -355,15 +355,34 @@ abstract class LongTasksContract extends DurableContract {
     }
   }
 
+  @Test
+  void theCommandLinePrintsTheWarningOfARetryFromAStep() throws Exception {
+    TaskId<Object> id =
+        tasks.enqueue(
+            strict(
+                c -> {
+                  List.of("lock", "work", "unlock").forEach(name -> c.step(name, () -> {}));
+                  return "done";
+                }));
+    result(id);
+
+    Printed retry = command("retry", id, "id", "--from=work");
+
+    assertThat(retry.err()).contains("warning: this retry keeps the steps up to 'lock'");
+    assertThat(result(TaskId.of(retry.out().strip()))).isEqualTo("done");
+  }
+
   private record Printed(String out, String err) {}
 
-  private Printed command(String name, TaskId<?> id, String format) {
+  private Printed command(String name, TaskId<?> id, String format, String... options) {
+    List<String> words =
+        List.of("task", name, id.toString(), "-o", format, "--url=" + producer.address());
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Main.commandLine()
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
-        .execute("task", name, id.toString(), "-o", format, "--url=" + producer.address());
+        .execute(Stream.concat(words.stream(), Stream.of(options)).toArray(String[]::new));
     return new Printed(out.toString(), err.toString());
   }
 

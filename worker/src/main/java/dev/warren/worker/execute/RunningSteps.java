@@ -629,7 +629,7 @@ final class RunningSteps implements Steps {
       }
     }
     return race.children().stream()
-        .filter(child -> recordedAs(child).equals(won.path("child").stringValue(null)))
+        .filter(child -> isTryOf(child, won.path("child").asString("")))
         .findFirst()
         .map(child -> new First(null, null, child.name()))
         .orElseThrow(
@@ -785,6 +785,10 @@ final class RunningSteps implements Steps {
     return children.stream().map(child -> journal.known(recordedAs(child)));
   }
 
+  private static boolean isTryOf(Subtask<?> child, String step) {
+    return ChildTry.of(step).step().equals(ChildTry.of(recordedAs(child)).step());
+  }
+
   private static String recordedAs(Subtask<?> child) {
     return child instanceof StartedChild<?> started ? started.recordedAs : child.name();
   }
@@ -806,7 +810,7 @@ final class RunningSteps implements Steps {
     }
     String winner = read(choice, wire.mapper().constructType(String.class));
     return children.stream()
-        .filter(child -> ChildTry.of(winner).step().equals(ChildTry.of(recordedAs(child)).step()))
+        .filter(child -> isTryOf(child, winner))
         .findFirst()
         .orElseThrow(
             () ->

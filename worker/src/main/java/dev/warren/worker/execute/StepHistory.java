@@ -149,6 +149,18 @@ final class StepHistory {
     return asked.stream().skip(place).toList();
   }
 
+  /** Notes a step that this run begins in another thread. */
+  void loosen(String name) {
+    loose.add(name);
+  }
+
+  /** Returns whether the task's own thread has asked, since a place, for a step behind a number. */
+  boolean hasAskedBehind(int number, int place) {
+    return askedSince(place).stream()
+        .filter(name -> !loose.contains(name))
+        .anyMatch(name -> !known.containsKey(name) || known.get(name).number() > number);
+  }
+
   /** The first step that the run must still ask for; null if there is none. */
   @Nullable StepRecord missed() {
     return unasked.values().stream()

@@ -21,6 +21,7 @@ import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Rehearsal;
+import dev.warren.worker.RetryLater;
 import dev.warren.worker.Snooze;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +56,8 @@ import org.slf4j.LoggerFactory;
  *   <li>J5: a step that has held its task does not run behind the steps of its finally block. Only
  *       an error tells that block from a catch block, so a run first unwinds at that step. It holds
  *       the task if the code then asks for a recorded step. Otherwise the next run begins the step.
+ *       A child's try block may begin after its start. So that run starts no child, and unwinds
+ *       only where it awaits one of them, or cannot replay any further.
  *   <li>J6: a run whose task was cancelled before its claim passes the recorded steps, and records
  *       the undo calls behind them. It runs the code of no step. Each thread goes on until its own
  *       first new step, or a wait that was not over before the cancel. An undo call ahead of a
@@ -167,6 +170,8 @@ final class StepJournal {
   private @Nullable CallSite waitedAt;
   private @Nullable Progress sentProgress;
   private @Nullable StepRecord probed; // the failed try at which this run unwinds; see J5
+  private @Nullable StepRecord deferredProbe; // the failed try at which it is about to unwind
+  private boolean unwindsOwnThread; // whether the probe has begun outside parallel jobs
 
   // How the run ends, if the task's own rules for retries do not say that.
   private @Nullable Throwable cause;
@@ -230,9 +235,13 @@ final class StepJournal {
     return scope;
   }
 
-  /** The latest that is known of a step. */
+  /** The latest that is known of a child. Unwinds the run if J5 has deferred its start. */
   synchronized StepRecord known(String name) {
-    return Objects.requireNonNull(history.get(name));
+    StepRecord child = history.get(name);
+    if (child == null || child.kind() == Kind.ATTEMPT) {
+      requireNoDeferredProbe();
+    }
+    return Objects.requireNonNull(child);
   }
 
   /** What is known of the failed tries of a step. */
@@ -350,6 +359,21 @@ final class StepJournal {
     return new Unwinding();
   }
 
+  private void requireNoDeferredProbe() {
+    if (deferredProbe != null) {
+      throw probe(deferredProbe);
+    }
+  }
+
+  /** Unwinds the run to see whether a finally block follows a failed try (J5). */
+  private Unwinding probe(StepRecord attempt) {
+    if (!isUnwinding) {
+      probed = attempt;
+      unwindsOwnThread = !CallSite.here(own).isLoose();
+    }
+    return unwind();
+  }
+
   /** Ends a run that may record nothing more. */
   synchronized Unwinding release() {
     isReleased = true;
@@ -464,12 +488,13 @@ final class StepJournal {
   }
 
   private Begun begin(String given, Kind kind, boolean endsUndoReplay) {
-    if (probed != null
-        && own.equals(Thread.currentThread())
-        && history.isCleanUp(history.recordedAs(given, kind), probed)) {
+    if (probed != null && asksForCleanUp(given, kind, probed)) {
       throw hold(
           "step '%s' would run after its clean-up '%s', which a finally block has run; fail the task and retry it from the earlier step that the clean-up has reversed, which repeats all later steps, or declare the clean-up as dropped"
               .formatted(probed.name(), given));
+    }
+    if (deferredProbe != null && kind != Kind.CHILD && asksForCleanUp(given, kind, deferredProbe)) {
+      throw probe(deferredProbe);
     }
     if (kind == Kind.UNDO) {
       requireUndoRecordable(given);
@@ -519,19 +544,33 @@ final class StepJournal {
               .formatted(missed.name(), name));
       history.dropped("*"); // one warning is enough
     }
-    if (step != null && rules.isStrict() && !site.isLoose() && history.mayHaveCleanUp(step)) {
-      probed = step;
-      throw unwind();
+    if (deferredProbe == null
+        && step != null
+        && rules.isStrict()
+        && !site.isLoose()
+        && history.mayHaveCleanUp(step)) {
+      deferredProbe = step;
     }
+    if (deferredProbe != null && kind == Kind.CHILD) {
+      return new Begun(name, next(name, kind, null, line.wire().clock().now())); // never recorded
+    }
+    requireNoDeferredProbe();
     if (line instanceof RehearsalLine rehearsal) {
       rehearsal.reachesItsEnd();
       throw release();
     }
     if (site.isLoose()) {
       loose.add(name);
+      history.loosen(name);
     }
     goOn(site);
     return new Begun(name, null, site, followsInterrupt && !site.isLoose());
+  }
+
+  private boolean asksForCleanUp(String name, Kind kind, StepRecord attempt) {
+    return own.equals(Thread.currentThread())
+        && history.isCleanUp(history.recordedAs(name, kind), attempt)
+        && (unwindsOwnThread || !CallSite.here(own).isLoose());
   }
 
   /** Asks for the step that records which child has ended first. It runs no code. */
@@ -833,6 +872,7 @@ final class StepJournal {
       Verb verb, List<String> names, List<StepRecord> steps, @Nullable Condition condition) {
     requireLive();
     requireNoUndoReplay();
+    requireNoDeferredProbe();
     if (condition == null || !Long.valueOf(0).equals(condition.millis())) {
       threads.beginWait();
       awaitOtherThreads();
@@ -889,6 +929,7 @@ final class StepJournal {
 
   /** Notes that the recorded failure of a step or a child is thrown. */
   synchronized void replayed(StepRecord step, Exception thrown) {
+    requireNoDeferredProbe();
     failures.put(thrown, new Failure(step, history.place(), null, false));
   }
 
@@ -911,6 +952,9 @@ final class StepJournal {
    */
   synchronized @Nullable Throwable end(@Nullable Throwable thrown) {
     awaitRunningSteps();
+    if (deferredProbe != null && !isUnwinding) {
+      thrown = probe(deferredProbe);
+    }
     StepRecord missed = thrown == null && !isUnwinding ? history.missed() : null;
     if (missed != null) {
       try {
@@ -1022,6 +1066,25 @@ final class StepJournal {
         && !(isChanged && out.stream().anyMatch(failure -> failure.site == null))) {
       // Else earlier code has gone on from that failure, and the step must not run again.
       runAgain(out);
+    } else if (rules.isStrict()
+        && note == null
+        && !isChanged
+        && !context.isAskedToEnd()
+        && !(thrown instanceof Snooze || thrown instanceof RetryLater)) {
+      restartLastFailedChildren();
+    }
+  }
+
+  /** J9, for code that still throws its own exception right behind the failures of children. */
+  private void restartLastFailedChildren() {
+    List<Failure> last =
+        failures.values().stream()
+            .filter(failure -> failure.place == history.place() && isCoveredByResume(failure.step))
+            .filter(failure -> !rules.isFinal(failure.step))
+            .toList();
+    if (!last.isEmpty()) {
+      note = EndNote.HELD;
+      runAgain(last);
     }
   }
 
@@ -1030,19 +1093,25 @@ final class StepJournal {
     for (Failure failure : out) {
       if (failure.step.kind() != Kind.CHILD) {
         again.put(failure.step.name(), attempt(failure.step, 0));
-      } else if (rules.isStrict() && note == EndNote.HELD) {
+      } else if (rules.isStrict()
+          && note == EndNote.HELD
+          && !again.containsKey(ChildTry.of(failure.step.name()).next().name())) {
         failedBeside(failure.step).forEach(child -> again.put(child.name(), child));
       }
     }
     unrecorded.stream()
         .filter(failure -> Objects.requireNonNull(failure.site).isLoose())
         .forEach(failure -> again.putIfAbsent(failure.step.name(), attempt(failure.step, 0)));
+    int place = out.stream().mapToInt(Failure::place).min().orElseThrow();
     // What has handled the failure is not asked for once the step succeeds.
-    loose.addAll(history.askedSince(out.stream().mapToInt(Failure::place).min().orElseThrow()));
+    loose.addAll(history.askedSince(place));
     record(List.copyOf(again.values()));
     if (!isCancelled
         && !again.isEmpty()
-        && again.keySet().stream().allMatch(this::isCoveredByResume)) {
+        && !history.hasAskedBehind(lastStepAtResume, place) // a handler, such as a refund
+        && again.keySet().stream()
+            .allMatch(
+                name -> isCoveredByResume(history.get(ChildTry.of(name).previous().name())))) {
       note = null;
       backOff = Duration.ZERO;
       cause = Snooze.of(Duration.ZERO);
@@ -1050,8 +1119,7 @@ final class StepJournal {
   }
 
   /** Returns whether J9 allows a child's next try. A cancelled child needs a resume of its own. */
-  private boolean isCoveredByResume(String nextTry) {
-    StepRecord failed = history.get(ChildTry.of(nextTry).previous().name());
+  private boolean isCoveredByResume(@Nullable StepRecord failed) {
     return failed != null
         && failed.kind() == Kind.CHILD
         && failed.number() <= lastStepAtResume
@@ -1086,17 +1154,7 @@ final class StepJournal {
                     && !step.error().type().equals(StepRecord.TOO_LARGE)
                     && !rules.isFinal(step))
         .filter(step -> StepRecord.isName(ChildTry.of(step.name()).next().name()))
-        .map(
-            step ->
-                new StepRecord(
-                    ChildTry.of(step.name()).next().name(),
-                    history.nextNumber(),
-                    Kind.ATTEMPT,
-                    null,
-                    step.error(),
-                    null,
-                    line.wire().clock().now(),
-                    line.wire().clock().now()))
+        .map(step -> step.nextTry(history.nextNumber(), line.wire().clock().now()))
         .toList();
   }
 
