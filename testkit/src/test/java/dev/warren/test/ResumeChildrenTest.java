@@ -3,6 +3,7 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.Chain;
+import dev.warren.Chord;
 import dev.warren.Group;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -336,12 +337,46 @@ class ResumeChildrenTest extends UndoFixture {
     assertSucceeded(failAndRetry(id), "a");
   }
 
-  @Test
-  void aRetryRepeatsNoMemberOfAChildWorkflowThatHasSucceeded() {
-    TaskCall<Object> chain = Workflows.call(Chain.of(BOOK.with("ok")).thenOnly(BOOK.with("a")));
-    TaskId<Object> id = hold(c -> c.apply("chain", chain), "a");
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aRetryThatBeginsAnewTakesTheStrictKeyOfAFailedDescendant(int depth) {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              c.undoWith("refund", BOOK.with("refund"));
+              c.apply("chain", nested(depth));
+            },
+            "a");
+    tasks.enqueue(strict("next"));
+    resume(id, "a");
+    tasks.fail(id, true);
+    probe.drain();
+
+    failAndRetry(id);
+
+    assertThat(ledger).hasSize(depth + 2).endsWith("ok", "a", "next");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void noMemberOfAChildWorkflowThatHasSucceededRunsAgain(int depth) {
+    TaskId<Object> id = hold(c -> c.apply("chain", nested(depth)), "a");
+
+    resume(id, "a");
+    assertHeld(id, "a");
 
     assertSucceeded(failAndRetry(id), "a");
+  }
+
+  @Test
+  void aChordThatRunsAgainGetsItsWholeTimeAgain() {
+    var members = Group.of(List.of(BOOK.with("ok"), BOOK.with("a")));
+    var chord = Chord.of(members, COUNT.with()).waitAtMost(Duration.ofMinutes(1));
+    TaskId<Object> id = hold(c -> c.apply("chord", Workflows.call(chord)), "a");
+
+    resume(id);
+
+    assertSucceeded(id, "a");
   }
 
   @Test
@@ -373,6 +408,12 @@ class ResumeChildrenTest extends UndoFixture {
       }
     }
     return errors;
+  }
+
+  private static TaskCall<Object> nested(int depth) {
+    return depth == 0
+        ? strict("a")
+        : Workflows.call(Chain.of(BOOK.with("ok")).thenOnly(nested(depth - 1)));
   }
 
   private static TaskCall<Object> strict(String entry) {

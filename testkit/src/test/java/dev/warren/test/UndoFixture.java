@@ -20,6 +20,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 abstract class UndoFixture {
   static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
   static final TaskRef<Object> BOOK = TaskRef.of("book", Object.class);
+  static final TaskRef<Object> COUNT = TaskRef.of("count", Object.class);
 
   final List<String> ledger = new CopyOnWriteArrayList<>();
   final AtomicInteger runs = new AtomicInteger();
@@ -39,6 +40,11 @@ abstract class UndoFixture {
     public void slow(TaskContext c) throws InterruptedException {
       c.step("charge", () -> {});
       Thread.sleep(30_000);
+    }
+
+    @Task("count")
+    public int count(List<Object> results) {
+      return results.size();
     }
 
     @Task("book")

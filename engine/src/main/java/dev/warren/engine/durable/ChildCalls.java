@@ -51,8 +51,17 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
         .keySet()
         .removeIf(
             name -> recorded.contains(name) || retries.previousTry(parent.id(), name) != null);
-    retries.linkToEarlier(parent, known);
+    // The search through the ancestors pays only if a failed task may have stopped a key.
+    boolean searchesAncestors =
+        parent.steps().parent() != null && children.stream().anyMatch(ChildCalls::isOrdered);
+    retries.linkToEarlier(
+        searchesAncestors ? retries.predecessor(parent) : parent.options().origin().retryOf(),
+        known);
     return refused;
+  }
+
+  private static boolean isOrdered(StepRecord call) {
+    return String.valueOf(call.value()).contains("\"inOrder\""); // a false match costs only time
   }
 
   /** Starts a child, unless a retry of the one that has failed in its place can stand for it. */

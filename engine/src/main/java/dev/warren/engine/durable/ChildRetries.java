@@ -99,8 +99,7 @@ record ChildRetries(StepTables tables, Instant now) {
    * Notes that new children of a retry repeat the failed ones of its earlier task. A later retry of
    * those then counts for these.
    */
-  void linkToEarlier(StoredTask parent, Map<String, StepRecord> started) {
-    UUID earlier = parent.options().origin().retryOf();
+  void linkToEarlier(@Nullable UUID earlier, Map<String, StepRecord> started) {
     for (StepRecord before :
         earlier == null ? List.<StepRecord>of() : tables.steps(earlier, started.keySet())) {
       UUID failed = before.error() == null ? null : before.child();
@@ -110,6 +109,30 @@ record ChildRetries(StepTables tables, Instant now) {
         tables.retried(last == null ? failed : last.id(), child);
       }
     }
+  }
+
+  /**
+   * Returns the task that this one repeats, also as a descendant of a retry or of a later try; null
+   * if there is none. Reads each ancestor.
+   */
+  @Nullable UUID predecessor(StoredTask task) {
+    UUID retryOf = task.options().origin().retryOf();
+    ParentStep place = task.steps().parent();
+    if (retryOf != null || place == null) {
+      return retryOf;
+    }
+    UUID previous = previousTry(place.task(), place.step());
+    StoredTask parent = previous == null ? tables.findOne(place.task()) : null;
+    UUID earlierParent = parent == null ? null : predecessor(parent);
+    if (earlierParent == null || isUndo(task)) {
+      return previous;
+    }
+    String name = ChildTry.of(place.step()).step();
+    return tables.outline(earlierParent).stream()
+        .filter(step -> step.child() != null && ChildTry.of(step.name()).step().equals(name))
+        .reduce((first, last) -> last)
+        .map(StepRecord::child)
+        .orElse(null);
   }
 
   private boolean isSameCall(UUID one, UUID other) {

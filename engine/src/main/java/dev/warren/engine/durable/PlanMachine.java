@@ -361,8 +361,9 @@ public final class PlanMachine {
       BitSet open = new BitSet();
       its.stream().filter(step -> step.endedAt() == null).forEach(step -> open.set(step.number()));
       if (!open.isEmpty()) {
-        Instant deadline =
-            stage.withinMillis == 0 ? null : its.get(0).startedAt().plusMillis(stage.withinMillis);
+        // The members that a retry has kept began earlier.
+        Instant began = Collections.max(its.stream().map(StepRecord::startedAt).toList());
+        Instant deadline = stage.withinMillis == 0 ? null : began.plusMillis(stage.withinMillis);
         if (deadline != null && !deadline.isAfter(now)) {
           return end(
               task,
@@ -411,8 +412,7 @@ public final class PlanMachine {
   private void start(
       StoredTask task, Stage stage, Supplier<String> before, Map<String, StepRecord> known) {
     if (stage.names.stream()
-        .allMatch(
-            name -> known.containsKey(name) && !hasFailedBeforeAHold(task, known.get(name)))) {
+        .allMatch(name -> known.containsKey(name) && !needsRestart(task, known.get(name)))) {
       return;
     }
     JsonNode first = stage.takes ? ExactJson.read(before.get()) : null;
@@ -435,7 +435,7 @@ public final class PlanMachine {
       StepRecord earlier = known.putIfAbsent(step.name(), step);
       if (earlier == null) {
         calls.add(step);
-      } else if (hasFailedBeforeAHold(task, earlier)) {
+      } else if (needsRestart(task, earlier)) {
         tables.remove(task.id(), step.name());
         known.put(step.name(), children.start(task, step, earlier.child()));
       }
@@ -445,11 +445,13 @@ public final class PlanMachine {
 
   /**
    * A resumed undo starts each failed call once more, under its name. Only the child's id is new.
+   * So does a retry with the failed workflows that it has inherited.
    */
-  private static boolean hasFailedBeforeAHold(StoredTask task, StepRecord step) {
-    return task.steps().durable().round() > 0
-        && step.error() != null
-        && !StepRecord.childId(task.scope(), step.name()).equals(step.child());
+  private static boolean needsRestart(StoredTask task, StepRecord step) {
+    return step.kind() == Kind.ATTEMPT
+        || (task.steps().durable().round() > 0
+            && step.error() != null
+            && !StepRecord.childId(task.scope(), step.name()).equals(step.child()));
   }
 
   private String result(StoredTask task, Stage stage) {

@@ -135,7 +135,8 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
   Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
     Set<String> children = childNames();
     Map<UUID, StepRecord> failed = new HashMap<>();
-    for (StepRecord step : hasDurableCode() ? outline : List.<StepRecord>of()) {
+    boolean canRestart = hasDurableCode() || PlanFormat.is(earlier.task());
+    for (StepRecord step : canRestart ? outline : List.<StepRecord>of()) {
       String next = ChildTry.of(step.name()).next().name();
       if (step.child() != null
           && step.error() != null

@@ -448,8 +448,22 @@ public final class StepEnds {
         failed.isEmpty() ? List.<StoredTask>of() : tables.find(failed.keySet())) {
       if (child.task().equals(PlanFormat.WORKFLOW)) {
         StepRecord step = Objects.requireNonNull(failed.get(child.id()));
-        tables.add(task, step.with(null));
-        tables.add(task, step.nextTry(step.number(), now));
+        if (PlanFormat.is(from.earlier().task())) { // a plan's next try keeps the name
+          tables.add(
+              task,
+              new StepRecord(
+                  step.name(),
+                  step.number(),
+                  Kind.ATTEMPT,
+                  null,
+                  step.error(),
+                  child.id(),
+                  now,
+                  now));
+        } else {
+          tables.add(task, step.with(null));
+          tables.add(task, step.nextTry(step.number(), now));
+        }
         names.add(step.name());
       }
     }
