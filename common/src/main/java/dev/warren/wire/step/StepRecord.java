@@ -101,10 +101,14 @@ public record StepRecord(
     return new StepRecord(name, number, kind, result, failure, child, startedAt, now);
   }
 
+  /** Returns the name under which the next try of this child is recorded. */
+  public String nextTryName() {
+    return ChildTry.of(name).next().name();
+  }
+
   /** Returns the place at which the next run starts this failed child again. */
   public StepRecord nextTry(int number, Instant now) {
-    return new StepRecord(
-        ChildTry.of(name).next().name(), number, Kind.ATTEMPT, null, error, null, now, now);
+    return new StepRecord(nextTryName(), number, Kind.ATTEMPT, null, error, null, now, now);
   }
 
   /** Returns this step with another value. */

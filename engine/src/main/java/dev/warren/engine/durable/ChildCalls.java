@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -36,27 +35,29 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
     tables
         .steps(parent.id(), children.stream().map(StepRecord::name).toList())
         .forEach(step -> known.put(step.name(), step));
-    Set<String> recorded = Set.copyOf(known.keySet());
+    Map<String, StepRecord> firstTries = new HashMap<>();
     List<StepRecord> refused = new ArrayList<>();
     ChildRetries retries = new ChildRetries(tables, now);
     for (StepRecord call : children) {
-      StepRecord step =
-          known.computeIfAbsent(
-              call.name(), name -> start(parent, call, retries.previousTry(parent.id(), name)));
+      StepRecord step = known.get(call.name());
+      if (step == null) {
+        UUID previous = retries.previousTry(parent.id(), call.name());
+        step = start(parent, call, previous);
+        known.put(call.name(), step);
+        if (previous == null) {
+          firstTries.put(call.name(), step);
+        }
+      }
       if (step.error() != null && step.child() == null) {
         refused.add(step);
       }
     }
-    known
-        .keySet()
-        .removeIf(
-            name -> recorded.contains(name) || retries.previousTry(parent.id(), name) != null);
     // The search through the ancestors pays only if a failed task may have stopped a key.
     boolean searchesAncestors =
         parent.steps().parent() != null && children.stream().anyMatch(ChildCalls::isOrdered);
     retries.linkToEarlier(
         searchesAncestors ? retries.predecessor(parent) : parent.options().origin().retryOf(),
-        known);
+        firstTries);
     return refused;
   }
 

@@ -122,10 +122,13 @@ record ChildRetries(StepTables tables, Instant now) {
       return retryOf;
     }
     UUID previous = previousTry(place.task(), place.step());
-    StoredTask parent = previous == null ? tables.findOne(place.task()) : null;
-    UUID earlierParent = parent == null ? null : predecessor(parent);
-    if (earlierParent == null || isUndo(task)) {
+    if (previous != null || isUndo(task)) {
       return previous;
+    }
+    StoredTask parent = tables.findOne(place.task());
+    UUID earlierParent = parent == null ? null : predecessor(parent);
+    if (earlierParent == null) {
+      return null;
     }
     String name = ChildTry.of(place.step()).step();
     return tables.outline(earlierParent).stream()

@@ -2,7 +2,6 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.codec.ShortText;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
@@ -118,7 +117,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
           step.error() != null
               && !isFinal(step)
               && !adopted.contains(step.name())
-              && !children.contains(ChildTry.of(step.name()).next().name());
+              && !children.contains(step.nextTryName());
       if (step.kind() != Kind.CHILD) {
         adjacent = 0;
       } else if (needsTry && ++adjacent > 2) {
@@ -133,11 +132,13 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
 
   /** Returns the last tries of the failed children that can have another, by their ids. */
   Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
+    if (!hasDurableCode() && !PlanFormat.is(earlier.task())) {
+      return Map.of();
+    }
     Set<String> children = childNames();
     Map<UUID, StepRecord> failed = new HashMap<>();
-    boolean canRestart = hasDurableCode() || PlanFormat.is(earlier.task());
-    for (StepRecord step : canRestart ? outline : List.<StepRecord>of()) {
-      String next = ChildTry.of(step.name()).next().name();
+    for (StepRecord step : outline) {
+      String next = step.nextTryName();
       if (step.child() != null
           && step.error() != null
           && step.number() < before

@@ -1095,7 +1095,7 @@ final class StepJournal {
         again.put(failure.step.name(), attempt(failure.step, 0));
       } else if (rules.isStrict()
           && note == EndNote.HELD
-          && !again.containsKey(ChildTry.of(failure.step.name()).next().name())) {
+          && !again.containsKey(failure.step.nextTryName())) {
         failedBeside(failure.step).forEach(child -> again.put(child.name(), child));
       }
     }
@@ -1153,7 +1153,7 @@ final class StepJournal {
                 step.error() != null
                     && !step.error().type().equals(StepRecord.TOO_LARGE)
                     && !rules.isFinal(step))
-        .filter(step -> StepRecord.isName(ChildTry.of(step.name()).next().name()))
+        .filter(step -> StepRecord.isName(step.nextTryName()))
         .map(step -> step.nextTry(history.nextNumber(), line.wire().clock().now()))
         .toList();
   }
