@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -257,6 +259,42 @@ class ResumeChildrenTest extends UndoFixture {
     resume(id);
 
     assertSucceeded(id, "a", "b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+  void aroundAJoinOfChildrenOnlyAFinallyBlockHoldsTheTask(boolean hasFinally, boolean isRetry) {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              try {
+                for (Subtask<Object> child : startAll(c, "ok", "a", "b")) {
+                  CompletableFuture.supplyAsync(child::get).join();
+                }
+              } catch (CompletionException e) {
+                c.step("alert", () -> ledger.add("alert"));
+                throw e;
+              } finally {
+                if (hasFinally) {
+                  c.step("unlock", () -> {});
+                }
+              }
+            },
+            "a",
+            "b");
+
+    if (isRetry) {
+      id = failAndRetry(id);
+    } else {
+      resume(id);
+    }
+
+    if (hasFinally) {
+      assertHeld(id);
+      assertThat(stored(id).error().message()).contains("after its clean-up 'unlock'");
+    } else {
+      assertSucceeded(id, "a", "b");
+    }
   }
 
   @Test

@@ -57,7 +57,9 @@ import org.slf4j.LoggerFactory;
  *       an error tells that block from a catch block, so a run first unwinds at that step. It holds
  *       the task if the code then asks for a recorded step. Otherwise the next run begins the step.
  *       A child's try block may begin after its start. So that run starts no child, and unwinds
- *       only where it awaits one of them, or cannot replay any further.
+ *       only where it awaits one of them, or cannot replay any further. A future wraps the error,
+ *       so it would reach a catch block too: if a parallel job gets there first, the next run
+ *       unwinds at the child's start instead.
  *   <li>J6: a run whose task was cancelled before its claim passes the recorded steps, and records
  *       the undo calls behind them. It runs the code of no step. Each thread goes on until its own
  *       first new step, or a wait that was not over before the cancel. An undo call ahead of a
@@ -78,6 +80,9 @@ final class StepJournal {
 
   /** Earlier releases had no bound on the results of children. */
   private static final long MOST_LOADED_BYTES = 4L * StepRecord.MOST_BYTES_IN_ALL;
+
+  /** The error type of a child's failed try whose probe must not be deferred (J5). */
+  private static final String PROBE_AT_START = "Restarting";
 
   private static final int BYTES_AT_ONCE = 128 * 1024;
   private static final long BYTES_AROUND_A_STEP = 400;
@@ -171,7 +176,7 @@ final class StepJournal {
   private @Nullable Progress sentProgress;
   private @Nullable StepRecord probed; // the failed try at which this run unwinds; see J5
   private @Nullable StepRecord deferredProbe; // the failed try at which it is about to unwind
-  private boolean unwindsOwnThread; // whether the probe has begun outside parallel jobs
+  private @Nullable StepRecord abandonedProbe; // that try, if a parallel job has unwound first
 
   // How the run ends, if the task's own rules for retries do not say that.
   private @Nullable Throwable cause;
@@ -367,9 +372,10 @@ final class StepJournal {
 
   /** Unwinds the run to see whether a finally block follows a failed try (J5). */
   private Unwinding probe(StepRecord attempt) {
-    if (!isUnwinding) {
+    if (!isUnwinding && CallSite.here(own).isLoose()) {
+      abandonedProbe = attempt;
+    } else if (!isUnwinding) {
       probed = attempt;
-      unwindsOwnThread = !CallSite.here(own).isLoose();
     }
     return unwind();
   }
@@ -493,7 +499,10 @@ final class StepJournal {
           "step '%s' would run after its clean-up '%s', which a finally block has run; fail the task and retry it from the earlier step that the clean-up has reversed, which repeats all later steps, or declare the clean-up as dropped"
               .formatted(probed.name(), given));
     }
-    if (deferredProbe != null && kind != Kind.CHILD && asksForCleanUp(given, kind, deferredProbe)) {
+    if (deferredProbe != null
+        && kind != Kind.CHILD
+        && asksForCleanUp(given, kind, deferredProbe)
+        && !CallSite.here(own).isLoose()) {
       throw probe(deferredProbe);
     }
     if (kind == Kind.UNDO) {
@@ -551,7 +560,9 @@ final class StepJournal {
         && history.mayHaveCleanUp(step)) {
       deferredProbe = step;
     }
-    if (deferredProbe != null && kind == Kind.CHILD) {
+    if (deferredProbe != null
+        && kind == Kind.CHILD
+        && !Objects.requireNonNull(deferredProbe.error()).type().equals(PROBE_AT_START)) {
       return new Begun(name, next(name, kind, null, line.wire().clock().now())); // never recorded
     }
     requireNoDeferredProbe();
@@ -569,8 +580,7 @@ final class StepJournal {
 
   private boolean asksForCleanUp(String name, Kind kind, StepRecord attempt) {
     return own.equals(Thread.currentThread())
-        && history.isCleanUp(history.recordedAs(name, kind), attempt)
-        && (unwindsOwnThread || !CallSite.here(own).isLoose());
+        && history.isCleanUp(history.recordedAs(name, kind), attempt);
   }
 
   /** Asks for the step that records which child has ended first. It runs no code. */
@@ -998,6 +1008,13 @@ final class StepJournal {
               Snooze.of(Duration.ZERO),
               Duration.ZERO);
     }
+    if (abandonedProbe != null && note == null && !isReleased) {
+      String message = Objects.requireNonNull(abandonedProbe.error()).message();
+      TaskError mark = new TaskError(PROBE_AT_START, message, null);
+      record(
+          List.of(abandonedProbe.ended(abandonedProbe.value(), mark, line.wire().clock().now())));
+      requestNextRun();
+    }
     if (waitedAt != null
         && (thrown == null || Causes.of(thrown).stream().noneMatch(Unwinding.class::isInstance))) {
       swallowed();
@@ -1113,6 +1130,13 @@ final class StepJournal {
             .allMatch(
                 name -> isCoveredByResume(history.get(ChildTry.of(name).previous().name())))) {
       note = null;
+      requestNextRun();
+    }
+  }
+
+  /** Lets another run follow at once, unless a step backs off. */
+  private void requestNextRun() {
+    if (backOff == null) {
       backOff = Duration.ZERO;
       cause = Snooze.of(Duration.ZERO);
     }
