@@ -107,11 +107,14 @@ class MetricsTest {
                     .formatted(Collections.nCopies(100, 1))));
     ofWorker =
         Deadline.awaitValue(
-            "the task of the lost worker has run again",
+            "the task of the lost worker has run again, and the slots are free",
             Deadline.HEALED,
             () -> {
               String text = management.get("/metrics").body();
-              return text.contains("warren_tasks_redelivered_total") ? text : null;
+              return text.contains("warren_tasks_redelivered_total")
+                      && text.contains("state=\"idle\"} 2.0")
+                  ? text
+                  : null;
             });
   }
 
