@@ -219,6 +219,8 @@ class ResumeChildrenTest extends UndoFixture {
             "a",
             "b");
 
+    assertThat(probe.rehearse().findings()).isEmpty();
+
     resume(id, "b");
     assertThat(ledger).containsExactlyInAnyOrder("a", "b");
 
@@ -295,6 +297,40 @@ class ResumeChildrenTest extends UndoFixture {
     } else {
       assertSucceeded(id, "a", "b");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aHoldWarnsOfAStepThatHasRunAfterTheFailureOfAnotherThread(boolean isChild) {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              Runnable job =
+                  isChild
+                      ? c.start("a", BOOK.with("a"))::get
+                      : () -> c.step("a", () -> new Orders().book("a"));
+              try {
+                CompletableFuture.runAsync(job).join();
+              } finally {
+                c.step("unlock", () -> {});
+              }
+            },
+            "a");
+
+    assertThat(warnings(id))
+        .singleElement()
+        .asString()
+        .startsWith("step 'unlock' has run after the failure of 'a'");
+  }
+
+  @Test
+  void theNextTryOfAChildIsListedAsWaitingWithoutAWarning() {
+    TaskId<Object> id = hold(c -> getAll(c, "a"), "a");
+
+    assertThat(tasks.steps(id))
+        .map(step -> step.name() + " " + step.kind() + " " + step.state())
+        .containsExactly("a child FAILED", "a (try 2) child WAITING");
+    assertThat(warnings(id)).isEmpty();
   }
 
   @Test
@@ -406,6 +442,22 @@ class ResumeChildrenTest extends UndoFixture {
     assertSucceeded(failAndRetry(id), "a");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aRetryWithoutTheAnnotationKeepsTheMembersOfAChildWorkflowToo(int depth) {
+    broken = List.of("a");
+    TaskId<Object> id = start(LENIENT, c -> c.apply("chain", nested(depth)));
+    ledger.clear();
+    id = tasks.retry(id);
+    probe.drain();
+
+    broken = List.of();
+    id = tasks.retry(id);
+    probe.drain();
+
+    assertSucceeded(id, "a", "a");
+  }
+
   @Test
   void aChordThatRunsAgainGetsItsWholeTimeAgain() {
     var members = Group.of(List.of(BOOK.with("ok"), BOOK.with("a")));
@@ -452,10 +504,6 @@ class ResumeChildrenTest extends UndoFixture {
     return depth == 0
         ? strict("a")
         : Workflows.call(Chain.of(BOOK.with("ok")).thenOnly(nested(depth - 1)));
-  }
-
-  private static TaskCall<Object> strict(String entry) {
-    return BOOK.with(entry).key("account").strictlyInOrder();
   }
 
   private static TaskCall<Object> late(String entry) {

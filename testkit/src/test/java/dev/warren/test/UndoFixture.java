@@ -1,6 +1,7 @@
 package dev.warren.test;
 
 import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.engine.api.QueriesApi;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 /** A durable task whose code a test supplies, and a ledger of its effects. */
 abstract class UndoFixture {
   static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
+  static final TaskRef<Object> LENIENT = TaskRef.of("lenient", Object.class);
   static final TaskRef<Object> BOOK = TaskRef.of("book", Object.class);
   static final TaskRef<Object> COUNT = TaskRef.of("count", Object.class);
 
@@ -33,6 +35,11 @@ abstract class UndoFixture {
     @Durable("order")
     public void order(TaskContext c) throws Throwable {
       runs.incrementAndGet();
+      code.accept(c);
+    }
+
+    @Task(value = "lenient", durable = true)
+    public void lenient(TaskContext c) throws Throwable {
       code.accept(c);
     }
 
@@ -57,10 +64,18 @@ abstract class UndoFixture {
   }
 
   TaskId<Object> start(ThrowingConsumer<TaskContext> order) {
+    return start(ORDER, order);
+  }
+
+  TaskId<Object> start(TaskRef<Object> task, ThrowingConsumer<TaskContext> order) {
     code = order;
-    TaskId<Object> id = tasks.enqueue(ORDER.with());
+    TaskId<Object> id = tasks.enqueue(task.with());
     probe.drain();
     return id;
+  }
+
+  static TaskCall<Object> strict(String entry) {
+    return BOOK.with(entry).key("account").strictlyInOrder();
   }
 
   StoredTask stored(TaskId<?> id) {

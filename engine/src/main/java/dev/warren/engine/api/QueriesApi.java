@@ -200,7 +200,7 @@ public record QueriesApi(
 
   /** Returns all steps of a task as they are recorded, without their values. */
   public List<StepRecord> stepRecords(StoredTask task) {
-    return stepStore.timeline(task.id(), 0, Integer.MAX_VALUE, false).steps();
+    return stepStore.outline(task.id());
   }
 
   /** Tasks that belong to a task. {@link Related} and {@link Workflow} describe the members. */

@@ -2,11 +2,11 @@ package dev.warren.engine.bulk;
 
 import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.durable.Ancestors;
 import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.search.TaskWalk;
+import dev.warren.engine.task.Ancestors;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.StoredTask;

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Starts the children of a task, with what they inherit. Within one transaction; not thread-safe.
  */
 record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
-  /** Starts the children that have no step yet, and returns the steps of those that are refused. */
+  /** Starts the children that have not begun, and returns the steps of those that are refused. */
   List<StepRecord> start(StoredTask parent, List<StepRecord> children) {
     Map<String, StepRecord> known = new HashMap<>();
     tables
@@ -40,8 +40,14 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
     ChildRetries retries = new ChildRetries(tables, now);
     for (StepRecord call : children) {
       StepRecord step = known.get(call.name());
-      if (step == null) {
-        UUID previous = retries.previousTry(parent.id(), call.name());
+      if (step == null || step.kind() == Kind.ATTEMPT) {
+        UUID previous =
+            step != null && step.child() != null
+                ? step.child() // the failed workflow that a retry has inherited
+                : retries.previousTry(parent.id(), call.name());
+        if (step != null) {
+          tables.remove(parent.id(), call.name());
+        }
         step = start(parent, call, previous);
         known.put(call.name(), step);
         if (previous == null) {
@@ -52,17 +58,8 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
         refused.add(step);
       }
     }
-    // The search through the ancestors pays only if a failed task may have stopped a key.
-    boolean searchesAncestors =
-        parent.steps().parent() != null && children.stream().anyMatch(ChildCalls::isOrdered);
-    retries.linkToEarlier(
-        searchesAncestors ? retries.predecessor(parent) : parent.options().origin().retryOf(),
-        firstTries);
+    retries.linkToEarlier(parent.options().origin().retryOf(), firstTries);
     return refused;
-  }
-
-  private static boolean isOrdered(StepRecord call) {
-    return String.valueOf(call.value()).contains("\"inOrder\""); // a false match costs only time
   }
 
   /** Starts a child, unless a retry of the one that has failed in its place can stand for it. */

@@ -111,33 +111,6 @@ record ChildRetries(StepTables tables, Instant now) {
     }
   }
 
-  /**
-   * Returns the task that this one repeats, also as a descendant of a retry or of a later try; null
-   * if there is none. Reads each ancestor.
-   */
-  @Nullable UUID predecessor(StoredTask task) {
-    UUID retryOf = task.options().origin().retryOf();
-    ParentStep place = task.steps().parent();
-    if (retryOf != null || place == null) {
-      return retryOf;
-    }
-    UUID previous = previousTry(place.task(), place.step());
-    if (previous != null || isUndo(task)) {
-      return previous;
-    }
-    StoredTask parent = tables.findOne(place.task());
-    UUID earlierParent = parent == null ? null : predecessor(parent);
-    if (earlierParent == null) {
-      return null;
-    }
-    String name = ChildTry.of(place.step()).step();
-    return tables.outline(earlierParent).stream()
-        .filter(step -> step.child() != null && ChildTry.of(step.name()).step().equals(name))
-        .reduce((first, last) -> last)
-        .map(StepRecord::child)
-        .orElse(null);
-  }
-
   private boolean isSameCall(UUID one, UUID other) {
     List<StoredTask> both = tables.find(List.of(one, other));
     return both.size() == 2

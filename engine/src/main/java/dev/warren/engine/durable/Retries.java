@@ -9,6 +9,7 @@ import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.Ancestors;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.Identity;
@@ -150,25 +151,15 @@ public record Retries(
     return first;
   }
 
-  /** Whoever reads that a retry has failed must not miss a later one that has succeeded. */
-  private UUID latestRetry(UUID retry) {
-    UUID latest = retry;
-    for (UUID next = retry;
-        next != null;
-        next = new Identity(database).retries(List.of(latest)).get(latest)) {
-      latest = next;
-    }
-    return latest;
-  }
-
   private void requireNotRetried(StoredTask earlier) {
     Ancestors ancestors = new Ancestors(database);
     for (StoredTask task = earlier;
         task != null;
         task = task.state() == TaskState.SUCCEEDED ? null : ancestors.above(task)) {
-      UUID retry = new Identity(database).retries(List.of(task.id())).get(task.id());
-      if (retry != null) {
-        UUID latest = latestRetry(retry);
+      List<UUID> retries = new Identity(database).successors(task.id());
+      if (!retries.isEmpty()) {
+        // Whoever reads that a retry has failed must not miss a later one that has succeeded.
+        UUID latest = retries.get(retries.size() - 1);
         Optional<StoredTask> next = store.find(latest);
         boolean isAlone =
             task.id().equals(earlier.id()) && next.map(one -> one.steps().parent()).isEmpty();
@@ -179,7 +170,7 @@ public record Retries(
                         isAlone ? "" : "with its parent, ",
                         latest,
                         next.map(one -> one.state().name()).orElse("deleted")))
-            .with("retriedAs", retry);
+            .with("retriedAs", retries.get(0));
       }
     }
   }

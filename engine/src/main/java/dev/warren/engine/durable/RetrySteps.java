@@ -132,9 +132,6 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
 
   /** Returns the last tries of the failed children that can have another, by their ids. */
   Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
-    if (!hasDurableCode() && !PlanFormat.is(earlier.task())) {
-      return Map.of();
-    }
     Set<String> children = childNames();
     Map<UUID, StepRecord> failed = new HashMap<>();
     for (StepRecord step : outline) {
@@ -151,7 +148,8 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
     return failed;
   }
 
-  private boolean hasDurableCode() {
+  /** Returns whether the task has {@code @Durable}, so that its workers know later tries. */
+  boolean hasDurableCode() {
     return earlier.steps().durable().holdsFailures() && !PlanFormat.is(earlier.task());
   }
 

@@ -448,7 +448,7 @@ public final class StepEnds {
         failed.isEmpty() ? List.<StoredTask>of() : tables.find(failed.keySet())) {
       if (child.task().equals(PlanFormat.WORKFLOW)) {
         StepRecord step = Objects.requireNonNull(failed.get(child.id()));
-        if (PlanFormat.is(from.earlier().task())) { // a plan's next try keeps the name
+        if (!from.hasDurableCode()) { // the next try keeps the name
           tables.add(
               task,
               new StepRecord(

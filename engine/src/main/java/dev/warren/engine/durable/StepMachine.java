@@ -191,7 +191,9 @@ public final class StepMachine {
     if (wrongUndo != null && task.steps().durable().holdsFailures()) {
       return StepAnswer.of(verdict, wrongUndo);
     }
-    request.names().forEach(name -> tables.removeFailed(task.id(), name));
+    request.names().stream()
+        .filter(name -> children.stream().noneMatch(child -> child.name().equals(name)))
+        .forEach(name -> tables.removeFailed(task.id(), name));
     request.steps().stream()
         .filter(step -> step.kind() != Kind.CHILD)
         .forEach(step -> tables.add(task.id(), stamped(step)));

@@ -15,6 +15,7 @@ import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
@@ -220,8 +221,28 @@ public final class StepStore implements Relatives {
           if (undo != null && undo.child() != null) {
             rows.outline(undo.child()).forEach(step -> undone.put(step.name(), step));
           }
-          return new Timeline(steps, children, undone, undo, steps.size() < all.size());
+          return new Timeline(
+              steps.stream().map(StepStore::displayed).toList(),
+              children,
+              undone,
+              undo,
+              steps.size() < all.size());
         });
+  }
+
+  /** The next try of a child is stored as a failed attempt, although it has not begun. */
+  private static StepRecord displayed(StepRecord step) {
+    return step.kind() == StepRecord.Kind.ATTEMPT && ChildTry.of(step.name()).number() > 1
+        ? new StepRecord(
+            step.name(),
+            step.number(),
+            StepRecord.Kind.CHILD,
+            null,
+            null,
+            null,
+            step.startedAt(),
+            null)
+        : step;
   }
 
   /** All steps of a task by their numbers, without values. */

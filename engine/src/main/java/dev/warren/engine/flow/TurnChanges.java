@@ -2,6 +2,7 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.flow.KeyTakeovers.Takeover;
 import dev.warren.engine.flow.TurnRequests.Kind;
 import dev.warren.engine.flow.TurnRequests.Request;
 import dev.warren.engine.flow.TurnRows.Place;
@@ -10,6 +11,7 @@ import dev.warren.engine.flow.TurnRows.TurnOf;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.IntakeFormat;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  *       counts permits, so none can leak or be freed twice, and none has a timer.
  *   <li><b>I2</b> An ordered lane has at most one turn that does not wait: its holder.
  *   <li><b>I3</b> A task keeps its ordered key until its undo has ended.
+ *   <li><b>I4</b> A failed child yields its key to the retry and the undo of its ancestors, and to
+ *       no other task. Their calls wait directly ahead of it, until one of them replaces it.
  * </ol>
  */
 final class TurnChanges {
@@ -52,6 +57,9 @@ final class TurnChanges {
 
   private static final int RETURNING = -1;
 
+  /** Above the number of any request. So many places are free ahead of a task that yields. */
+  private static final long SEQ_RANGE = 1L << 48;
+
   /** The end of an undo asks for a review, unless an engine of an earlier release records it. */
   private static final Duration LOOK_AT_UNDO = Duration.ofMinutes(1);
 
@@ -62,6 +70,8 @@ final class TurnChanges {
   private final LaneRows lanes;
   private final Gates gates;
   private final Instant now;
+  private final KeyTakeovers takeovers;
+  private final Map<UUID, List<StoredTask>> failuresByLane = new HashMap<>();
   private final Map<UUID, List<UUID>> predecessors = new HashMap<>(); // of retries
   private final Map<UUID, TurnOf> stored = new HashMap<>();
   private final Map<UUID, TurnOf> turns = new HashMap<>();
@@ -86,6 +96,7 @@ final class TurnChanges {
     this.lanes = lanes;
     this.gates = gates;
     this.now = now;
+    this.takeovers = new KeyTakeovers(database);
   }
 
   /** Counts the permits in the gates, and frees the others. */
@@ -157,8 +168,10 @@ final class TurnChanges {
         }
         turns.put(turn.task(), turn.at(Stage.HOLDING));
         later.add(Request.of(turn.task(), Kind.REVIEW, now.plus(LOOK_AT_UNDO)));
-      } else if (!waits && task.state == TaskState.FAILED && turn.order() == Flow.Order.STRICT) {
-        turns.put(turn.task(), turn.at(Stage.HOLDING));
+      } else if ((!waits || turn.place().seq() < 0) // I4
+          && task.state == TaskState.FAILED
+          && turn.order() == Flow.Order.STRICT) {
+        turns.put(turn.task(), waits ? turn : turn.at(Stage.HOLDING));
       } else {
         remove(turn);
       }
@@ -178,8 +191,8 @@ final class TurnChanges {
 
   /** A retry takes the place of its task, but not while that is undone. */
   private boolean followsAnUndo(StoredTask task) {
-    TurnOf earlier = turnOfPredecessor(task);
-    return earlier != null && isBeingUndone(earlier.task());
+    return Stream.of(turnOfPredecessor(task), firstFailure(task, Takeover.PASSES))
+        .anyMatch(earlier -> earlier != null && isBeingUndone(earlier.task()));
   }
 
   private @Nullable TurnOf turnOfPredecessor(StoredTask retry) {
@@ -187,7 +200,7 @@ final class TurnChanges {
         .map(turns::get)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElse(null);
+        .orElse(firstFailure(retry, Takeover.REPLACES));
   }
 
   private void remove(TurnOf turn) {
@@ -244,7 +257,6 @@ final class TurnChanges {
   }
 
   private void load(Set<UUID> ids, Collection<StoredTask> tasks) {
-    findRestartedChildren(tasks);
     for (StoredTask task : tasks) {
       UUID retryOf = task.options().origin().retryOf();
       if (retryOf != null) {
@@ -255,10 +267,10 @@ final class TurnChanges {
                 : new Identity(database).predecessors(task.id(), retryOf));
       }
     }
-    for (TurnOf turn :
-        rows.of(
-            Stream.concat(ids.stream(), predecessors.values().stream().flatMap(List::stream))
-                .toList())) {
+    List<UUID> needed = new ArrayList<>(ids);
+    needed.addAll(findFailures(tasks));
+    predecessors.values().forEach(needed::addAll);
+    for (TurnOf turn : rows.of(needed)) {
       if (stored.putIfAbsent(turn.task(), turn) == null) {
         turns.put(turn.task(), turn);
       }
@@ -272,35 +284,66 @@ final class TurnChanges {
             .toList());
   }
 
-  /**
-   * Finds the children that repeat the task which has stopped their key. A child that its parent
-   * starts again has no retryOf, so the search begins at the holder of the key.
-   */
-  private void findRestartedChildren(Collection<StoredTask> tasks) {
-    Map<UUID, UUID> laneByChild = new HashMap<>();
-    for (StoredTask task : tasks) {
-      Flow flow = task.options().flow();
-      if (task.steps().parent() != null && flow.order() != Flow.Order.NONE) {
-        laneByChild.put(task.id(), Lane.id(task.queue(), flow));
+  /** Finds the failed tasks at the ordered keys of children, and returns the turns to load (I4). */
+  private List<UUID> findFailures(Collection<StoredTask> tasks) {
+    List<UUID> ordered =
+        tasks.stream()
+            .filter(task -> task.steps().parent() != null)
+            .filter(task -> task.options().flow().order() != Flow.Order.NONE)
+            .map(task -> Lane.id(task.queue(), task.options().flow()))
+            .toList();
+    List<UUID> first = new ArrayList<>(lanes.holders(ordered));
+    first.addAll(rows.movedAhead(ordered));
+    for (StoredTask task : new TaskReads(database).findBrief(first)) {
+      if (task.state().isFinished() && task.state() != TaskState.SUCCEEDED) {
+        failuresByLane
+            .computeIfAbsent(
+                Lane.id(task.queue(), task.options().flow()), lane -> new ArrayList<>())
+            .add(task);
       }
     }
-    List<UUID> holders = lanes.holders(laneByChild.values());
-    if (holders.isEmpty()) {
-      return;
+    return failuresByLane.isEmpty() ? List.of() : first;
+  }
+
+  /** Returns the turn of the first failed task that a new child passes or replaces (I4). */
+  private @Nullable TurnOf firstFailure(StoredTask child, Takeover... ways) {
+    if (failuresByLane.isEmpty() || turns.containsKey(child.id())) {
+      return null;
     }
-    Identity identity = new Identity(database);
-    identity
-        .retries(holders)
-        .forEach(
-            (holder, retry) -> {
-              for (UUID next = retry;
-                  next != null;
-                  next = identity.retries(List.of(next)).get(next)) {
-                if (laneByChild.containsKey(next)) {
-                  predecessors.put(next, List.of(holder));
-                }
-              }
-            });
+    return failuresByLane
+        .getOrDefault(Lane.id(child.queue(), child.options().flow()), List.of())
+        .stream()
+        .filter(failed -> List.of(ways).contains(takeovers.decide(child, failed)))
+        .map(failed -> turns.get(failed.id()))
+        .filter(Objects::nonNull)
+        .min(
+            Comparator.comparingLong(
+                turn -> turn.stage() == Stage.WAITING ? turn.place().seq() : Long.MIN_VALUE))
+        .orElse(null);
+  }
+
+  /**
+   * Lets a failed holder wait at the head of its lane, and returns its number there. It stops the
+   * key again when its turn comes.
+   */
+  private long yieldKey(TurnOf failed) {
+    if (failed.stage() == Stage.WAITING) {
+      return failed.place().seq();
+    }
+    UUID lane = failed.place().lane();
+    remove(failed);
+    long lowest =
+        turns.values().stream()
+            .filter(turn -> turn.place().lane().equals(lane))
+            .mapToLong(turn -> turn.place().seq())
+            .reduce(0, Math::min);
+    Place place = new Place(lane, 0, (Math.floorDiv(lowest, SEQ_RANGE) - 1) * SEQ_RANGE);
+    turns.put(
+        failed.task(),
+        new TurnOf(
+            failed.task(), failed.queue(), failed.turn(), failed.order(), place, Stage.WAITING));
+    lanes.of(failed).waiting++;
+    return place.seq();
   }
 
   private void takeParked(Request request, StoredTask task) {
@@ -330,7 +373,12 @@ final class TurnChanges {
     Flow flow = task.options().flow();
     TurnOf holder = turns.getOrDefault(task.id(), turnOfPredecessor(task));
     boolean returns = holder != null && holder.stage() == Stage.HOLDING;
-    boolean replaces = holder != null && holder.stage() == Stage.WAITING; // a refused call
+    boolean replaces = holder != null && holder.stage() == Stage.WAITING; // refused, or yielding
+    long position = holder != null && replaces ? holder.place().seq() : seq;
+    TurnOf failed = firstFailure(task, Takeover.PASSES, Takeover.REPLACES);
+    if (failed != null && !returns && !failed.equals(holder)) {
+      position = yieldKey(failed) - SEQ_RANGE + seq;
+    }
     if (holder != null && (returns || replaces)) {
       remove(holder);
     }
@@ -342,10 +390,7 @@ final class TurnChanges {
             task.queue(),
             flow.turn(),
             flow.order(),
-            new Place(
-                Lane.id(task.queue(), flow),
-                rank,
-                holder != null && replaces ? holder.place().seq() : seq),
+            new Place(Lane.id(task.queue(), flow), rank, position),
             Stage.WAITING);
     turns.put(task.id(), turn);
     Lane lane = lanes.of(turn);

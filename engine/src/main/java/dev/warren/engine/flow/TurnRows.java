@@ -110,6 +110,32 @@ public final class TurnRows {
     return heads;
   }
 
+  /** Returns the waiting tasks of ordered lanes whose numbers put them ahead of any request. */
+  List<UUID> movedAhead(List<UUID> lanes) {
+    if (lanes.isEmpty()) {
+      return List.of();
+    }
+    String ahead =
+        "select task_id from turn where waits_in = %s and turn_rank = 0 and seq < 0 order by waits_in, turn_rank, seq";
+    return database
+        .sql(
+            "select id from lane where id = any(:ids) and (%s limit 1) is not null"
+                .formatted(ahead.formatted("lane.id")))
+        .param("ids", SqlValues.ids(lanes))
+        .query(UUID.class)
+        .list()
+        .stream()
+        .flatMap(
+            lane ->
+                database
+                    .sql(ahead.formatted("?"))
+                    .param(lane)
+                    .query((row, index) -> TaskRows.uuid(row, "task_id"))
+                    .list()
+                    .stream())
+        .toList();
+  }
+
   void insert(Collection<TurnOf> turns) {
     database.batch(
         "insert into turn (task_id, lane_id, queue, lane_key, limits, ordering, turn_rank, seq, waits_in, admitted) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",

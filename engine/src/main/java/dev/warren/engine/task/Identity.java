@@ -67,14 +67,18 @@ public record Identity(Database database) {
 
   /** Returns a retried task, and its retries that had failed before this one was added. */
   public List<UUID> predecessors(UUID retry, UUID retryOf) {
-    List<UUID> earlier = new ArrayList<>();
-    for (UUID task = retryOf; task != null; task = retries(List.of(task)).get(task)) {
-      if (task.equals(retry)) {
-        return earlier;
-      }
-      earlier.add(task);
+    List<UUID> all = new ArrayList<>(List.of(retryOf));
+    all.addAll(successors(retryOf));
+    return all.subList(0, Math.max(1, all.indexOf(retry)));
+  }
+
+  /** Returns the retry of a task, the retry of that, and so on. One statement for each. */
+  public List<UUID> successors(UUID id) {
+    List<UUID> all = new ArrayList<>();
+    for (UUID task = id; task != null; task = retries(List.of(task)).get(task)) {
+      all.add(task);
     }
-    return List.of(retryOf);
+    return all.subList(1, all.size());
   }
 
   /** Lets the ids of duplicates lead to their tasks. */

@@ -5,6 +5,7 @@ import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.Unfinished;
 import dev.warren.worker.Rehearsal;
 import java.util.List;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RehearsalLine implements StepLine {
   private final UUID task;
+  private final boolean isFailing;
   private final String build;
   private final WireFormat wire;
   private final Function<StepRequest, StepAnswer> store;
@@ -27,8 +29,13 @@ final class RehearsalLine implements StepLine {
   private volatile boolean hasStalled;
   private volatile Rehearser.@Nullable Verdict verdict;
 
-  RehearsalLine(UUID task, String build, WireFormat wire, Function<StepRequest, StepAnswer> store) {
-    this.task = task;
+  RehearsalLine(
+      Unfinished.Call call,
+      String build,
+      WireFormat wire,
+      Function<StepRequest, StepAnswer> store) {
+    this.task = call.id();
+    this.isFailing = call.isFailing();
     this.build = build;
     this.wire = wire;
     this.store = store;
@@ -58,6 +65,11 @@ final class RehearsalLine implements StepLine {
     }
     answer.steps().stream().filter(step -> step.kind() == StepRecord.Kind.UNDO).forEach(undos::add);
     return answer;
+  }
+
+  /** Returns whether the task is held, or waits for a retry. */
+  boolean isFailing() {
+    return isFailing;
   }
 
   /** The undo calls that the task has recorded. A large one has an empty value. */

@@ -155,7 +155,7 @@ public final class Rehearser {
   }
 
   private @Nullable Verdict tried(Unfinished.Call call) {
-    RehearsalLine line = new RehearsalLine(call.id(), registry.build().id(), wire, engine::read);
+    RehearsalLine line = new RehearsalLine(call, registry.build().id(), wire, engine::read);
     String text =
         !call.arguments().isEmpty()
             ? call.arguments()

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +160,15 @@ final class StepHistory {
     return askedSince(place).stream()
         .filter(name -> !loose.contains(name))
         .anyMatch(name -> !known.containsKey(name) || known.get(name).number() > number);
+  }
+
+  /** Returns the last step or child that the task's own thread has asked for since a place. */
+  @Nullable String lastOwnEffectSince(int place) {
+    return askedSince(place).stream()
+        .filter(name -> !loose.contains(name) && known.containsKey(name))
+        .filter(name -> Objects.requireNonNull(known.get(name)).mayHaveEffect())
+        .reduce((first, last) -> last)
+        .orElse(null);
   }
 
   /** The first step that the run must still ask for; null if there is none. */

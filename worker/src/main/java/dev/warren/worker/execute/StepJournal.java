@@ -1076,7 +1076,12 @@ final class StepJournal {
       note = EndNote.HELD; // it has had its tries
     }
     if (line instanceof RehearsalLine rehearsal) {
-      if (!isChanged && (!out.isEmpty() || rules.isFinal(thrown))) {
+      boolean restartsChild =
+          note == null
+              && rules.isStrict()
+              && rehearsal.isFailing()
+              && !lastFailedChildren().isEmpty();
+      if (!isChanged && (!out.isEmpty() || rules.isFinal(thrown) || restartsChild)) {
         rehearsal.reachesItsEnd();
       } // any build would end so
     } else if (!out.isEmpty()
@@ -1095,14 +1100,19 @@ final class StepJournal {
   /** J9, for code that still throws its own exception right behind the failures of children. */
   private void restartLastFailedChildren() {
     List<Failure> last =
-        failures.values().stream()
-            .filter(failure -> failure.place == history.place() && isCoveredByResume(failure.step))
-            .filter(failure -> !rules.isFinal(failure.step))
-            .toList();
+        lastFailedChildren().stream().filter(failure -> isCoveredByResume(failure.step)).toList();
     if (!last.isEmpty()) {
       note = EndNote.HELD;
       runAgain(last);
     }
+  }
+
+  /** Returns the failures of children that may run again, and that no step has followed. */
+  private List<Failure> lastFailedChildren() {
+    return failures.values().stream()
+        .filter(failure -> failure.place == history.place() && failure.step.kind() == Kind.CHILD)
+        .filter(failure -> !failure.step.wasRevoked() && !rules.isFinal(failure.step))
+        .toList();
   }
 
   private void runAgain(List<Failure> out) {
@@ -1120,6 +1130,12 @@ final class StepJournal {
         .filter(failure -> Objects.requireNonNull(failure.site).isLoose())
         .forEach(failure -> again.putIfAbsent(failure.step.name(), attempt(failure.step, 0)));
     int place = out.stream().mapToInt(Failure::place).min().orElseThrow();
+    String handler = history.lastOwnEffectSince(place);
+    if (handler != null && note == EndNote.HELD && !again.isEmpty()) {
+      warnings.add(
+          "step '%s' has run after the failure of '%s', which a resume tries again. If it has reversed an earlier step, as an unlock or a refund does, fail the task and retry it from that earlier step before you deploy a fix. undoWith runs only when a task is given up, so it is safe for a refund"
+              .formatted(handler, out.get(0).step.name()));
+    }
     // What has handled the failure is not asked for once the step succeeds.
     loose.addAll(history.askedSince(place));
     record(List.copyOf(again.values()));

@@ -1,11 +1,6 @@
-package dev.warren.engine.durable;
+package dev.warren.engine.task;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.task.Identity;
-import dev.warren.engine.task.StepState;
-import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskReads;
-import dev.warren.engine.task.TaskState;
 import dev.warren.wire.step.PlanFormat;
 import java.util.HashMap;
 import java.util.List;
@@ -37,10 +32,17 @@ public final class Ancestors {
   }
 
   /**
-   * The retry of a task does not repeat its undo. The retry of a failed child stands for that
-   * child.
+   * Returns the task whose retry repeats this one. The retry of a task does not repeat its undo.
    */
-  @Nullable StoredTask above(StoredTask task) {
+  public @Nullable StoredTask above(StoredTask task) {
+    StepState.ParentStep step = stepOf(task);
+    return step == null || isUndo(task) ? null : find(step.task());
+  }
+
+  /**
+   * Returns the step that has started a task. The retry of a failed child stands for that child.
+   */
+  public StepState.@Nullable ParentStep stepOf(StoredTask task) {
     StoredTask child = task;
     while (child != null && child.steps().parent() == null) {
       UUID earlier = child.options().origin().retryOf();
@@ -49,7 +51,7 @@ public final class Ancestors {
         return null;
       }
     }
-    return child == null || isUndo(child) ? null : parentOf(child);
+    return child == null ? null : child.steps().parent();
   }
 
   private static boolean isUndo(StoredTask task) {

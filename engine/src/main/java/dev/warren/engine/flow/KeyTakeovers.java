@@ -1,0 +1,100 @@
+package dev.warren.engine.flow;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.task.Ancestors;
+import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.Identity;
+import dev.warren.engine.task.StepState.ParentStep;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
+import dev.warren.wire.step.ChildTry;
+import dev.warren.wire.step.PlanFormat;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a child may use the ordered key at which another task has failed. For one round;
+ * not thread-safe.
+ */
+@NullMarked
+final class KeyTakeovers {
+  private final Identity identity;
+  private final Ancestors ancestors;
+  private final Map<UUID, List<UUID>> retriesByTask = new HashMap<>();
+
+  /** What a child does at the key of a failed task. */
+  enum Takeover {
+    WAITS,
+    /** It is another call of a retry or an undo of the failed task's ancestor. */
+    PASSES,
+    /** It is the same step in a retry or in a later try. */
+    REPLACES
+  }
+
+  /**
+   * A task or one of its ancestors.
+   *
+   * @param path the names of the steps from the task up to this one
+   */
+  private record Ancestor(StoredTask task, List<String> path, @Nullable ParentStep parent) {}
+
+  KeyTakeovers(Database database) {
+    this.identity = new Identity(database);
+    this.ancestors = new Ancestors(database);
+  }
+
+  Takeover decide(StoredTask child, StoredTask failed) {
+    List<Ancestor> ofChild = ancestorsOf(child);
+    ParentStep undo = ofChild.get(ofChild.size() - 1).parent();
+    boolean stopsKey =
+        failed.state() == TaskState.FAILED && failed.options().flow().order() == Flow.Order.STRICT;
+    Takeover ofOtherCall = stopsKey ? Takeover.PASSES : Takeover.WAITS;
+    boolean isHandled = false; // a retry may keep that ancestor, and never repeat the failed task
+    for (Ancestor earlier : ancestorsOf(failed)) {
+      for (Ancestor later : ofChild) {
+        if (isRetry(later.task, earlier.task.id())) {
+          boolean isSameStep =
+              later.path.equals(earlier.path)
+                  && (later.path.isEmpty() || child.task().equals(failed.task()));
+          return isSameStep ? Takeover.REPLACES : isHandled ? Takeover.WAITS : ofOtherCall;
+        }
+      }
+      if (undo != null
+          && undo.step().equals(PlanFormat.UNDO)
+          && (undo.task().equals(earlier.task.id())
+              || retries(earlier.task.id()).contains(undo.task()))) {
+        return ofOtherCall;
+      }
+      isHandled |= earlier.task.state() == TaskState.SUCCEEDED;
+    }
+    return Takeover.WAITS;
+  }
+
+  /** Returns a task and its ancestors, up to an undo at most. */
+  private List<Ancestor> ancestorsOf(StoredTask task) {
+    List<Ancestor> all = new ArrayList<>();
+    List<String> path = new ArrayList<>();
+    for (StoredTask one = task; one != null; one = ancestors.above(one)) {
+      ParentStep parent = ancestors.stepOf(one);
+      all.add(new Ancestor(one, List.copyOf(path), parent));
+      if (parent != null) {
+        path.add(ChildTry.of(parent.step()).step());
+      }
+    }
+    return all;
+  }
+
+  private boolean isRetry(StoredTask task, UUID earlier) {
+    return earlier.equals(task.options().origin().retryOf())
+        || retries(earlier).contains(task.id());
+  }
+
+  private List<UUID> retries(UUID task) {
+    return retriesByTask.computeIfAbsent(task, identity::successors);
+  }
+}

@@ -1,0 +1,189 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.Chain;
+import dev.warren.Group;
+import dev.warren.TaskId;
+import dev.warren.Workflows;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A key that a child has stopped admits the undo and the retry of its ancestors, and no other. */
+class StoppedKeyTest extends UndoFixture {
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  @ParameterizedTest
+  @ValueSource(strings = {"single", "group", "chain"})
+  void aRetryThatBeginsAnewRepeatsItsCallsBeforeAnyOtherTask(String shape) {
+    TaskId<Object> id = stopAtC(c -> callAll(c, shape));
+
+    retry(id);
+
+    assertThat(ledger).containsExactly("a", "b", "c", "next");
+  }
+
+  @ParameterizedTest
+  @CsvSource({ // the cancelled members of a group have left their places
+    "single, a b c next",
+    "chain, a b c next",
+    "group, a next b c"
+  })
+  void aRetryThatFailsEarlierStopsTheKeyThere(String shape, String lastOrder) {
+    TaskId<Object> second = retry(stopAtC(c -> callAll(c, shape)), "b");
+    assertThat(ledger).containsExactly("a", "b");
+    TaskId<Object> third = retry(second, "a");
+    assertThat(ledger).containsExactly("a");
+
+    retry(third);
+
+    assertThat(String.join(" ", ledger)).isEqualTo(lastOrder);
+  }
+
+  @Test
+  void theResumeOfSuchARetryKeepsTheOrder() {
+    TaskId<Object> retry = retry(stopAtC(c -> callAll(c, "chain")), "a");
+    broken = List.of();
+
+    tasks.resume(retry);
+    probe.drain();
+
+    assertThat(ledger).containsExactly("a", "a", "b", "c", "next");
+  }
+
+  @Test
+  void theRepeatedCallMayHaveOtherArguments() {
+    TaskId<Object> id = stopAtC(c -> c.apply("c", strict(broken.isEmpty() ? "changed" : "c")));
+
+    retry(id);
+
+    assertThat(ledger).containsExactly("changed", "next");
+  }
+
+  @Test
+  void theKeyStaysStoppedIfTheRetryDoesNotRepeatTheCall() {
+    TaskId<Object> id =
+        stopAtC(
+            c -> {
+              String name = c.step("name", String.class, () -> broken.isEmpty() ? "other" : "c");
+              c.apply(name, strict(name));
+            });
+
+    retry(id);
+
+    assertThat(ledger).containsExactly("other");
+  }
+
+  @Test
+  void anUndoCallRunsWhileTheKeyStaysStopped() {
+    TaskId<Object> id =
+        stopAtC(
+            c -> {
+              c.undoWith("refund", strict("refund"));
+              c.apply("c", strict("c"));
+            });
+
+    undo(id);
+
+    assertThat(ledger).containsExactly("c", "refund");
+    retry(id);
+    assertThat(ledger).containsExactly("c", "next");
+  }
+
+  @Test
+  void aFailedUndoCallStopsTheUndoCallsBehindIt() {
+    TaskId<Object> id =
+        stopAtC(
+            c -> {
+              c.undoWith("second", strict("second"));
+              c.undoWith("first", strict("first"));
+              c.apply("c", strict("c"));
+            });
+    broken = List.of("first");
+
+    undo(id);
+
+    assertThat(ledger).containsExactly("c", "first");
+  }
+
+  @Test
+  void theExpiryOfAFailedTaskThatHasYieldedDoesNotFreeItsKey() {
+    TaskId<Object> id =
+        stopAtC(
+            c -> {
+              c.apply("a", strict("a"));
+              c.apply("c", strict("c").expiresAt(c.now("now").plus(HOUR.multipliedBy(5))));
+            });
+    TaskId<Object> second = retry(id, "a");
+    probe.advance(HOUR.multipliedBy(5));
+
+    retry(second);
+
+    assertThat(ledger).containsExactly("a", "c", "next");
+  }
+
+  @Test
+  void aLaterCallDoesNotPassTheFailureBelowAChildThatTheRetryKeeps() {
+    broken = List.of("c");
+    TaskId<Object> id =
+        start(
+            c -> {
+              if (c.name().equals("lenient")) {
+                c.awaitAll(List.of(c.start("c", strict("c"))));
+              } else {
+                c.apply("tolerant", LENIENT.with());
+                c.apply("later", strict("later"));
+              }
+            });
+
+    retry(id);
+
+    assertThat(ledger).isEmpty();
+  }
+
+  private static void callAll(TaskContext c, String shape) {
+    switch (shape) {
+      case "single" -> Stream.of("a", "b", "c").forEach(name -> c.apply(name, strict(name)));
+      case "group" -> c.apply("all", Group.of(List.of(strict("a"), strict("b"), strict("c"))));
+      default ->
+          c.apply(
+              "all",
+              Workflows.call(Chain.of(strict("a")).thenOnly(strict("b")).thenOnly(strict("c"))));
+    }
+  }
+
+  /** Runs code until its call "c" has stopped the key, and lets another task wait behind it. */
+  private TaskId<Object> stopAtC(ThrowingConsumer<TaskContext> code) {
+    broken = List.of("c");
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.undoWith("so that a retry begins anew", COUNT.with(List.of()));
+              code.accept(c);
+            });
+    tasks.enqueue(strict("next"));
+    probe.drain();
+    return id;
+  }
+
+  private void undo(TaskId<Object> id) {
+    tasks.cancel(id);
+    probe.advance(HOUR);
+  }
+
+  private TaskId<Object> retry(TaskId<Object> id, String... stillFailing) {
+    undo(id);
+    broken = List.of(stillFailing);
+    ledger.clear();
+    TaskId<Object> retry = tasks.retry(id);
+    probe.advance(HOUR);
+    return retry;
+  }
+}
