@@ -104,11 +104,9 @@ final class DeclaredQueues {
     if (underWay != null) {
       return underWay;
     }
-    BrokerLink.Opener again = declaring(queue);
-    link.keepOpen(again)
+    link.openOnce(declaring(queue))
         .whenComplete(
             (done, failure) -> {
-              link.forget(again);
               redeclaring.remove(queue);
               tried.complete(null);
             });

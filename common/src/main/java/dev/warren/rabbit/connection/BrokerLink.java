@@ -192,6 +192,11 @@ public final class BrokerLink implements AutoCloseable {
         && node.equals(new InetSocketAddress(address.getHost(), node.getPort()));
   }
 
+  /** Runs an opener as {@link #keepOpen} does, and removes it after its first attempt. */
+  public CompletableFuture<Void> openOnce(Opener opener) {
+    return keepOpen(opener).whenComplete((done, failure) -> forget(opener));
+  }
+
   /** Removes an opener. Its open channel stays open. */
   public void forget(Opener opener) {
     kept.removeIf(entry -> entry.opener == opener);

@@ -80,15 +80,6 @@ public final class SharedDelayQueues {
     arguments.put("x-expires", millis + UNUSED.toMillis());
     BrokerLink.Opener opener = connection -> Channels.declareDurable(connection, name, arguments);
     long now = System.nanoTime();
-    return broker
-        .consuming()
-        .keepOpen(opener)
-        .whenComplete(
-            (done, failure) -> {
-              broker.consuming().forget(opener);
-              if (failure == null) {
-                declared.put(name, now);
-              }
-            });
+    return broker.consuming().openOnce(opener).thenRun(() -> declared.put(name, now));
   }
 }

@@ -62,16 +62,7 @@ public final class CeleryChordQueues {
     BrokerLink.Opener opener =
         connection ->
             ChordReplies.declareForCelery(connection, queue, broker.settings().queue(from).type());
-    return broker
-        .consuming()
-        .keepOpen(opener)
-        .whenComplete(
-            (done, failure) -> {
-              broker.consuming().forget(opener);
-              if (failure == null) {
-                remember(queue);
-              }
-            });
+    return broker.consuming().openOnce(opener).thenRun(() -> remember(queue));
   }
 
   private void remember(String queue) {

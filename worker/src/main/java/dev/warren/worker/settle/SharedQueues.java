@@ -107,10 +107,9 @@ public final class SharedQueues {
         };
     return broker
         .consuming()
-        .keepOpen(opener)
+        .openOnce(opener)
         .whenComplete(
             (done, failure) -> {
-              broker.consuming().forget(opener);
               if (failure != null) {
                 shared.remove(queue, false); // checked again with the next task
               }
