@@ -76,16 +76,31 @@ async function open() {
     Object.assign(page, { state: {}, data: null, fault: null, module: null });
     draw();
   }
-  const module = await import(`./pages/${name}.js`).catch(() => null);
+  const script = new URL(`./pages/${name}.js`, import.meta.url).href;
+  const module = await import(script).catch(() => null);
   if (mine !== visit) return;
   if (!module) {
-    page.fault = new Problem(0, { title: "The producer does not answer. Reload this page later" });
+    page.fault = new Problem(0, { title: "The producer does not answer. This page reloads when it does" });
+    reloadWhenAvailable(script, mine);
     return draw();
   }
+  if (history.state) history.replaceState(null, "");
   page.module = module;
   entitle();
   await load(mine);
   if (!isSame) document.querySelector("main")?.focus({ preventScroll: true });
+}
+
+/** A browser keeps a failed import until it reloads. The history carries the back-off across that. */
+function reloadWhenAvailable(script, mine) {
+  const tries = history.state?.tries ?? 0;
+  history.replaceState({ tries: tries + 1 }, "");
+  setTimeout(async () => {
+    const answer = await fetch(script, { signal: AbortSignal.timeout(LONGEST_PAUSE) }).catch(() => null);
+    if (mine !== visit) return;
+    if (answer && answer.status < 500) location.reload();
+    else reloadWhenAvailable(script, mine);
+  }, Math.min(1000 * 2 ** tries, LONGEST_PAUSE));
 }
 
 /** Loads the data of the page and draws it. An answer is dropped if a later load has begun. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
 import org.openqa.selenium.ElementNotInteractableException;
@@ -189,8 +190,22 @@ public final class Browser implements AutoCloseable {
 
   /** Waits until the page shows a text. */
   public void awaitText(String text) {
-    Deadline.awaitAsserted(
-        "the page shows '" + text + "'", Deadline.TASK, () -> assertThat(text()).contains(text));
+    try {
+      Deadline.awaitAsserted(
+          "the page shows '" + text + "'", Deadline.TASK, () -> assertThat(text()).contains(text));
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(
+          e.getMessage()
+              + "\nThe browser's log: "
+              + driver.manage().logs().get(LogType.BROWSER).getAll(),
+          e);
+    }
+  }
+
+  /** Lets the requests fail whose addresses match a pattern, and no others. */
+  public void block(String... patterns) {
+    driver.executeCdpCommand("Network.enable", Map.of());
+    driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of(patterns)));
   }
 
   /** What the page shows. */

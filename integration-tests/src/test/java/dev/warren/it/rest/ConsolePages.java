@@ -228,6 +228,21 @@ abstract class ConsolePages {
   }
 
   @Test
+  void aPageWhoseScriptHasFailedToLoadComesBackByItself() {
+    browser.reload();
+    browser.awaitText("slots busy");
+    browser.block("*/pages/errors.js");
+    try {
+      browser.open("errors");
+      browser.awaitText("The producer does not answer");
+    } finally {
+      browser.block();
+    }
+
+    browser.awaitText("Last seen");
+  }
+
+  @Test
   void thePolicyBlocksInjectedScripts() {
     assertThat(browser.errors()).isEmpty();
 
