@@ -9,6 +9,7 @@ import dev.warren.Workflows;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
@@ -146,6 +147,35 @@ class StoppedKeyTest extends UndoFixture {
     retry(id);
 
     assertThat(ledger).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void afterAnyRepairsTheCallsRunInOrderAndBeforeTheOtherTask(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<String> calls = List.of("a", "b", "c", "next");
+    TaskId<Object> id = stopAtC(c -> callAll(c, seed % 2 == 0 ? "single" : "chain"));
+    int failed = 2;
+    for (int left = 8; left >= 0; left--) {
+      int repair = random.nextInt(3);
+      int first = repair == 0 ? 0 : failed;
+      failed = left == 0 ? 3 : random.nextInt(first, 3);
+      broken = List.of(calls.get(failed));
+      ledger.clear();
+
+      if (repair == 2) {
+        tasks.resume(id);
+      } else {
+        tasks.fail(id, repair == 0);
+        probe.drain();
+        id = tasks.retry(id);
+      }
+      probe.drain();
+
+      assertThat(ledger)
+          .as("repair %d, %d left", repair, left)
+          .isEqualTo(calls.subList(first, failed + 1));
+    }
   }
 
   private static void callAll(TaskContext c, String shape) {

@@ -56,6 +56,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.type.TypeReference;
@@ -164,6 +165,36 @@ abstract class LongTasksContract extends DurableContract {
 
     assertThat(result(id)).isEqualTo("done");
     assertThat(journal).containsExactly("y", "first", "second");
+  }
+
+  @Test
+  void anUndoAndARetryUseTheKeyThatTheirChildHasStopped() throws Exception {
+    UnaryOperator<TaskCall<Object>> ordered = call -> call.key("stopped").strictlyInOrder();
+    TaskCall<Object> ship = plain(c -> Integer.parseInt("x"));
+    TaskId<Object> id =
+        tasks.enqueue(
+            strict(
+                c -> {
+                  c.apply("charge", ordered.apply(plain(own -> note("charge"))));
+                  c.undoWith("refund", ordered.apply(plain(own -> note("refund"))));
+                  return c.apply("ship", ordered.apply(ship));
+                }));
+    heldFor(id);
+    TaskId<Object> next = tasks.enqueue(ordered.apply(plain(c -> note("next"))));
+    tasks.fail(id, true);
+    Deadline.await(
+        "it is undone",
+        Deadline.TASK,
+        () ->
+            tasks.steps(id).stream()
+                .anyMatch(
+                    step -> step.name().equals("warren.undo") && step.state().equals("SUCCEEDED")));
+    DurableWork.deploy(ship, c -> note("ship"));
+
+    result(tasks.retry(id));
+
+    result(next);
+    assertThat(journal).containsExactly("charge", "refund", "charge", "ship", "next");
   }
 
   @Test

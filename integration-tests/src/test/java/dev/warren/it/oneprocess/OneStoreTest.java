@@ -72,6 +72,21 @@ class OneStoreTest {
   }
 
   @Test
+  void aSecondContextRunsTheTasksWhileSpringPausesTheFirst() throws Exception {
+    try (Instance first = new Instance(database).start()) {
+      first.result(first.tasks().enqueue(PLAIN.with("first")));
+      first.beans.pause();
+
+      try (Instance second = new Instance(database).start()) {
+        assertThat(second.result(second.tasks().enqueue(PLAIN.with("second")))).isEqualTo("second");
+        second.beans.pause();
+        first.beans.restart();
+        assertThat(first.result(first.tasks().enqueue(PLAIN.with("again")))).isEqualTo("again");
+      }
+    }
+  }
+
+  @Test
   void aSecondInstanceAcceptsFindsSignalsAndCancelsAndTakesOverWhenTheFirstStops()
       throws Exception {
     try (Instance first = new Instance(database).start();
