@@ -6,15 +6,17 @@ import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.TaskId;
 import dev.warren.Workflows;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.flow.AdmissionRound;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A key that a child has stopped admits the undo and the retry of its ancestors, and no other. */
@@ -32,12 +34,8 @@ class StoppedKeyTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({ // the cancelled members of a group have left their places
-    "single, a b c next",
-    "chain, a b c next",
-    "group, a next b c"
-  })
-  void aRetryThatFailsEarlierStopsTheKeyThere(String shape, String lastOrder) {
+  @ValueSource(strings = {"single", "group", "chain"})
+  void aRetryThatFailsEarlierStopsTheKeyThere(String shape) {
     TaskId<Object> second = retry(stopAtC(c -> callAll(c, shape)), "b");
     assertThat(ledger).containsExactly("a", "b");
     TaskId<Object> third = retry(second, "a");
@@ -45,7 +43,7 @@ class StoppedKeyTest extends UndoFixture {
 
     retry(third);
 
-    assertThat(String.join(" ", ledger)).isEqualTo(lastOrder);
+    assertThat(ledger).containsExactly("a", "b", "c", "next");
   }
 
   @Test
@@ -96,6 +94,41 @@ class StoppedKeyTest extends UndoFixture {
     assertThat(ledger).containsExactly("c", "refund");
     retry(id);
     assertThat(ledger).containsExactly("c", "next");
+  }
+
+  @Test
+  void anUndoCallThatAnEarlierReleaseHasLeftWaitingRunsAfterTheStart() {
+    TaskId<Object> id =
+        stopAtC(
+            c -> {
+              c.undoWith("refund", strict("refund"));
+              c.apply("c", strict("c"));
+            });
+    setParentOfC(UUID.randomUUID()); // such an engine sees no relation
+    undo(id);
+    setParentOfC(stored(id).id());
+    assertThat(ledger).containsExactly("c");
+
+    probe
+        .lookUps()
+        .rig()
+        .ask(
+            AdmissionRound.class,
+            rounds -> {
+              rounds.reviewStoppedKeys();
+              return true;
+            });
+    probe.drain();
+
+    assertThat(ledger).containsExactly("c", "refund");
+  }
+
+  private void setParentOfC(UUID parent) {
+    String sql = "update task set parent_id = ? where parent_step = 'c'";
+    probe
+        .lookUps()
+        .rig()
+        .ask(Database.class, store -> store.write(() -> store.sql(sql).param(parent).update()));
   }
 
   @Test

@@ -48,27 +48,30 @@ final class KeyTakeovers {
     this.ancestors = new Ancestors(database);
   }
 
+  /** Returns whether a task is ordered, and is a child or may be the retry of one. */
+  static boolean concerns(StoredTask task) {
+    return task.options().flow().order() != Flow.Order.NONE
+        && (task.steps().parent() != null || task.options().origin().retryOf() != null);
+  }
+
   Takeover decide(StoredTask child, StoredTask failed) {
     List<Ancestor> ofChild = ancestorsOf(child);
     ParentStep undo = ofChild.get(ofChild.size() - 1).parent();
-    boolean stopsKey =
-        failed.state() == TaskState.FAILED && failed.options().flow().order() == Flow.Order.STRICT;
-    Takeover ofOtherCall = stopsKey ? Takeover.PASSES : Takeover.WAITS;
     boolean isHandled = false; // a retry may keep that ancestor, and never repeat the failed task
     for (Ancestor earlier : ancestorsOf(failed)) {
       for (Ancestor later : ofChild) {
-        if (isRetry(later.task, earlier.task.id())) {
+        if (isRetry(later, earlier)) {
           boolean isSameStep =
               later.path.equals(earlier.path)
                   && (later.path.isEmpty() || child.task().equals(failed.task()));
-          return isSameStep ? Takeover.REPLACES : isHandled ? Takeover.WAITS : ofOtherCall;
+          return isSameStep ? Takeover.REPLACES : isHandled ? Takeover.WAITS : Takeover.PASSES;
         }
       }
       if (undo != null
           && undo.step().equals(PlanFormat.UNDO)
           && (undo.task().equals(earlier.task.id())
               || retries(earlier.task.id()).contains(undo.task()))) {
-        return ofOtherCall;
+        return Takeover.PASSES;
       }
       isHandled |= earlier.task.state() == TaskState.SUCCEEDED;
     }
@@ -89,9 +92,9 @@ final class KeyTakeovers {
     return all;
   }
 
-  private boolean isRetry(StoredTask task, UUID earlier) {
-    return earlier.equals(task.options().origin().retryOf())
-        || retries(earlier).contains(task.id());
+  private boolean isRetry(Ancestor later, Ancestor earlier) {
+    return earlier.task.id().equals(later.task.options().origin().retryOf())
+        || retries(earlier.task.id()).contains(later.task.id());
   }
 
   private List<UUID> retries(UUID task) {

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>I2</b> An ordered lane has at most one turn that does not wait: its holder.
  *   <li><b>I3</b> A task keeps its ordered key until its undo has ended.
  *   <li><b>I4</b> A failed child yields its key to the retry and the undo of its ancestors, and to
- *       no other task. Their calls wait directly ahead of it, until one of them replaces it.
+ *       no other task. Their calls wait directly ahead of it, with negative numbers, until one of
+ *       them has repeated it. So a retry that is cancelled leaves the key stopped.
  * </ol>
  */
 final class TurnChanges {
@@ -56,9 +58,6 @@ final class TurnChanges {
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
 
   private static final int RETURNING = -1;
-
-  /** Above the number of any request. So many places are free ahead of a task that yields. */
-  private static final long SEQ_RANGE = 1L << 48;
 
   /** The end of an undo asks for a review, unless an engine of an earlier release records it. */
   private static final Duration LOOK_AT_UNDO = Duration.ofMinutes(1);
@@ -71,7 +70,7 @@ final class TurnChanges {
   private final Gates gates;
   private final Instant now;
   private final KeyTakeovers takeovers;
-  private final Map<UUID, List<StoredTask>> failuresByLane = new HashMap<>();
+  private final Map<UUID, Set<StoredTask>> failuresByLane = new HashMap<>();
   private final Map<UUID, List<UUID>> predecessors = new HashMap<>(); // of retries
   private final Map<UUID, TurnOf> stored = new HashMap<>();
   private final Map<UUID, TurnOf> turns = new HashMap<>();
@@ -158,6 +157,11 @@ final class TurnChanges {
   private void review(TurnOf turn, Whereabouts task) {
     boolean waits = turn.stage() == Stage.WAITING;
     if (task.state.isFinished()) {
+      if (!waits
+          && turn.place().seq() < 0
+          && (task.state == TaskState.SUCCEEDED || task.state == TaskState.FAILED)) {
+        removeRepeated(turn.task());
+      }
       if (turn.order() != Flow.Order.NONE
           && task.state != TaskState.SUCCEEDED
           && (!waits || turn.place().rank() == RETURNING)
@@ -191,7 +195,7 @@ final class TurnChanges {
 
   /** A retry takes the place of its task, but not while that is undone. */
   private boolean followsAnUndo(StoredTask task) {
-    return Stream.of(turnOfPredecessor(task), firstFailure(task, Takeover.PASSES))
+    return Stream.of(turnOfPredecessor(task), firstYielding(task))
         .anyMatch(earlier -> earlier != null && isBeingUndone(earlier.task()));
   }
 
@@ -200,7 +204,7 @@ final class TurnChanges {
         .map(turns::get)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElse(firstFailure(retry, Takeover.REPLACES));
+        .orElse(null);
   }
 
   private void remove(TurnOf turn) {
@@ -259,7 +263,7 @@ final class TurnChanges {
   private void load(Set<UUID> ids, Collection<StoredTask> tasks) {
     for (StoredTask task : tasks) {
       UUID retryOf = task.options().origin().retryOf();
-      if (retryOf != null) {
+      if (retryOf != null && task.steps().parent() == null) { // a child follows I4
         predecessors.put(
             task.id(),
             task.options().flow().order() == Flow.Order.NONE
@@ -267,59 +271,75 @@ final class TurnChanges {
                 : new Identity(database).predecessors(task.id(), retryOf));
       }
     }
-    List<UUID> needed = new ArrayList<>(ids);
-    needed.addAll(findFailures(tasks));
-    predecessors.values().forEach(needed::addAll);
-    for (TurnOf turn : rows.of(needed)) {
-      if (stored.putIfAbsent(turn.task(), turn) == null) {
-        turns.put(turn.task(), turn);
-      }
-    }
+    loadTurns(
+        Stream.concat(ids.stream(), predecessors.values().stream().flatMap(List::stream)).toList());
+    loadFailures(tasks);
     lanes.load(
         Stream.concat(
                 turns.values().stream()
                     .filter(turn -> turn.stage() != Stage.ADMITTED || ids.contains(turn.task()))
                     .map(turn -> turn.place().lane()),
-                tasks.stream().map(task -> Lane.id(task.queue(), task.options().flow())))
+                tasks.stream().map(TurnChanges::laneOf))
             .toList());
   }
 
-  /** Finds the failed tasks at the ordered keys of children, and returns the turns to load (I4). */
-  private List<UUID> findFailures(Collection<StoredTask> tasks) {
-    List<UUID> ordered =
-        tasks.stream()
-            .filter(task -> task.steps().parent() != null)
-            .filter(task -> task.options().flow().order() != Flow.Order.NONE)
-            .map(task -> Lane.id(task.queue(), task.options().flow()))
-            .toList();
-    List<UUID> first = new ArrayList<>(lanes.holders(ordered));
-    first.addAll(rows.movedAhead(ordered));
-    for (StoredTask task : new TaskReads(database).findBrief(first)) {
-      if (task.state().isFinished() && task.state() != TaskState.SUCCEEDED) {
-        failuresByLane
-            .computeIfAbsent(
-                Lane.id(task.queue(), task.options().flow()), lane -> new ArrayList<>())
-            .add(task);
+  private void loadTurns(Collection<UUID> ids) {
+    for (TurnOf turn : rows.of(ids)) {
+      if (stored.putIfAbsent(turn.task(), turn) == null) {
+        turns.put(turn.task(), turn);
       }
     }
-    return failuresByLane.isEmpty() ? List.of() : first;
   }
 
-  /** Returns the turn of the first failed task that a new child passes or replaces (I4). */
-  private @Nullable TurnOf firstFailure(StoredTask child, Takeover... ways) {
-    if (failuresByLane.isEmpty() || turns.containsKey(child.id())) {
-      return null;
-    }
-    return failuresByLane
-        .getOrDefault(Lane.id(child.queue(), child.options().flow()), List.of())
-        .stream()
-        .filter(failed -> List.of(ways).contains(takeovers.decide(child, failed)))
-        .map(failed -> turns.get(failed.id()))
-        .filter(Objects::nonNull)
+  /** Loads the failed tasks that stop the keys of these tasks, or yield them (I4). */
+  private void loadFailures(Collection<StoredTask> tasks) {
+    List<UUID> ordered =
+        tasks.stream().filter(KeyTakeovers::concerns).map(TurnChanges::laneOf).toList();
+    List<UUID> candidates = new ArrayList<>(lanes.holders(ordered));
+    candidates.addAll(rows.yielding(ordered));
+    List<StoredTask> failed =
+        new TaskReads(database)
+            .findBrief(candidates).stream()
+                .filter(task -> task.state() == TaskState.FAILED)
+                .filter(task -> task.options().flow().order() == Flow.Order.STRICT)
+                .toList();
+    failed.forEach(
+        task -> failuresByLane.computeIfAbsent(laneOf(task), lane -> new HashSet<>()).add(task));
+    loadTurns(failed.stream().map(StoredTask::id).toList());
+  }
+
+  private static UUID laneOf(StoredTask task) {
+    return Lane.id(task.queue(), task.options().flow());
+  }
+
+  /** Returns the turns of the failed tasks at a task's key to which it relates in these ways. */
+  private Stream<TurnOf> failures(StoredTask task, Takeover... ways) {
+    return !KeyTakeovers.concerns(task)
+        ? Stream.empty()
+        : failuresByLane.getOrDefault(laneOf(task), Set.of()).stream()
+            .filter(failed -> List.of(ways).contains(takeovers.decide(task, failed)))
+            .map(failed -> turns.get(failed.id()))
+            .filter(Objects::nonNull);
+  }
+
+  /** Returns the turn of the first failed task that yields to a task (I4). */
+  private @Nullable TurnOf firstYielding(StoredTask task) {
+    return failures(task, Takeover.PASSES, Takeover.REPLACES)
         .min(
             Comparator.comparingLong(
                 turn -> turn.stage() == Stage.WAITING ? turn.place().seq() : Long.MIN_VALUE))
         .orElse(null);
+  }
+
+  /** Removes the failed tasks that a task has repeated, with or without success (I4). */
+  private void removeRepeated(UUID finished) {
+    List<StoredTask> found = new TaskReads(database).findBrief(List.of(finished));
+    loadFailures(found);
+    found.stream()
+        .flatMap(task -> failures(task, Takeover.REPLACES))
+        .distinct()
+        .toList()
+        .forEach(this::remove);
   }
 
   /**
@@ -330,14 +350,10 @@ final class TurnChanges {
     if (failed.stage() == Stage.WAITING) {
       return failed.place().seq();
     }
-    UUID lane = failed.place().lane();
     remove(failed);
-    long lowest =
-        turns.values().stream()
-            .filter(turn -> turn.place().lane().equals(lane))
-            .mapToLong(turn -> turn.place().seq())
-            .reduce(0, Math::min);
-    Place place = new Place(lane, 0, (Math.floorDiv(lowest, SEQ_RANGE) - 1) * SEQ_RANGE);
+    // No task that waits with a negative number is ahead of the holder's.
+    long seq = Math.floorDiv(Math.min(failed.place().seq(), -1), Place.RANGE) * Place.RANGE;
+    Place place = new Place(failed.place().lane(), 0, seq);
     turns.put(
         failed.task(),
         new TurnOf(
@@ -355,6 +371,14 @@ final class TurnChanges {
       if (turn != null && waits && end != null && !end.isAfter(now)) {
         remove(turn);
         expired.add(task.id());
+      } else if (turn != null
+          && waits
+          && turn.place().rank() == 0
+          && turn.place().seq() >= 0
+          && firstYielding(task) != null
+          && !followsAnUndo(task)) {
+        remove(turn); // see AdmissionRound.reviewStoppedKeys
+        enter(task, turn.place().seq());
       }
     } else if (task.dueAt() != null && task.dueAt().isAfter(now)) {
       later.add(Request.of(task.id(), Kind.TURN, task.dueAt()));
@@ -374,10 +398,11 @@ final class TurnChanges {
     TurnOf holder = turns.getOrDefault(task.id(), turnOfPredecessor(task));
     boolean returns = holder != null && holder.stage() == Stage.HOLDING;
     boolean replaces = holder != null && holder.stage() == Stage.WAITING; // refused, or yielding
-    long position = holder != null && replaces ? holder.place().seq() : seq;
-    TurnOf failed = firstFailure(task, Takeover.PASSES, Takeover.REPLACES);
-    if (failed != null && !returns && !failed.equals(holder)) {
-      position = yieldKey(failed) - SEQ_RANGE + seq;
+    long position =
+        holder != null && (replaces || holder.place().seq() < 0) ? holder.place().seq() : seq;
+    TurnOf failed = holder == null ? firstYielding(task) : null;
+    if (failed != null) {
+      position = yieldKey(failed) - Place.RANGE + seq;
     }
     if (holder != null && (returns || replaces)) {
       remove(holder);

@@ -30,7 +30,13 @@ public final class TurnRows {
   }
 
   /** The place of a task in its lane. Lower ranks go first, and within a rank lower numbers. */
-  record Place(UUID lane, int rank, long seq) {}
+  record Place(UUID lane, int rank, long seq) {
+    /**
+     * Above the number of any request. A task that yields its key waits at a negative multiple of
+     * it, which leaves room ahead.
+     */
+    static final long RANGE = 1L << 44;
+  }
 
   /** A row. */
   public record TurnOf(
@@ -110,13 +116,15 @@ public final class TurnRows {
     return heads;
   }
 
-  /** Returns the waiting tasks of ordered lanes whose numbers put them ahead of any request. */
-  List<UUID> movedAhead(List<UUID> lanes) {
+  /** Returns the tasks of ordered lanes that wait at a multiple of {@link Place#RANGE}. */
+  List<UUID> yielding(List<UUID> lanes) {
     if (lanes.isEmpty()) {
       return List.of();
     }
     String ahead =
-        "select task_id from turn where waits_in = %s and turn_rank = 0 and seq < 0 order by waits_in, turn_rank, seq";
+        "select task_id from turn where waits_in = %s and turn_rank = 0 and seq < 0 and mod(seq, "
+            + Place.RANGE
+            + ") = 0 order by waits_in, turn_rank, seq";
     return database
         .sql(
             "select id from lane where id = any(:ids) and (%s limit 1) is not null"
