@@ -241,6 +241,10 @@ class ResumeChildrenTest extends UndoFixture {
     resume(id);
 
     assertHeld(id);
+    assertThat(warnings(id))
+        .singleElement()
+        .asString()
+        .startsWith("step 'fallback' has run after the failure of 'a'");
   }
 
   @Test

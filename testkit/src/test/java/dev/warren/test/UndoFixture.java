@@ -21,12 +21,14 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 abstract class UndoFixture {
   static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
   static final TaskRef<Object> LENIENT = TaskRef.of("lenient", Object.class);
+  static final TaskRef<Object> INNER = TaskRef.of("inner", Object.class);
   static final TaskRef<Object> BOOK = TaskRef.of("book", Object.class);
   static final TaskRef<Object> COUNT = TaskRef.of("count", Object.class);
 
   final List<String> ledger = new CopyOnWriteArrayList<>();
   final AtomicInteger runs = new AtomicInteger();
   volatile List<String> broken = List.of(); // entries whose booking throws
+  volatile ThrowingConsumer<TaskContext> innerCode = c -> {};
   private volatile ThrowingConsumer<TaskContext> code = c -> {};
   @AutoClose final WarrenProbe probe = WarrenProbe.of(new Orders());
   final StoredTasks tasks = probe.warren().stored();
@@ -36,6 +38,11 @@ abstract class UndoFixture {
     public void order(TaskContext c) throws Throwable {
       runs.incrementAndGet();
       code.accept(c);
+    }
+
+    @Durable("inner")
+    public void inner(TaskContext c) throws Throwable {
+      innerCode.accept(c);
     }
 
     @Task(value = "lenient", durable = true)

@@ -204,6 +204,10 @@ public final class TaskCommands {
         } else {
           note("a retry keeps %d steps, and repeats these: %s".formatted(kept.size(), repeated));
         }
+        if (steps.stream()
+            .anyMatch(step -> step.has("error") && step.at("/child/hasSteps").asBoolean(false))) {
+          note("a failed child keeps its own steps, unless it is undone or this task begins anew");
+        }
       }
       return ExitCode.DONE;
     }

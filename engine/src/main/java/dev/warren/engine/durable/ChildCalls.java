@@ -9,6 +9,7 @@ import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
@@ -43,7 +44,7 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
       if (step == null || step.kind() == Kind.ATTEMPT) {
         UUID previous =
             step != null && step.child() != null
-                ? step.child() // the failed workflow that a retry has inherited
+                ? step.child() // the failed child that a retry has inherited
                 : retries.previousTry(parent.id(), call.name());
         if (step != null) {
           tables.remove(parent.id(), call.name());
@@ -62,6 +63,19 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
     return refused;
   }
 
+  /** Says why the next tries of children must not begin yet; null if they may. */
+  @Nullable String openUndo(StoredTask parent, List<StepRecord> children) {
+    List<String> failed =
+        children.stream()
+            .map(call -> ChildTry.of(call.name()))
+            .filter(child -> child.number() > 1)
+            .map(child -> child.previous().name())
+            .toList();
+    return failed.isEmpty() || !parent.steps().durable().holdsFailures()
+        ? null
+        : new OpenUndos(tables).describeChildren(tables.steps(parent.id(), failed), true);
+  }
+
   /** Starts a child, unless a retry of the one that has failed in its place can stand for it. */
   StepRecord start(StoredTask parent, StepRecord call, @Nullable UUID failed) {
     UUID id = StepRecord.childId(parent.scope(), call.name());
@@ -74,13 +88,15 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
       return step;
     }
     try {
-      NewRow row = read(parent, id, String.valueOf(call.value()));
+      UUID previous = retry == null ? failed : retry.id();
+      NewRow row =
+          retries.continuing(
+              previous, labelledLike(parent, read(parent, id, String.valueOf(call.value()))));
       // An undo must know whether the child runs. A workflow by itself has no undo.
       boolean claims =
-          !PlanFormat.is(row.task().task())
+          row.task().options().origin().retryOf() == null // else it is durable, and claims anyway
+              && !PlanFormat.is(row.task().task())
               && (!PlanFormat.is(parent.task()) || parent.steps().parent() != null);
-      UUID previous = retry == null ? failed : retry.id();
-      row = ChildRetries.continuing(previous, labelledLike(parent, row));
       tables.add(StepEnds.childOf(parent.id(), call.name(), row, claims));
       if (previous != null) { // so that no requeue or retry runs the failed one as well
         tables.retried(previous, id);

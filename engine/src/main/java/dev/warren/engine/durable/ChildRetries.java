@@ -38,12 +38,14 @@ record ChildRetries(StepTables tables, Instant now) {
   }
 
   /**
-   * Makes a workflow the retry of its previous try, so that it keeps the members that have
-   * succeeded.
+   * Makes a durable child or a workflow the retry of its previous try, so that it keeps its steps.
    */
-  static NewRow continuing(@Nullable UUID previous, NewRow child) {
+  NewRow continuing(@Nullable UUID previous, NewRow child) {
     TaskOptions options = child.task().options();
-    return previous == null || !child.task().task().equals(PlanFormat.WORKFLOW)
+    StoredTask earlier = tables.findOne(previous);
+    return earlier == null
+            || !earlier.steps().isDurable()
+            || !earlier.task().equals(child.task().task())
         ? child
         : child.with(
             options

@@ -445,7 +445,7 @@ public final class PlanMachine {
 
   /**
    * A resumed undo starts each failed call once more, under its name. Only the child's id is new.
-   * So does a retry with the failed workflows that it has inherited.
+   * So does a retry with the failed children that it has inherited.
    */
   private static boolean needsRestart(StoredTask task, StepRecord step) {
     return step.kind() == Kind.ATTEMPT

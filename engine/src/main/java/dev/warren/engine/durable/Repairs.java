@@ -21,7 +21,6 @@ import dev.warren.wire.MapVerb;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
-import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -58,8 +57,6 @@ public final class Repairs {
     public static final String PART = "part-of-group";
     public static final String REFUSED = "refused";
   }
-
-  private record Undo(String state, @Nullable UUID retriedAs) {}
 
   /** A held task, and since when it is. */
   record HeldTask(StoredTask task, Instant since) {}
@@ -189,46 +186,14 @@ public final class Repairs {
     return openUndo == null ? null : new Obstacle("not-undone", openUndo);
   }
 
-  /**
-   * Says why a finished task with {@code @Durable} must not simply run again: its undo is not done,
-   * so its effects would double. Null if it may.
-   */
+  /** Says why a finished task must not simply run again; see {@link OpenUndos}. Null if it may. */
   public @Nullable String openUndo(StoredTask task) {
-    if (!task.steps().durable().holdsFailures() || task.steps().durable().skipsUndo()) {
-      return null;
-    }
-    return database.read(
-        () -> {
-          for (UUID next = StepRecord.childId(task.scope(), PlanFormat.UNDO); next != null; ) {
-            Undo undo =
-                database
-                    .sql("select " + STATE + " as shown, retried_as from task where id = ?")
-                    .param(next)
-                    .query(
-                        (row, index) ->
-                            new Undo(
-                                TaskRows.text(row, "shown"),
-                                row.getObject("retried_as", UUID.class)))
-                    .optional()
-                    .orElse(null);
-            if (undo == null || undo.state.equals("SUCCEEDED")) {
-              return null;
-            }
-            if (undo.retriedAs == null) {
-              String remedy =
-                  switch (undo.state) {
-                    case "HELD" -> "mend its cause and resume it (warren task resume " + next + ")";
-                    case "FAILED", "REVOKED", "EXPIRED" ->
-                        "retry it (warren task retry " + next + ")";
-                    default -> "wait for it";
-                  };
-              return "its undo, task %s, is %s, so a retry would repeat what is not undone; first %s, or retry from a step"
-                  .formatted(next, undo.state, remedy);
-            }
-            next = undo.retriedAs;
-          }
-          return null;
-        });
+    String open =
+        task.steps().isDurable()
+            ? database.<@Nullable String>read(
+                () -> new OpenUndos(store.rows(Instant.EPOCH)).describe(task))
+            : null;
+    return open == null ? null : open + ". To give an undo up, cancel it and retry from a step";
   }
 
   /** Whether a plain retry of a finished task goes on behind recorded steps. */

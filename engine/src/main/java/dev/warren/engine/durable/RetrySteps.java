@@ -8,11 +8,14 @@ import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -98,13 +101,33 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
   }
 
   /**
-   * Returns failed tries for the failures that kept steps follow. A worker checks at such a try
-   * that it does not run behind its finally block. Each check costs a run, so of adjacent children
-   * only the first and the last failure get one.
+   * Returns the failed tries that the retry gets. That of a durable child or a workflow names it,
+   * so that the next try keeps its steps.
    *
    * @param adopted the children that the retry has got already
    */
-  List<StepRecord> failedTries(Set<String> adopted) {
+  Collection<StepRecord> failedTries(
+      Set<String> adopted, Function<Collection<UUID>, List<StoredTask>> find) {
+    Map<String, StepRecord> tries = new HashMap<>();
+    checkedTries(adopted).forEach(step -> tries.put(step.name(), step));
+    Map<UUID, StepRecord> failed = restartableChildren(adopted);
+    for (StoredTask child : find.apply(failed.keySet())) {
+      if (child.steps().isDurable()) {
+        StepRecord step = Objects.requireNonNull(failed.get(child.id()));
+        StepRecord checked = tries.get(step.name());
+        tries.put(
+            step.name(), failedTry(step, checked == null ? null : checked.value(), child.id()));
+      }
+    }
+    return tries.values();
+  }
+
+  /**
+   * Returns failed tries for the failures that kept steps follow. A worker checks at such a try
+   * that it does not run behind its finally block. Each check costs a run, so of adjacent children
+   * only the first and the last failure get one.
+   */
+  private List<StepRecord> checkedTries(Set<String> adopted) {
     List<StepRecord> kept = kept();
     if (kept.isEmpty() || !hasDurableCode()) {
       return List.of();
@@ -124,32 +147,29 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
         tries.remove(tries.size() - 1);
       }
       if (needsTry) {
-        tries.add(failedTry(step));
+        tries.add(failedTry(step, new FailedStep(0, null, null).text(), null));
       }
     }
     return tries;
   }
 
   /** Returns the last tries of the failed children that can have another, by their ids. */
-  Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
+  private Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
     Set<String> children = childNames();
     Map<UUID, StepRecord> failed = new HashMap<>();
     for (StepRecord step : outline) {
-      String next = step.nextTryName();
       if (step.child() != null
           && step.error() != null
           && step.number() < before
           && !adopted.contains(step.name())
-          && !children.contains(next)
-          && StepRecord.isName(next)) {
+          && !children.contains(step.nextTryName())) {
         failed.put(step.child(), step);
       }
     }
     return failed;
   }
 
-  /** Returns whether the task has {@code @Durable}, so that its workers know later tries. */
-  boolean hasDurableCode() {
+  private boolean hasDurableCode() {
     return earlier.steps().durable().holdsFailures() && !PlanFormat.is(earlier.task());
   }
 
@@ -160,14 +180,14 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
         .collect(Collectors.toSet());
   }
 
-  private static StepRecord failedTry(StepRecord step) {
+  static StepRecord failedTry(StepRecord step, @Nullable String value, @Nullable UUID child) {
     return new StepRecord(
         step.name(),
         step.number(),
         Kind.ATTEMPT,
-        new FailedStep(0, null, null).text(),
+        value,
         step.error(),
-        null,
+        child,
         step.startedAt(),
         step.endedAt());
   }

@@ -25,6 +25,7 @@ import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -423,11 +424,11 @@ public final class StepEnds {
     List<String> kept = from.kept().stream().map(StepRecord::name).toList();
     tables.copySignals(earlier.id(), id);
     Set<String> adopted = adoptRetriedChildren(id, from);
-    adopted.addAll(continueWorkflows(id, from, adopted));
-    if (!adopted.isEmpty() || !kept.isEmpty()) {
+    Collection<StepRecord> tries = from.failedTries(adopted, tables::find);
+    if (!adopted.isEmpty() || !kept.isEmpty() || !tries.isEmpty()) {
       tables.copy(earlier.id(), id, kept);
       tables.copyValues(earlier.id(), id);
-      from.failedTries(adopted).forEach(step -> tables.add(id, step));
+      tries.forEach(step -> tables.add(id, step));
       // The retry fills the gap before it asks for the steps behind it.
       tables.loosen(
           id, from.outline().stream().dropWhile(from::isFinal).map(StepRecord::name).toList());
@@ -435,39 +436,6 @@ public final class StepEnds {
       tables.noted(
           retry.task().with(steps.with(steps.durable().withStepsOf(earlier.steps().durable()))));
     }
-  }
-
-  /**
-   * Gives a retry each failed child workflow and the place of its next try, as a hold does. That
-   * try keeps the members that have succeeded. Returns the names of the failed steps.
-   */
-  private List<String> continueWorkflows(UUID task, RetrySteps from, Set<String> adopted) {
-    Map<UUID, StepRecord> failed = from.restartableChildren(adopted);
-    List<String> names = new ArrayList<>();
-    for (StoredTask child :
-        failed.isEmpty() ? List.<StoredTask>of() : tables.find(failed.keySet())) {
-      if (child.task().equals(PlanFormat.WORKFLOW)) {
-        StepRecord step = Objects.requireNonNull(failed.get(child.id()));
-        if (!from.hasDurableCode()) { // the next try keeps the name
-          tables.add(
-              task,
-              new StepRecord(
-                  step.name(),
-                  step.number(),
-                  Kind.ATTEMPT,
-                  null,
-                  step.error(),
-                  child.id(),
-                  now,
-                  now));
-        } else {
-          tables.add(task, step.with(null));
-          tables.add(task, step.nextTry(step.number(), now));
-        }
-        names.add(step.name());
-      }
-    }
-    return names;
   }
 
   /** Returns the names of the steps that the task has got. */

@@ -191,12 +191,20 @@ public final class StepMachine {
     if (wrongUndo != null && task.steps().durable().holdsFailures()) {
       return StepAnswer.of(verdict, wrongUndo);
     }
+    String openUndo = childCalls.openUndo(task, children);
+    if (openUndo != null) {
+      return StepAnswer.of(
+          verdict, "a child cannot run again yet: %s. Then resume this task".formatted(openUndo));
+    }
+    List<StepRecord> own =
+        request.steps().stream()
+            .filter(step -> step.kind() != Kind.CHILD)
+            .map(step -> withInheritedChild(task, stamped(step)))
+            .toList();
     request.names().stream()
         .filter(name -> children.stream().noneMatch(child -> child.name().equals(name)))
         .forEach(name -> tables.removeFailed(task.id(), name));
-    request.steps().stream()
-        .filter(step -> step.kind() != Kind.CHILD)
-        .forEach(step -> tables.add(task.id(), stamped(step)));
+    own.forEach(step -> tables.add(task.id(), step));
     StoredTask warned = wrongUndo == null ? task : warned(task, List.of(wrongUndo));
     if (request.advances()) {
       advanced(warned);
@@ -204,6 +212,18 @@ public final class StepMachine {
     List<StepRecord> refused = children.isEmpty() ? List.of() : childCalls.start(task, children);
     loosen(task, request);
     return new StepAnswer(verdict, null, refused, false, wrongUndo);
+  }
+
+  /** A worker that records a failed try anew does not know the child that is to be continued. */
+  private StepRecord withInheritedChild(StoredTask task, StepRecord step) {
+    if (step.kind() != Kind.ATTEMPT || task.options().origin().retryOf() == null) {
+      return step;
+    }
+    return tables.steps(task.id(), List.of(step.name())).stream()
+        .filter(before -> before.kind() == Kind.ATTEMPT)
+        .map(before -> RetrySteps.failedTry(step, step.value(), before.child()))
+        .findFirst()
+        .orElse(step);
   }
 
   private @Nullable String undoRefusal(StoredTask task, StepRecord undo) {

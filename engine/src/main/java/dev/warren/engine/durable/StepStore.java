@@ -232,7 +232,8 @@ public final class StepStore implements Relatives {
 
   /** The next try of a child is stored as a failed attempt, although it has not begun. */
   private static StepRecord displayed(StepRecord step) {
-    return step.kind() == StepRecord.Kind.ATTEMPT && ChildTry.of(step.name()).number() > 1
+    return step.kind() == StepRecord.Kind.ATTEMPT
+            && (step.child() != null || ChildTry.of(step.name()).number() > 1)
         ? new StepRecord(
             step.name(),
             step.number(),

@@ -182,13 +182,7 @@ abstract class LongTasksContract extends DurableContract {
     heldFor(id);
     TaskId<Object> next = tasks.enqueue(ordered.apply(plain(c -> note("next"))));
     tasks.fail(id, true);
-    Deadline.await(
-        "it is undone",
-        Deadline.TASK,
-        () ->
-            tasks.steps(id).stream()
-                .anyMatch(
-                    step -> step.name().equals("warren.undo") && step.state().equals("SUCCEEDED")));
+    result(TaskId.of(get(id, "/steps").at("/steps/4/child/id").asString())); // the undo
     DurableWork.deploy(ship, c -> note("ship"));
 
     result(tasks.retry(id));
@@ -401,6 +395,26 @@ abstract class LongTasksContract extends DurableContract {
 
     assertThat(retry.err()).contains("warning: this retry keeps the steps up to 'lock'");
     assertThat(result(TaskId.of(retry.out().strip()))).isEqualTo("done");
+  }
+
+  @Test
+  void theCommandLineSaysThatAFailedChildKeepsItsSteps() throws Exception {
+    TaskCall<Object> child =
+        strict(
+            c -> {
+              c.step("charge", () -> note("charge"));
+              if (!journal.contains("mended")) {
+                throw new DoNotRetry("not yet");
+              }
+              return "done";
+            });
+    TaskId<Object> id = tasks.enqueue(strict(c -> c.apply("inner", child)));
+    awaitState(id, "FAILED");
+    note("mended");
+
+    assertThat(command("steps", id, "table").err()).contains("a failed child keeps its own steps");
+    assertThat(result(tasks.retry(id))).isEqualTo("done");
+    assertThat(journal).containsExactly("charge", "mended");
   }
 
   private record Printed(String out, String err) {}

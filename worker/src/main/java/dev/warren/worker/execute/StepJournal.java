@@ -26,6 +26,7 @@ import dev.warren.worker.Snooze;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -1104,6 +1105,24 @@ final class StepJournal {
     if (!last.isEmpty()) {
       note = EndNote.HELD;
       runAgain(last);
+      return;
+    }
+    failures.values().stream()
+        .filter(failure -> failure.step.kind() == Kind.CHILD)
+        .max(Comparator.comparingInt(Failure::place))
+        .ifPresent(this::warnOfHandler);
+    if (!warnings.isEmpty()) {
+      ask(Verb.RECORD, List.of(), List.of(), null);
+    }
+  }
+
+  /** Only the operator knows what a handler has done, so this holds nothing. */
+  private void warnOfHandler(Failure failure) {
+    String handler = history.lastOwnEffectSince(failure.place);
+    if (handler != null) {
+      warnings.add(
+          "step '%s' has run after the failure of '%s', which a resume or a retry may run again. If an earlier step has been reversed since, as by an unlock or a refund, fail the task and retry it from that earlier step. For a refund, use undoWith"
+              .formatted(handler, failure.step.name()));
     }
   }
 
@@ -1130,11 +1149,8 @@ final class StepJournal {
         .filter(failure -> Objects.requireNonNull(failure.site).isLoose())
         .forEach(failure -> again.putIfAbsent(failure.step.name(), attempt(failure.step, 0)));
     int place = out.stream().mapToInt(Failure::place).min().orElseThrow();
-    String handler = history.lastOwnEffectSince(place);
-    if (handler != null && note == EndNote.HELD && !again.isEmpty()) {
-      warnings.add(
-          "step '%s' has run after the failure of '%s', which a resume tries again. If it has reversed an earlier step, as an unlock or a refund does, fail the task and retry it from that earlier step before you deploy a fix. undoWith runs only when a task is given up, so it is safe for a refund"
-              .formatted(handler, out.get(0).step.name()));
+    if (note == EndNote.HELD && !again.isEmpty()) {
+      warnOfHandler(out.get(0));
     }
     // What has handled the failure is not asked for once the step succeeds.
     loose.addAll(history.askedSince(place));
