@@ -97,6 +97,27 @@ class StoppedKeyTest extends UndoFixture {
   }
 
   @Test
+  void theUndoOfASiblingDoesNotKeepTheRetryFromTheKey() {
+    innerCode =
+        c -> {
+          c.undoWith("refund", strict("refund"));
+          c.sleep("wait", HOUR.multipliedBy(9));
+        };
+    TaskId<Object> id =
+        stopAtC(
+            c -> {
+              c.start("sibling", INNER.with());
+              c.apply("c", strict("c"));
+            });
+
+    undo(id);
+
+    assertThat(ledger).containsExactly("c", "refund");
+    retry(id);
+    assertThat(ledger).containsExactly("c", "next");
+  }
+
+  @Test
   void anUndoCallThatAnEarlierReleaseHasLeftWaitingRunsAfterTheStart() {
     TaskId<Object> id =
         stopAtC(

@@ -6,6 +6,7 @@ import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.StepState.ParentStep;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
@@ -25,12 +26,13 @@ import org.jspecify.annotations.Nullable;
 final class KeyTakeovers {
   private final Identity identity;
   private final Ancestors ancestors;
+  private final TaskReads reads;
   private final Map<UUID, List<UUID>> retriesByTask = new HashMap<>();
 
   /** What a child does at the key of a failed task. */
   enum Takeover {
     WAITS,
-    /** It is another call of a retry or an undo of the failed task's ancestor. */
+    /** It is another call of an ancestor's retry, or an undo call of the same family. */
     PASSES,
     /** It is the same step in a retry or in a later try. */
     REPLACES
@@ -46,6 +48,7 @@ final class KeyTakeovers {
   KeyTakeovers(Database database) {
     this.identity = new Identity(database);
     this.ancestors = new Ancestors(database);
+    this.reads = new TaskReads(database);
   }
 
   /** Returns whether a task is ordered, and is a child or may be the retry of one. */
@@ -56,7 +59,7 @@ final class KeyTakeovers {
 
   Takeover decide(StoredTask child, StoredTask failed) {
     List<Ancestor> ofChild = ancestorsOf(child);
-    ParentStep undo = ofChild.get(ofChild.size() - 1).parent();
+    List<Ancestor> undone = undoneBy(ofChild.get(ofChild.size() - 1));
     boolean isHandled = false; // a retry may keep that ancestor, and never repeat the failed task
     for (Ancestor earlier : ancestorsOf(failed)) {
       for (Ancestor later : ofChild) {
@@ -67,15 +70,22 @@ final class KeyTakeovers {
           return isSameStep ? Takeover.REPLACES : isHandled ? Takeover.WAITS : Takeover.PASSES;
         }
       }
-      if (undo != null
-          && undo.step().equals(PlanFormat.UNDO)
-          && (undo.task().equals(earlier.task.id())
-              || retries(earlier.task.id()).contains(undo.task()))) {
+      if (undone.stream()
+          .anyMatch(one -> one.task.id().equals(earlier.task.id()) || isRetry(one, earlier))) {
         return Takeover.PASSES;
       }
       isHandled |= earlier.task.state() == TaskState.SUCCEEDED;
     }
     return Takeover.WAITS;
+  }
+
+  /** Returns the task that an undo reverses, and its ancestors. Empty for any other task. */
+  private List<Ancestor> undoneBy(Ancestor top) {
+    return top.parent == null || !top.parent.step().equals(PlanFormat.UNDO)
+        ? List.of()
+        : reads.findBrief(List.of(top.parent.task())).stream()
+            .flatMap(task -> ancestorsOf(task).stream())
+            .toList();
   }
 
   /** Returns a task and its ancestors, up to an undo at most. */

@@ -45,9 +45,10 @@ import org.jspecify.annotations.Nullable;
  *       counts permits, so none can leak or be freed twice, and none has a timer.
  *   <li><b>I2</b> An ordered lane has at most one turn that does not wait: its holder.
  *   <li><b>I3</b> A task keeps its ordered key until its undo has ended.
- *   <li><b>I4</b> A failed child yields its key to the retry and the undo of its ancestors, and to
- *       no other task. Their calls wait directly ahead of it, with negative numbers, until one of
- *       them has repeated it. So a retry that is cancelled leaves the key stopped.
+ *   <li><b>I4</b> A failed child yields its key to the retries of its ancestors and the undos of
+ *       its family, and to no other task. Their calls wait directly ahead of it, with negative
+ *       numbers, until one of them has repeated it. So a retry that is cancelled leaves the key
+ *       stopped.
  * </ol>
  */
 final class TurnChanges {
