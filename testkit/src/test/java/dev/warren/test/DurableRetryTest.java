@@ -7,6 +7,7 @@ import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.Workflows;
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.TasksApi;
@@ -20,7 +21,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -90,6 +93,100 @@ class DurableRetryTest extends UndoFixture {
     assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
 
     assertThat(ledger).containsExactly("fallback", "ship");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "order, CHILD, retry",
+    "order, CHILD, from",
+    "order, CHILD, twice",
+    "order, GROUP, retry",
+    "order, WORKFLOW, retry",
+    "lenient, CHILD, retry",
+    "lenient, WORKFLOW, twice"
+  })
+  void aChildDoesNotRunBesideItsFallback(String task, Work work, String repair) {
+    broken = List.of("ship");
+    TaskId<Object> id =
+        start(
+            task.equals("order") ? ORDER : LENIENT,
+            c -> {
+              try {
+                work(c, work);
+              } catch (TaskFailedException e) {
+                book(c, "fallback");
+              }
+              c.apply("ship", BOOK.with("ship"));
+            });
+    giveUp(id);
+    ledger.removeIf("other"::equals);
+    broken = List.of();
+    isMended = true;
+    if (repair.equals("twice")) { // the first retry never runs
+      id = tasks.retry(id);
+      tasks.cancel(id);
+      probe.drain();
+    }
+
+    TaskId<Object> again = repair.equals("from") ? retryFrom(stored(id), "ship") : retry(id);
+
+    assertThat(ledger).containsExactly("fallback", "ship", "ship");
+    assertThat(stored(again).state()).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
+  void allFailedMembersOfAGroupStayBehindItsFallbackAfterACancel() {
+    broken = List.of("a", "b");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("all", Group.of(List.of(BOOK.with("a"), BOOK.with("b"))));
+              } catch (TaskFailedException e) {
+                c.apply("fallback", BOOK.with("fallback"));
+              }
+              c.step("ship", () -> ship(c));
+            });
+
+    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
+
+    assertThat(ledger).containsExactlyInAnyOrder("a", "b", "fallback", "ship");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aChildRunsAgainIfItsHandlerHasAwaitedAnotherAndThenThrown(boolean keepsCause) {
+    TaskId<Object> id =
+        start(
+            LENIENT,
+            c -> {
+              try {
+                work(c, Work.CHILD);
+              } catch (TaskFailedException e) {
+                c.apply("alert", BOOK.with("alert"));
+                throw keepsCause ? e : new DoNotRetry("declined");
+              }
+            });
+    assertThat(warnings(id).toString().contains("a retry runs again")).isEqualTo(!keepsCause);
+
+    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
+
+    assertThat(ledger).containsExactly("alert", "work");
+  }
+
+  @Test
+  void aTaskWithoutDurableIsNotRetriedWhileItsUndoHasFailed() {
+    broken = List.of("refund");
+    TaskId<Object> id =
+        start(
+            LENIENT,
+            c -> {
+              book(c, "charge");
+              c.undoWith("refund", BOOK.with("refund"));
+              work(c, Work.DECLINED_STEP);
+            });
+
+    assertThatThrownBy(() -> retry(id)).hasMessageContainingAll("its undo", "is FAILED");
   }
 
   @ParameterizedTest

@@ -153,6 +153,13 @@ public record StepRecord(
     return (kind == Kind.STEP || kind == Kind.CHILD) && endedAt != null && error == null;
   }
 
+  /** Returns the name of a child, or the start of the names of all children of its group. */
+  public String group() {
+    return name.endsWith("]") || name.endsWith(")")
+        ? name.replaceFirst("\\[[0-9]+]( \\(try [0-9]+\\))?$", "[")
+        : name;
+  }
+
   /** Whether this may stand for something that an undo call takes back. */
   public boolean mayHaveEffect() {
     return kind != Kind.SLEEP && kind != Kind.UNDO;

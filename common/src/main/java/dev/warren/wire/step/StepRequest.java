@@ -58,13 +58,15 @@ public record StepRequest(
    * @param progress the latest, if it is new; a run that waits has no time to report it otherwise
    * @param tries that have failed since the last request; null from workers of earlier releases
    * @param passedChildren whose results the code has read and gone on from, as in {@link Condition}
+   * @param caughtChildren all whose failures the code has caught, in that form; null if unchanged
    */
   public record Remarks(
       List<String> loose,
       List<String> warnings,
       @Nullable Progress progress,
       @Nullable List<FailedTries> tries,
-      @Nullable String passedChildren) {}
+      @Nullable String passedChildren,
+      @Nullable String caughtChildren) {}
 
   /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
   public enum Verb {

@@ -85,6 +85,8 @@ public final class StepRequestReader {
         "remarks that are lists of texts");
     String passed = remarks == null ? null : remarks.passedChildren();
     require(passed == null || isNumbers(passed), "the numbers of the passed children");
+    String caught = remarks == null ? null : remarks.caughtChildren();
+    require(caught == null || isNumbers(caught), "the numbers of the caught children");
     return request;
   }
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds an undo that must end before a task runs again, because it could otherwise reverse the new
- * run's work. That holds for a task with {@code @Durable}, and for all tasks below one. Within one
- * transaction; not thread-safe.
+ * run's work. That holds for a task with {@code @Durable}, and for all tasks below one. Of other
+ * tasks, only a failed undo counts. Within one transaction; not thread-safe.
  */
 @NullMarked
 record OpenUndos(StepTables tables) {
@@ -33,11 +33,13 @@ record OpenUndos(StepTables tables) {
           : null;
     }
     StoredTask first =
-        counts && !task.steps().durable().skipsUndo()
+        !task.steps().durable().skipsUndo()
             ? tables.findOne(StepRecord.childId(task.scope(), PlanFormat.UNDO))
             : null;
     StoredTask undo = first == null ? null : latestTry(first);
-    if (undo == null || undo.state() == TaskState.SUCCEEDED) {
+    if (undo == null
+        || undo.state() == TaskState.SUCCEEDED
+        || (!counts && undo.state() != TaskState.FAILED)) {
       return describeChildren(tables.outline(task.id()), counts);
     }
     return "%s, task %s, is %s, so a retry would repeat what is not undone; first %s"
@@ -84,6 +86,6 @@ record OpenUndos(StepTables tables) {
     }
     return undo.state().isFinished()
         ? "retry it (warren task retry " + undo.id() + ")"
-        : "wait for it";
+        : "wait for it (warren doctor names a stopped key that holds it up)";
   }
 }

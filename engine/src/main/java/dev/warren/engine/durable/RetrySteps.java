@@ -6,8 +6,10 @@ import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
+import dev.warren.wire.step.StepRequest.Condition;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,11 +28,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param outline the earlier task's steps by their numbers
  * @param before the number of the first step that runs again in any case
+ * @param handled the numbers of the failed children that do not run again
  */
 @NullMarked
-record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
+record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitSet handled) {
   private static final int MAX_LISTED_STEPS = 20;
   private static final int MAX_QUOTED_LENGTH = 200;
+
+  RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
+    this(earlier, outline, before, handledChildren(earlier, outline, before));
+  }
+
+  /** A caught failure stays if a later step has succeeded, because that may be its fallback. */
+  private static BitSet handledChildren(StoredTask earlier, List<StepRecord> outline, int before) {
+    int lastSuccess =
+        outline.stream()
+            .filter(step -> step.number() < before && step.mayHaveEffect())
+            .filter(step -> step.endedAt() != null && step.error() == null)
+            .mapToInt(StepRecord::number)
+            .max()
+            .orElse(0);
+    return Condition.numbers(earlier.steps().durable().story().caughtChildren())
+        .get(0, lastSuccess);
+  }
 
   /**
    * Returns the steps of a retry that begins at a step, or at a group of children.
@@ -86,7 +106,8 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
     if (endedAt == null || step.kind() == Kind.ATTEMPT) {
       return false;
     }
-    return step.error() == null || (step.kind() != Kind.CHILD && !followsCancel(step, endedAt));
+    return step.error() == null
+        || (step.kind() == Kind.CHILD ? handled.get(step.number()) : !followsCancel(step, endedAt));
   }
 
   /**
@@ -161,6 +182,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
       if (step.child() != null
           && step.error() != null
           && step.number() < before
+          && !isFinal(step)
           && !adopted.contains(step.name())
           && !children.contains(step.nextTryName())) {
         failed.put(step.child(), step);

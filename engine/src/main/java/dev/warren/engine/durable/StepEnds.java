@@ -407,7 +407,7 @@ public final class StepEnds {
   }
 
   /**
-   * Gives a retry the steps before one, but no child that has failed.
+   * Gives a retry the steps before one, but no child whose failure is unhandled.
    *
    * @throws IllegalArgumentException if the earlier task has no such step
    */
@@ -433,8 +433,9 @@ public final class StepEnds {
       tables.loosen(
           id, from.outline().stream().dropWhile(from::isFinal).map(StepRecord::name).toList());
       StepState steps = retry.task().steps().with(Run.NONE);
-      tables.noted(
-          retry.task().with(steps.with(steps.durable().withStepsOf(earlier.steps().durable()))));
+      DurableState durable = steps.durable().withStepsOf(earlier.steps().durable());
+      String caught = StepRequest.Condition.text(from.handled());
+      tables.noted(retry.task().with(steps.with(durable.with(durable.story().caught(caught)))));
     }
   }
 

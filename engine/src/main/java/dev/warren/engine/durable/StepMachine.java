@@ -13,6 +13,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStory;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
@@ -120,12 +121,12 @@ public final class StepMachine {
       return before;
     }
     StoredTask task = remarks.tries() == null ? before : tried(before, remarks.tries());
-    if (remarks.passedChildren() != null) {
-      DurableState durable = task.steps().durable();
-      task =
-          noted(
-              task,
-              task.steps().with(durable.with(durable.story().passed(remarks.passedChildren()))));
+    DurableState durable = task.steps().durable();
+    TaskStory story = durable.story();
+    story = remarks.passedChildren() == null ? story : story.passed(remarks.passedChildren());
+    story = remarks.caughtChildren() == null ? story : story.caught(remarks.caughtChildren());
+    if (!story.equals(durable.story())) {
+      task = noted(task, task.steps().with(durable.with(story)));
     }
     if (remarks.progress() == null || remarks.progress().equals(task.progress())) {
       return warned(task, remarks.warnings());
@@ -194,7 +195,9 @@ public final class StepMachine {
     String openUndo = childCalls.openUndo(task, children);
     if (openUndo != null) {
       return StepAnswer.of(
-          verdict, "a child cannot run again yet: %s. Then resume this task".formatted(openUndo));
+          verdict,
+          "a child cannot run again yet: %s. Then resume this task. To give an undo up, cancel it and retry its task from a step"
+              .formatted(openUndo));
     }
     List<StepRecord> own =
         request.steps().stream()

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a durable task or a workflow keeps mainly for those who look at it. An engine of an earlier
- * release may drop it, which costs at most a needless warning, a later second cancel or another
- * resume.
+ * release may drop it, which costs at most a needless warning, a later second cancel, another
+ * resume, or a retry that repeats a caught child as that release does.
  *
  * @param firstStartedAt when its first run began; null until a second one has begun
  * @param tries of the steps that have failed last
  * @param stages what each stage of a plan calls, in words
  * @param passedChildren see {@link StepRequest.Remarks}
+ * @param caughtChildren see {@link StepRequest.Remarks}
  * @param cancelledAt the time of the first cancel, if that has not ended the task at once
  * @param lastStepAtResume the highest step number at the latest resume; null if there was none
  */
@@ -29,9 +30,10 @@ public record TaskStory(
     List<FailedTries> tries,
     List<String> stages,
     String passedChildren,
+    String caughtChildren,
     @Nullable Instant cancelledAt,
     @Nullable Integer lastStepAtResume) {
-  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "", null, null);
+  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "", "", null, null);
 
   // Each read of the task's row includes this record.
   private static final int MOST_STEPS = 20;
@@ -40,12 +42,14 @@ public record TaskStory(
     tries = Objects.requireNonNullElse(tries, List.of());
     stages = Objects.requireNonNullElse(stages, List.of());
     passedChildren = Objects.requireNonNullElse(passedChildren, "");
+    caughtChildren = Objects.requireNonNullElse(caughtChildren, "");
   }
 
   /** A run begins after one that began at this time, if that is not null. */
   public TaskStory after(@Nullable Instant run) {
     return firstStartedAt == null
-        ? new TaskStory(run, tries, stages, passedChildren, cancelledAt, lastStepAtResume)
+        ? new TaskStory(
+            run, tries, stages, passedChildren, caughtChildren, cancelledAt, lastStepAtResume)
         : this;
   }
 
@@ -62,6 +66,7 @@ public record TaskStory(
         byStep.values().stream().skip(Math.max(0, byStep.size() - MOST_STEPS)).toList(),
         stages,
         passedChildren,
+        caughtChildren,
         cancelledAt,
         lastStepAtResume);
   }
@@ -73,19 +78,27 @@ public record TaskStory(
 
   public TaskStory planned(List<String> calls) {
     return new TaskStory(
-        firstStartedAt, tries, calls, passedChildren, cancelledAt, lastStepAtResume);
+        firstStartedAt,
+        tries,
+        calls,
+        passedChildren,
+        caughtChildren,
+        cancelledAt,
+        lastStepAtResume);
   }
 
   /** The task is cancelled. The time of the first cancel stays. */
   public TaskStory cancelled(Instant now) {
     return cancelledAt == null
-        ? new TaskStory(firstStartedAt, tries, stages, passedChildren, now, lastStepAtResume)
+        ? new TaskStory(
+            firstStartedAt, tries, stages, passedChildren, caughtChildren, now, lastStepAtResume)
         : this;
   }
 
   /** Notes a resume of a task whose highest step number is {@code lastStep}. */
   public TaskStory resumed(int lastStep) {
-    return new TaskStory(firstStartedAt, tries, stages, passedChildren, cancelledAt, lastStep);
+    return new TaskStory(
+        firstStartedAt, tries, stages, passedChildren, caughtChildren, cancelledAt, lastStep);
   }
 
   /** Returns the step numbers of the children that the code has gone on from. */
@@ -102,12 +115,19 @@ public record TaskStory(
         tries,
         stages,
         StepRequest.Condition.text(all),
+        caughtChildren,
         cancelledAt,
         lastStepAtResume);
   }
 
+  /** Replaces the children whose failures the code has caught. */
+  public TaskStory caught(String children) {
+    return new TaskStory(
+        firstStartedAt, tries, stages, passedChildren, children, cancelledAt, lastStepAtResume);
+  }
+
   /** The steps of the next round have the same names. */
   TaskStory continued() {
-    return new TaskStory(firstStartedAt, List.of(), stages, "", cancelledAt, null);
+    return new TaskStory(firstStartedAt, List.of(), stages, "", "", cancelledAt, null);
   }
 }

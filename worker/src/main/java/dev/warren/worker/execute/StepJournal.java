@@ -155,6 +155,7 @@ final class StepJournal {
   private final StepHistory history = new StepHistory();
   private final StepThreads threads = new StepThreads(history, own);
   private final ChildReads children = new ChildReads();
+  private final CaughtChildren caughtChildren = new CaughtChildren();
   private final List<Failure> unrecorded = new ArrayList<>();
   private final IdentityHashMap<Throwable, Failure> failures = new IdentityHashMap<>();
   private final Set<String> loose = new HashSet<>(); // not yet sent, as is the next
@@ -942,6 +943,9 @@ final class StepJournal {
   synchronized void replayed(StepRecord step, Exception thrown) {
     requireNoDeferredProbe();
     failures.put(thrown, new Failure(step, history.place(), null, false));
+    if (step.kind() == Kind.CHILD && !isCancelled && !(line instanceof RehearsalLine)) {
+      caughtChildren.thrown(step);
+    }
   }
 
   /** Records the tries of a step, and unwinds the run until its next one is due. */
@@ -996,6 +1000,9 @@ final class StepJournal {
     if (!isUnwound) {
       if (thrown != null) {
         escaped(thrown);
+        if (caughtChildren.hasUnsent()) {
+          ask(Verb.RECORD, List.of(), List.of(), null);
+        }
       }
       return cause != null ? cause : thrown;
     }
@@ -1076,6 +1083,12 @@ final class StepJournal {
     } else if (rules.isStrict() && !out.isEmpty()) {
       note = EndNote.HELD; // it has had its tries
     }
+    boolean isOwnFailure =
+        out.isEmpty()
+            && !context.isAskedToEnd()
+            && !(thrown instanceof Snooze || thrown instanceof RetryLater);
+    // The code's own exception may stand for any failure that it has caught.
+    (isOwnFailure ? failures.values() : out).forEach(one -> caughtChildren.escaped(one.step));
     if (line instanceof RehearsalLine rehearsal) {
       boolean restartsChild =
           note == null
@@ -1089,11 +1102,7 @@ final class StepJournal {
         && !(isChanged && out.stream().anyMatch(failure -> failure.site == null))) {
       // Else earlier code has gone on from that failure, and the step must not run again.
       runAgain(out);
-    } else if (rules.isStrict()
-        && note == null
-        && !isChanged
-        && !context.isAskedToEnd()
-        && !(thrown instanceof Snooze || thrown instanceof RetryLater)) {
+    } else if (isOwnFailure && !isChanged) {
       restartLastFailedChildren();
     }
   }
@@ -1102,7 +1111,7 @@ final class StepJournal {
   private void restartLastFailedChildren() {
     List<Failure> last =
         lastFailedChildren().stream().filter(failure -> isCoveredByResume(failure.step)).toList();
-    if (!last.isEmpty()) {
+    if (rules.isStrict() && note == null && !last.isEmpty()) {
       note = EndNote.HELD;
       runAgain(last);
       return;
@@ -1110,19 +1119,20 @@ final class StepJournal {
     failures.values().stream()
         .filter(failure -> failure.step.kind() == Kind.CHILD)
         .max(Comparator.comparingInt(Failure::place))
-        .ifPresent(this::warnOfHandler);
-    if (!warnings.isEmpty()) {
-      ask(Verb.RECORD, List.of(), List.of(), null);
-    }
+        .ifPresent(
+            failure ->
+                warnOfHandler(
+                    failure,
+                    "which a retry runs again, because the task's own exception may stand for it. A resume does so only if it is that exception's cause. If the step was a fallback, a retry does the work twice"));
   }
 
   /** Only the operator knows what a handler has done, so this holds nothing. */
-  private void warnOfHandler(Failure failure) {
+  private void warnOfHandler(Failure failure, String advice) {
     String handler = history.lastOwnEffectSince(failure.place);
     if (handler != null) {
       warnings.add(
-          "step '%s' has run after the failure of '%s', which a resume or a retry may run again. If an earlier step has been reversed since, as by an unlock or a refund, fail the task and retry it from that earlier step. For a refund, use undoWith"
-              .formatted(handler, failure.step.name()));
+          "step '%s' has run after the failure of '%s', %s. If an earlier step has been reversed since, as by an unlock or a refund, fail the task and retry it from that earlier step. For a refund, use undoWith"
+              .formatted(handler, failure.step.name(), advice));
     }
   }
 
@@ -1150,7 +1160,7 @@ final class StepJournal {
         .forEach(failure -> again.putIfAbsent(failure.step.name(), attempt(failure.step, 0)));
     int place = out.stream().mapToInt(Failure::place).min().orElseThrow();
     if (note == EndNote.HELD && !again.isEmpty()) {
-      warnOfHandler(out.get(0));
+      warnOfHandler(out.get(0), "which a resume or a retry may run again");
     }
     // What has handled the failure is not asked for once the step succeeds.
     loose.addAll(history.askedSince(place));
@@ -1196,7 +1206,7 @@ final class StepJournal {
 
   /** The places of the next tries of a failed child, and of those of its group. */
   private List<StepRecord> failedBeside(StepRecord child) {
-    String group = child.name().replaceFirst("\\[[0-9]+]( \\(try [0-9]+\\))?$", "[");
+    String group = child.group();
     return List.copyOf(history.all()).stream()
         .filter(
             step ->
@@ -1244,6 +1254,7 @@ final class StepJournal {
             ? null
             : latest;
     String passed = verb == Verb.SLICE ? null : children.takeUnsent();
+    String caught = verb == Verb.SLICE ? null : caughtChildren.takeUnsent(history);
     StepRequest request =
         new StepRequest(
             verb,
@@ -1258,8 +1269,10 @@ final class StepJournal {
                     && news == null
                     && tries.isEmpty()
                     && passed == null
+                    && caught == null
                 ? null
-                : new StepRequest.Remarks(marked, List.copyOf(warnings), news, tries, passed),
+                : new StepRequest.Remarks(
+                    marked, List.copyOf(warnings), news, tries, passed, caught),
             null);
     StepAnswer answer = line.ask(request);
     if (answer.verdict() == Verdict.CANCELLED) {
