@@ -76,31 +76,28 @@ async function open() {
     Object.assign(page, { state: {}, data: null, fault: null, module: null });
     draw();
   }
-  const script = new URL(`./pages/${name}.js`, import.meta.url).href;
-  const module = await import(script).catch(() => null);
+  const url = import.meta.resolve(`./pages/${name}.js`);
+  const module = await import(url).catch(() => null);
   if (mine !== visit) return;
   if (!module) {
-    page.fault = new Problem(0, { title: "The producer does not answer. This page reloads when it does" });
-    reloadWhenAvailable(script, mine);
+    page.fault = new Problem(0, { title: "The producer does not answer. Trying again" });
+    reloadLater(url, mine);
     return draw();
   }
-  if (history.state) history.replaceState(null, "");
   page.module = module;
   entitle();
   await load(mine);
   if (!isSame) document.querySelector("main")?.focus({ preventScroll: true });
 }
 
-/** A browser keeps a failed import until it reloads. The history carries the back-off across that. */
-function reloadWhenAvailable(script, mine) {
-  const tries = history.state?.tries ?? 0;
-  history.replaceState({ tries: tries + 1 }, "");
+/** A browser keeps a failed import until it reloads. */
+function reloadLater(url, mine) {
   setTimeout(async () => {
-    const answer = await fetch(script, { signal: AbortSignal.timeout(LONGEST_PAUSE) }).catch(() => null);
+    const answer = await fetch(url, { signal: AbortSignal.timeout(LONGEST_PAUSE) }).catch(() => null);
     if (mine !== visit) return;
-    if (answer && answer.status < 500) location.reload();
-    else reloadWhenAvailable(script, mine);
-  }, Math.min(1000 * 2 ** tries, LONGEST_PAUSE));
+    if (answer?.ok) location.reload();
+    else reloadLater(url, mine);
+  }, 5000);
 }
 
 /** Loads the data of the page and draws it. An answer is dropped if a later load has begun. */

@@ -1,7 +1,7 @@
 // Who has changed what, and when.
 import { html, nothing } from "../lib/lit-html.js";
 import { get } from "../api.js";
-import { empty, number, time } from "../parts/format.js";
+import { empty, number, older, time } from "../parts/format.js";
 
 export const title = () => "Audit";
 export const load = (page) => get("audit", { ...Object.fromEntries(page.query), limit: 100 });
@@ -24,4 +24,4 @@ export const view = (page, { changes, next }) => html`
         <thead><tr><th>When</th><th>Caller</th><th>Action</th><th>Subject</th><th class="number">Count</th></tr></thead>
         <tbody>${changes.map(row)}</tbody></table></div>`
     : empty("No changes", "What callers cancel, pause, requeue or command appears here for 90 days.")}</section>
-  ${next ? html`<div class="head"><div class="actions"><button @click=${() => page.search({ cursor: next })}>Older</button></div></div>` : nothing}`;
+  ${older(page, next)}`;

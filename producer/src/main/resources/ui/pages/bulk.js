@@ -3,7 +3,7 @@ import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
 import { title as name } from "../parts/bulk.js";
 import { ask } from "../parts/dialogs.js";
-import { caller, chip, count, empty, number, time } from "../parts/format.js";
+import { caller, chip, count, empty, number, older, time } from "../parts/format.js";
 
 export const title = () => "Bulk operations";
 export const load = (page) => get("bulk", { limit: 50, cursor: page.query.get("cursor") });
@@ -55,4 +55,4 @@ export const view = (page, { operations, next }) => html`
         <tbody>${operations.map((one) => row(page, one))}</tbody></table></div>`
     : empty("No bulk operations yet", html`Filter <a href="#/tasks?state=FAILED">tasks</a>, and cancel, run again or delete all that match.`)}
   </section>
-  ${next ? html`<div class="head"><div class="actions"><button @click=${() => page.search({ cursor: next })}>Older</button></div></div>` : nothing}`;
+  ${older(page, next)}`;

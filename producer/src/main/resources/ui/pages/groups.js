@@ -1,6 +1,6 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get } from "../api.js";
-import { chip, empty, number, time } from "../parts/format.js";
+import { chip, empty, number, older, time } from "../parts/format.js";
 import { groupBar } from "../parts/group-bar.js";
 
 export const title = () => "Groups";
@@ -19,4 +19,4 @@ export const view = (page, { groups, next }) => html`
           <td class="fit muted">${time(group.submittedAt)}</td></tr>`)}</tbody></table></div>`
     : empty("No groups yet", "A group calls one task with each of up to 100,000 items: POST /api/v1/groups")}
   </section>
-  ${next ? html`<div class="head"><div class="actions"><button @click=${() => page.search({ cursor: next })}>Older</button></div></div>` : nothing}`;
+  ${older(page, next)}`;

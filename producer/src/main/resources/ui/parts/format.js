@@ -137,6 +137,8 @@ export const facts = (pairs) =>
   )}</dl>`;
 
 export const empty = (title, text) => html`<div class="empty"><b>${title}</b><span>${text}</span></div>`;
+export const older = (page, cursor) =>
+  cursor ? html`<div class="head"><div class="actions"><button @click=${() => page.search({ cursor })}>Older</button></div></div>` : nothing;
 export const card = (title, body, actions = nothing) =>
   html`<section class="card"><header><h2>${title}</h2>${actions}</header>${body}</section>`;
 

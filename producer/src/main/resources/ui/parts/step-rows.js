@@ -3,7 +3,7 @@ import { tone, waitOf, word } from "./format.js";
 
 /**
  * @typedef {{type: string, message: string}} Fault
- * @typedef {{id: string, task?: string, state?: string, hasSteps?: boolean, attempts?: number, waitingFor?: {reason: string}, error?: Fault}} Child
+ * @typedef {{id: string, task?: string, state?: string, attempts?: number, waitingFor?: {reason: string}, error?: Fault}} Child
  * @typedef {{name: string, kind: string, state: string, value?: unknown, error?: Fault, child?: Child,
  *   failedTries?: {count: number, since: string, error: Fault}, startedAt: string, endedAt?: string}} Step
  * @typedef {{id: string, task: string, state: string, finishedAt?: string, error?: Fault, stages?: string[],

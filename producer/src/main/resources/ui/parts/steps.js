@@ -64,8 +64,7 @@ export function willRepeat(answer) {
   if (!kept) return "";
   const again = answer.steps.filter((step) => ["step", "child"].includes(step.kind) && step.name !== UNDO && !kept.includes(step.name));
   const same = answer.steps.filter((step) => kept.includes(step.name));
-  const inner = again.some((step) => step.error && step.child?.hasSteps) ? " A failed child keeps its own steps, unless it is undone or this task begins anew." : "";
-  return `With the same arguments it keeps ${listed(same.map(labelOf)) || "no step"}, and repeats ${listed(again.map(labelOf)) || "none"}.${inner}`;
+  return `With the same arguments it keeps ${listed(same.map(labelOf)) || "no step"}, and repeats ${listed(again.map(labelOf)) || "none"}.`;
 }
 
 /**
