@@ -61,7 +61,8 @@ public final class RepairLoop implements AutoCloseable {
       return;
     }
     Instant now = clock.instant();
-    Predicate<StoredTask> mayGoOn = task -> WorkerBuild.mayRepair(able, task);
+    Predicate<StoredTask> mayGoOn =
+        task -> WorkerBuild.mayRepair(able, task, repairs::restartsChild);
     List<Repairs.HeldTask> held = repairs.heldAfter(since, after, MOST_READ);
     List<Repairs.HeldTask> chosen =
         held.stream().filter(one -> mayGoOn.test(one.task())).limit(MOST).toList();

@@ -196,6 +196,13 @@ public final class Repairs {
     return open == null ? null : open + ". To give an undo up, cancel it and retry from a step";
   }
 
+  /** Returns whether the resume of a held task starts a failed child again. */
+  boolean restartsChild(StoredTask held) {
+    String sql =
+        "select 1 from task_step where task_id = ? and kind = 'ATTEMPT' and name like '% (try %)'";
+    return database.read(() -> database.exists(sql, held.id()));
+  }
+
   /** Whether a plain retry of a finished task goes on behind recorded steps. */
   public boolean keepsSteps(StoredTask task) {
     return task.steps().isDurable()

@@ -8,6 +8,7 @@ import dev.warren.wire.step.PlanFormat;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
@@ -44,20 +45,22 @@ record WorkerBuild(String build, Set<String> queues, Set<String> tasks) {
   }
 
   /**
-   * Whether a new build could run a held task. The calls of an undo do not say which build has
-   * failed them, so an undo waits until all earlier builds have left its queue.
+   * Whether a new build could run a held task. Children and the calls of an undo do not say which
+   * build has failed them, so they start again only when all earlier builds have left the queue.
    */
-  static boolean mayRepair(Set<WorkerBuild> builds, StoredTask task) {
+  static boolean mayRepair(
+      Set<WorkerBuild> builds, StoredTask task, Predicate<StoredTask> restartsChild) {
     List<String> heldBy = task.steps().durable().heldBy();
     if (task.task().equals(PlanFormat.UNDO)) {
       List<String> now = consuming(builds, task.queue());
       return !now.isEmpty() && now.stream().noneMatch(heldBy::contains);
     }
-    return builds.stream()
-        .anyMatch(
-            one ->
-                one.queues.contains(task.queue())
-                    && one.tasks.contains(task.task())
-                    && !heldBy.contains(one.build));
+    List<String> able =
+        builds.stream()
+            .filter(one -> one.queues.contains(task.queue()) && one.tasks.contains(task.task()))
+            .map(WorkerBuild::build)
+            .toList();
+    return !heldBy.containsAll(able)
+        && (able.stream().noneMatch(heldBy::contains) || !restartsChild.test(task));
   }
 }

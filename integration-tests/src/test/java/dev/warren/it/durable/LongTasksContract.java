@@ -168,6 +168,28 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
+  void aFailedChildStartsAgainOnlyWhenTheBuildThatHeldItsParentHasLeft() throws Exception {
+    TaskCall<Object> child = plain(c -> Integer.parseInt(note("child")));
+    TaskId<Object> parent = tasks.enqueue(strict(c -> c.apply("child", child)));
+    heldFor(parent);
+    TaskCall<Object> alone = strict(c -> Integer.parseInt("x"));
+    TaskId<Object> other = tasks.enqueue(alone);
+    heldFor(other);
+    DurableWork.deploy(alone, c -> "done");
+    DurableWork.deploy(child, c -> note("mended"));
+
+    AutoCloseable canary = worker("canary").startEmbedded();
+    try (canary) {
+      result(other); // so the engine has seen both builds
+      assertThat(heldFor(parent)).contains("For input string");
+      assertThat(journal).containsExactly("child");
+      deploy("canary");
+    }
+
+    assertThat(result(parent)).isEqualTo("mended");
+  }
+
+  @Test
   void anUndoAndARetryUseTheKeyThatTheirChildHasStopped() throws Exception {
     UnaryOperator<TaskCall<Object>> ordered = call -> call.key("stopped").strictlyInOrder();
     TaskCall<Object> ship = plain(c -> Integer.parseInt("x"));
