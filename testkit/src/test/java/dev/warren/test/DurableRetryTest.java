@@ -134,6 +134,49 @@ class DurableRetryTest extends UndoFixture {
     assertThat(stored(again).state()).isEqualTo(TaskState.SUCCEEDED);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"plain", "from the fallback"})
+  void aFallbackThatIsHalfDoneIsFinished(String repair) {
+    innerCode =
+        c -> {
+          book(c, "first half");
+          c.step("second half", () -> workOrThrow(new DoNotRetry("declined")));
+        };
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("card", BOOK.with("card"));
+              } catch (TaskFailedException e) {
+                c.apply("fallback", INNER.with());
+              }
+            });
+    giveUp(id);
+    isMended = true;
+
+    TaskId<Object> again = repair.equals("plain") ? retry(id) : retryFrom(stored(id), "fallback");
+
+    assertThat(ledger).containsOnlyOnce("card").endsWith("first half", "work");
+    assertThat(stored(again).state()).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
+  void theOwnExceptionOfATaskWarnsOfAnEarlierFallback() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("card", BOOK.with("too", "many"));
+              } catch (TaskFailedException e) {
+                book(c, "fallback");
+              }
+              work(c, Work.CAUGHT_CHILD);
+            });
+
+    assertThat(warnings(id)).singleElement().asString().contains("after the failure of 'card'");
+  }
+
   @Test
   void allFailedMembersOfAGroupStayBehindItsFallbackAfterACancel() {
     broken = List.of("a", "b");
@@ -175,7 +218,7 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @Test
-  void aTaskWithoutDurableIsNotRetriedWhileItsUndoHasFailed() {
+  void theRetryOfATaskWithoutDurableWarnsIfItsUndoHasFailed() {
     broken = List.of("refund");
     TaskId<Object> id =
         start(
@@ -186,7 +229,7 @@ class DurableRetryTest extends UndoFixture {
               work(c, Work.DECLINED_STEP);
             });
 
-    assertThatThrownBy(() -> retry(id)).hasMessageContainingAll("its undo", "is FAILED");
+    assertThat(warnings(retry(id))).singleElement().asString().contains("what is not undone");
   }
 
   @ParameterizedTest

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds an undo that must end before a task runs again, because it could otherwise reverse the new
- * run's work. That holds for a task with {@code @Durable}, and for all tasks below one. Of other
- * tasks, only a failed undo counts. Within one transaction; not thread-safe.
+ * run's work. That holds for a task with {@code @Durable}, and for all tasks below one. Within one
+ * transaction; not thread-safe.
  */
 @NullMarked
 record OpenUndos(StepTables tables) {
@@ -32,18 +32,22 @@ record OpenUndos(StepTables tables) {
           ? "its descendant %s has not ended yet; first wait for it".formatted(task.id())
           : null;
     }
-    StoredTask first =
-        !task.steps().durable().skipsUndo()
-            ? tables.findOne(StepRecord.childId(task.scope(), PlanFormat.UNDO))
-            : null;
-    StoredTask undo = first == null ? null : latestTry(first);
-    if (undo == null
-        || undo.state() == TaskState.SUCCEEDED
-        || (!counts && undo.state() != TaskState.FAILED)) {
+    StoredTask undo = counts ? ownUndo(task) : null;
+    if (undo == null) {
       return describeChildren(tables.outline(task.id()), counts);
     }
     return "%s, task %s, is %s, so a retry would repeat what is not undone; first %s"
         .formatted(subject, undo.id(), undo.isHeld() ? "HELD" : undo.state(), remedy(undo));
+  }
+
+  /** Returns the last try of a task's own undo; null if there is none, or it has succeeded. */
+  @Nullable StoredTask ownUndo(StoredTask task) {
+    StoredTask first =
+        task.steps().durable().skipsUndo()
+            ? null
+            : tables.findOne(StepRecord.childId(task.scope(), PlanFormat.UNDO));
+    StoredTask undo = first == null ? null : latestTry(first);
+    return undo == null || undo.state() == TaskState.SUCCEEDED ? null : undo;
   }
 
   /** As {@link #describe}, for the children of these steps. */

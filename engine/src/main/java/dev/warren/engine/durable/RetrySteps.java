@@ -39,17 +39,17 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     this(earlier, outline, before, handledChildren(earlier, outline, before));
   }
 
-  /** A caught failure stays if a later step has succeeded, because that may be its fallback. */
+  /** A caught failure stays if a later step may have had an effect, as its fallback would. */
   private static BitSet handledChildren(StoredTask earlier, List<StepRecord> outline, int before) {
-    int lastSuccess =
+    int lastEffect =
         outline.stream()
-            .filter(step -> step.number() < before && step.mayHaveEffect())
-            .filter(step -> step.endedAt() != null && step.error() == null)
+            .filter(step -> step.number() < StepEnds.NUMBER_OF_UNDO && step.mayHaveEffect())
+            .filter(step -> step.kind() == Kind.CHILD || step.error() == null)
             .mapToInt(StepRecord::number)
             .max()
             .orElse(0);
     return Condition.numbers(earlier.steps().durable().story().caughtChildren())
-        .get(0, lastSuccess);
+        .get(0, Math.min(lastEffect, before));
   }
 
   /**

@@ -59,7 +59,7 @@ public final class StepEnds {
   private static final Logger log = LoggerFactory.getLogger(StepEnds.class);
 
   /** After every step of the task's own. */
-  private static final int NUMBER_OF_UNDO = 1_000_000;
+  static final int NUMBER_OF_UNDO = 1_000_000;
 
   /** All steps of a task together have room for results of this size. */
   private static final int ALWAYS_FITS = StepRecord.MOST_BYTES_IN_ALL / StepRecord.MOST;
@@ -390,6 +390,16 @@ public final class StepEnds {
             .isPresent();
     if (isSameCall && keepsSteps(earlier, outline)) {
       inherit(retry, new RetrySteps(earlier, outline, NUMBER_OF_UNDO));
+      return;
+    }
+    StoredTask undo = new OpenUndos(tables).ownUndo(earlier);
+    if (undo != null && undo.state() == TaskState.FAILED) {
+      tables.noted(retry.task().with(retry.task().steps().with(Run.NONE))); // so it can warn
+      warn(
+          retry.task(),
+          List.of(
+              "this retry begins anew although the earlier undo, task %s, has failed, so it repeats what is not undone. Retry that undo, too. With @Durable, such a retry is refused"
+                  .formatted(undo.id())));
     }
   }
 

@@ -1118,7 +1118,7 @@ final class StepJournal {
     }
     failures.values().stream()
         .filter(failure -> failure.step.kind() == Kind.CHILD)
-        .max(Comparator.comparingInt(Failure::place))
+        .min(Comparator.comparingInt(Failure::place))
         .ifPresent(
             failure ->
                 warnOfHandler(
