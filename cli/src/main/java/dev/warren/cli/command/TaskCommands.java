@@ -311,10 +311,8 @@ public final class TaskCommands {
                 .filter(advice -> EarlierRetry.of(api(), task).isEmpty())
                 .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it all the same?"));
             Answer retry = retry(task + "/retry", body);
-            if (from != null) {
-              TaskInspection.warnings(api(), "tasks/" + retry.json().path("id").asString())
-                  .forEach(warning -> note("warning: " + warning));
-            }
+            TaskInspection.warnings(api(), "tasks/" + retry.json().path("id").asString())
+                .forEach(warning -> note("warning: " + warning));
             return retry;
           });
     }

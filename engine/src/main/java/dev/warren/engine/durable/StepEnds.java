@@ -398,7 +398,7 @@ public final class StepEnds {
       warn(
           retry.task(),
           List.of(
-              "this retry begins anew although the earlier undo, task %s, has failed, so it repeats what is not undone. Retry that undo, too. With @Durable, such a retry is refused"
+              "this retry begins anew although the earlier undo, task %s, has failed, so it repeats what is not undone. Reverse the surplus effect yourself, because that undo could now reverse this retry. With @Durable, such a retry is refused"
                   .formatted(undo.id())));
     }
   }

@@ -439,6 +439,22 @@ abstract class LongTasksContract extends DurableContract {
     assertThat(journal).containsExactly("charge", "mended");
   }
 
+  @Test
+  void theCommandLineWarnsOfARetryBehindAFailedUndo() {
+    TaskCall<Object> refund = plain(c -> Integer.parseInt("x"));
+    TaskId<Object> id =
+        tasks.enqueue(
+            durable(
+                c -> {
+                  c.undoWith("refund", refund);
+                  return journal.contains("mended") ? "done" : Integer.parseInt("x");
+                }));
+    awaitStep(id, "warren.undo FAILED");
+    note("mended");
+
+    assertThat(command("retry", id, "table").err()).contains("repeats what is not undone");
+  }
+
   private record Printed(String out, String err) {}
 
   private Printed command(String name, TaskId<?> id, String format, String... options) {
