@@ -162,12 +162,13 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @Test
-  void theOwnExceptionOfATaskWarnsOfAnEarlierFallback() {
+  void theOwnExceptionOfATaskWarnsOfAnEarlierFallbackWhichARetryFromAStepKeeps() {
+    broken = List.of("card");
     TaskId<Object> id =
         start(
             c -> {
               try {
-                c.apply("card", BOOK.with("too", "many"));
+                c.apply("card", BOOK.with("card"));
               } catch (TaskFailedException e) {
                 book(c, "fallback");
               }
@@ -175,6 +176,11 @@ class DurableRetryTest extends UndoFixture {
             });
 
     assertThat(warnings(id)).singleElement().asString().contains("after the failure of 'card'");
+
+    isMended = true;
+    broken = List.of();
+    assertThat(stored(retryFrom(stored(id), "work")).state()).isEqualTo(TaskState.SUCCEEDED);
+    assertThat(ledger).containsExactly("card", "fallback", "work");
   }
 
   @Test
@@ -210,7 +216,7 @@ class DurableRetryTest extends UndoFixture {
                 throw keepsCause ? e : new DoNotRetry("declined");
               }
             });
-    assertThat(warnings(id).toString().contains("a retry runs again")).isEqualTo(!keepsCause);
+    assertThat(warnings(id).toString().contains("a plain retry runs again")).isEqualTo(!keepsCause);
 
     assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
 

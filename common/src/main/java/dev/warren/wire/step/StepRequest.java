@@ -66,7 +66,13 @@ public record StepRequest(
       @Nullable Progress progress,
       @Nullable List<FailedTries> tries,
       @Nullable String passedChildren,
-      @Nullable String caughtChildren) {}
+      @Nullable String caughtChildren) {
+    /**
+     * Among the caught children, says that the code has then thrown an exception of its own, which
+     * may stand for any of them. No step has this number.
+     */
+    public static final int OWN_EXCEPTION = 0;
+  }
 
   /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
   public enum Verb {

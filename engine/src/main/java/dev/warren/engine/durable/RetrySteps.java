@@ -7,6 +7,7 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest.Condition;
+import dev.warren.wire.step.StepRequest.Remarks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -41,6 +42,11 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
 
   /** A caught failure stays if a later step may have had an effect, as its fallback would. */
   private static BitSet handledChildren(StoredTask earlier, List<StepRecord> outline, int before) {
+    BitSet caught = Condition.numbers(earlier.steps().durable().story().caughtChildren());
+    if (caught.get(Remarks.OWN_EXCEPTION) && before == StepEnds.NUMBER_OF_UNDO) {
+      return new BitSet(); // only a retry from a step says which failures are meant
+    }
+    caught.clear(Remarks.OWN_EXCEPTION);
     int lastEffect =
         outline.stream()
             .filter(step -> step.number() < StepEnds.NUMBER_OF_UNDO && step.mayHaveEffect())
@@ -48,8 +54,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
             .mapToInt(StepRecord::number)
             .max()
             .orElse(0);
-    return Condition.numbers(earlier.steps().durable().story().caughtChildren())
-        .get(0, Math.min(lastEffect, before));
+    return caught.get(0, Math.min(lastEffect, before));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest.Condition;
+import dev.warren.wire.step.StepRequest.Remarks;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class CaughtChildren {
   private final Set<String> groups = new HashSet<>();
+  private boolean hasOwnException;
   private boolean hasUnsent;
 
   void thrown(StepRecord child) {
@@ -24,6 +26,12 @@ final class CaughtChildren {
 
   void escaped(StepRecord child) {
     hasUnsent |= groups.remove(child.group());
+  }
+
+  /** Notes that the method has thrown an exception that names no failed step. */
+  void threwOwnException() {
+    hasOwnException = true;
+    hasUnsent |= !groups.isEmpty();
   }
 
   boolean hasUnsent() {
@@ -37,6 +45,7 @@ final class CaughtChildren {
     }
     hasUnsent = false;
     BitSet numbers = new BitSet();
+    numbers.set(Remarks.OWN_EXCEPTION, hasOwnException);
     history.all().stream()
         .filter(step -> step.kind() == StepRecord.Kind.CHILD && step.error() != null)
         .filter(child -> history.isAsked(child.name()) && groups.contains(child.group()))

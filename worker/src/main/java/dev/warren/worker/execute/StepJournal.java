@@ -1087,8 +1087,10 @@ final class StepJournal {
         out.isEmpty()
             && !context.isAskedToEnd()
             && !(thrown instanceof Snooze || thrown instanceof RetryLater);
-    // The code's own exception may stand for any failure that it has caught.
-    (isOwnFailure ? failures.values() : out).forEach(one -> caughtChildren.escaped(one.step));
+    out.forEach(failure -> caughtChildren.escaped(failure.step));
+    if (isOwnFailure) {
+      caughtChildren.threwOwnException();
+    }
     if (line instanceof RehearsalLine rehearsal) {
       boolean restartsChild =
           note == null
@@ -1123,7 +1125,7 @@ final class StepJournal {
             failure ->
                 warnOfHandler(
                     failure,
-                    "which a retry runs again, because the task's own exception may stand for it. A resume does so only if it is that exception's cause. If the step was a fallback, a retry does the work twice"));
+                    "which a plain retry runs again, because the task's own exception may stand for it. A resume does so only if it is that exception's cause. If that child has had a fallback, retry from a later step"));
   }
 
   /** Only the operator knows what a handler has done, so this holds nothing. */
