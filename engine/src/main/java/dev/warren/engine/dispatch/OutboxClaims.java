@@ -142,11 +142,19 @@ public final class OutboxClaims {
               List<Due> fitting = fitting(due);
               boolean isAll = due.size() < limit && fitting.size() == due.size();
               return new Claimed(
-                  new TaskReads(database).leased(fitting.stream().map(Due::id).toList(), until),
+                  leased(fitting, until),
                   isAll ? now : fitting.get(fitting.size() - 1).publishAt());
             });
     scan.reached(claimed.reached()); // not before the commit
     return claimed.claims();
+  }
+
+  private List<Claim> leased(List<Due> due, Instant until) {
+    Map<UUID, Instant> since = due.stream().collect(Collectors.toMap(Due::id, Due::publishAt));
+    return new TaskReads(database)
+        .leased(due.stream().map(Due::id).toList(), until).stream()
+            .map(claim -> claim.withDueSince(since.get(claim.task().id())))
+            .toList();
   }
 
   private static Due due(ResultSet row, int index) throws SQLException {

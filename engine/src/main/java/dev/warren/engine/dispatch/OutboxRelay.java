@@ -241,7 +241,7 @@ public final class OutboxRelay implements AutoCloseable {
 
   private int publishAll(List<Claim> claims) throws InterruptedException {
     for (Claim claim : claims) {
-      if (!publisher.adopts(claim.lease())) {
+      if (!publisher.adopts(claim)) {
         publishGuarded(claim);
       }
     }

@@ -47,11 +47,23 @@ public final class TaskPublisher implements AutoCloseable {
     CompletableFuture<PublishOutcome> send(String queue, WireMessage message);
   }
 
+  /** A publish that waits for its confirm, with its current lease. */
+  private static final class Pending {
+    volatile Lease lease;
+
+    Pending(Lease lease) {
+      this.lease = lease;
+    }
+  }
+
   private final Sender sender;
   private final TaskMessages messages;
   private final OutboxClaims store;
   private final Clock clock;
-  private final ConcurrentMap<UUID, Lease> inFlight = new ConcurrentHashMap<>();
+
+  /** Each task's latest publish. An earlier one may still wait for its confirm. */
+  private final ConcurrentMap<UUID, Pending> inFlight = new ConcurrentHashMap<>();
+
   private final Periodic renewing = new Periodic("warren-leases");
   private volatile Renewal renewal =
       new Renewal(Set.of(), CompletableFuture.completedFuture(Map.of()));
@@ -92,7 +104,8 @@ public final class TaskPublisher implements AutoCloseable {
    * @return the broker's answer with the current lease; fails as {@link TaskSender#send} does
    */
   public CompletableFuture<Answer> publish(Lease lease, String queue, WireMessage message) {
-    inFlight.put(lease.id(), lease);
+    Pending pending = new Pending(lease);
+    inFlight.put(lease.id(), pending);
     CompletableFuture<PublishOutcome> answered;
     try {
       answered = InProcessBroker.deliverInline(queue, () -> sender.send(queue, message));
@@ -103,8 +116,8 @@ public final class TaskPublisher implements AutoCloseable {
     return answered
         .handle(
             (outcome, failure) -> {
-              Lease now = inFlight.remove(lease.id());
-              return new Answer(now == null ? lease : now, outcome, Failures.cause(failure));
+              inFlight.remove(lease.id(), pending);
+              return new Answer(pending.lease, outcome, Failures.cause(failure));
             })
         .thenCompose(this::afterRenewal);
   }
@@ -143,16 +156,33 @@ public final class TaskPublisher implements AutoCloseable {
 
   /**
    * Whether this producer is still publishing the task, and only renewed its lease late. It then
-   * continues with the new lease.
+   * continues with the new lease. A task that is due for another reason, such as a retry or the end
+   * of a wait, needs a message of its own.
    */
-  boolean adopts(Lease lease) {
-    return inFlight.computeIfPresent(lease.id(), (id, old) -> lease) != null;
+  boolean adopts(Claim claim) {
+    return claim.dueSince() != null
+        && replace(new Lease(claim.task().id(), claim.dueSince()), claim.lease());
+  }
+
+  /** Gives the publish that holds a lease a new one. Returns false if none holds it. */
+  private boolean replace(Lease before, Lease after) {
+    Pending latest =
+        inFlight.computeIfPresent( // atomic with the removal that precedes an answer
+            before.id(),
+            (id, pending) -> {
+              if (pending.lease.equals(before)) {
+                pending.lease = after;
+              }
+              return pending;
+            });
+    return latest != null && latest.lease.equals(after);
   }
 
   /** Renews the leases that end soon. Runs on the timer's thread, or on that of a test. */
   void renew() {
     Instant soon = clock.instant().plus(RENEW_BEFORE);
-    Map<UUID, Lease> ending = new HashMap<>(inFlight);
+    Map<UUID, Lease> ending = new HashMap<>();
+    inFlight.forEach((id, pending) -> ending.put(id, pending.lease));
     ending.values().removeIf(lease -> !lease.until().isBefore(soon));
     if (ending.isEmpty()) {
       return;
@@ -166,7 +196,7 @@ public final class TaskPublisher implements AutoCloseable {
       for (Lease lease : store.renew(ending.values(), leaseEnd())) {
         Lease before = ending.get(lease.id());
         renewed.put(before, lease);
-        inFlight.replace(lease.id(), before, lease); // leaves the lease of a later publish alone
+        replace(before, lease); // leaves the lease of a later publish alone
       }
     } finally {
       now.renewed().complete(renewed);

@@ -116,9 +116,11 @@ public final class PlanMachine {
    */
   public @Nullable TaskUpdate advance(UUID id, Function<String, List<String>> builds) {
     StoredTask task = tables.lock(List.of(id)).stream().map(Locked::task).findFirst().orElse(null);
-    if (task == null
-        || task.state().isFinished()
-        || (task.waitsFor() != null && (task.dueAt() == null || task.dueAt().isAfter(now)))) {
+    if (task == null || task.state().isFinished()) {
+      return null;
+    }
+    if (task.waitsFor() != null && StepMachine.isInTime(task, now)) {
+      tables.keepDeadline(id);
       return null;
     }
     try {

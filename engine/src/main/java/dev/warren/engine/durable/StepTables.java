@@ -276,6 +276,18 @@ public final class StepTables {
     moved.put(task.id(), task);
   }
 
+  /**
+   * Ends the lease of a locked task that was claimed before its deadline, because the clock has
+   * stepped back. Marked as sent, it would lose that deadline.
+   */
+  void keepDeadline(UUID task) {
+    database
+        .sql(
+            "update task set publish_at = due_at where id = ? and publish_at is not null and due_at is not null")
+        .param(task)
+        .update();
+  }
+
   /** Writes only a task's {@link StoredTask#steps} and its progress. */
   void noted(StoredTask task) {
     noted.put(task.id(), task);

@@ -2,6 +2,7 @@ package dev.warren.engine.task;
 
 import dev.warren.engine.dispatch.OutboxClaims;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task that one producer is publishing. No other producer publishes it before the lease ends.
@@ -11,8 +12,18 @@ import java.time.Instant;
  * @param kwargs keyword arguments as JSON
  * @param leaseUntil the end of the lease, which is also its token: {@link OutboxClaims#sent} with
  *     another one has no effect
+ * @param dueSince the {@code publish_at} that the lease has replaced; null if the task had none
  */
-public record Claim(StoredTask task, String args, String kwargs, Instant leaseUntil) {
+public record Claim(
+    StoredTask task, String args, String kwargs, Instant leaseUntil, @Nullable Instant dueSince) {
+
+  public Claim(StoredTask task, String args, String kwargs, Instant leaseUntil) {
+    this(task, args, kwargs, leaseUntil, null);
+  }
+
+  public Claim withDueSince(@Nullable Instant publishAt) {
+    return new Claim(task, args, kwargs, leaseUntil, publishAt);
+  }
 
   /** The lease as {@link OutboxClaims} knows it. */
   public Lease lease() {

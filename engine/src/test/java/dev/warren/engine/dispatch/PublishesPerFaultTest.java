@@ -102,7 +102,7 @@ class PublishesPerFaultTest {
   private void step(Random random, int answers, int oneIn) {
     clock.tick(STEP);
     for (Claim claim : store.claimDue(clock.instant(), publisher.leaseEnd(), TASKS, Set.of())) {
-      if (!publisher.adopts(claim.lease())) {
+      if (!publisher.adopts(claim)) {
         publish(claim);
       }
     }

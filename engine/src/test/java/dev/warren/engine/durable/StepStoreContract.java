@@ -13,6 +13,7 @@ import dev.warren.engine.retention.FinishedBytes;
 import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.retention.TaskRetention;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
@@ -31,6 +32,7 @@ import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.Life;
+import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
@@ -53,6 +55,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -198,6 +201,35 @@ public abstract class StepStoreContract {
         List.of(
             new TaskUpdate(task, 0, TaskStatus.REVOKED, null, why, worker, 0, began, NOW, extras)),
         NOW);
+  }
+
+  @Test
+  void aPlanKeepsItsDeadlineIfTheClockStepsBackAfterItsClaim() {
+    UUID plan = UUID.randomUUID();
+    tasks.cancel(task, NOW);
+    tasks.add(
+        List.of(
+            NewRow.due(
+                StoredTask.submitted(plan, PlanFormat.SIGNAL, "q", TaskOptions.NONE, NOW, null),
+                "[{\"call\":{\"args\":[true]}}]",
+                "{\"name\":\"paid\",\"to\":\"%s\"}".formatted(UUID.randomUUID()))));
+    advance(plan, NOW);
+    Instant deadline = tasks.find(plan).orElseThrow().dueAt();
+    Claim claim = tasks.claimDue(deadline, LATER, 1, Set.of()).get(0);
+
+    advance(plan, deadline.minusMillis(1));
+    tasks.sent(List.of(claim.lease()), deadline);
+
+    assertThat(tasks.claimDue(deadline, LATER, 1, Set.of())).hasSize(1);
+  }
+
+  private void advance(UUID plan, Instant now) {
+    steps.write(
+        now,
+        tables ->
+            Optional.ofNullable(
+                new PlanMachine(tables, (id, entry, time) -> row(id), now)
+                    .advance(plan, queue -> List.of())));
   }
 
   @Test

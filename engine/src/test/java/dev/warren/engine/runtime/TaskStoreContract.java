@@ -583,7 +583,8 @@ public abstract class TaskStoreContract {
     assertThat(claims)
         .extracting(claim -> claim.task().id())
         .containsExactly(earlier.id(), later.id());
-    assertThat(claims.get(0)).isEqualTo(new Claim(earlier, ARGS, "{\"k\":1}", LEASE_END));
+    assertThat(claims.get(0))
+        .isEqualTo(new Claim(earlier, ARGS, "{\"k\":1}", LEASE_END, NOW.minusSeconds(2)));
     assertThat(other.claimDue(NOW, LEASE_END, 10, Set.of())).isEmpty();
     assertThat(other.claimDue(LEASE_END, LEASE_END.plus(LEASE), 10, Set.of()))
         .as("the leases, and the third one")
