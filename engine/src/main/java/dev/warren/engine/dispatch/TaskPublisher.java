@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -194,7 +195,7 @@ public final class TaskPublisher implements AutoCloseable {
       ending.keySet().retainAll(inFlight.keySet());
       log.debug("{} tasks wait for the broker's confirm; their leases are renewed", ending.size());
       for (Lease lease : store.renew(ending.values(), leaseEnd())) {
-        Lease before = ending.get(lease.id());
+        Lease before = Objects.requireNonNull(ending.get(lease.id()));
         renewed.put(before, lease);
         replace(before, lease); // leaves the lease of a later publish alone
       }
