@@ -52,9 +52,14 @@ final class OfferRules implements StepMachine.CallRules {
   /** The headers and the frame of a message, beside its arguments. */
   private static final int AROUND_ARGUMENTS = 128;
 
+  /** Reading it loads the classes of the validator, and of the constraints of most calls. */
+  private static final String WARM_UP =
+      "{\"task\":\"warm-up\",\"args\":[],\"kwargs\":{},\"options\":{\"priority\":0}}";
+
   private final TaskReader reader;
   private final Broker broker;
   private final JsonMapper json;
+  private volatile boolean isWarm;
 
   OfferRules(TaskReader reader, Broker broker, WireFormat wire) {
     this.reader = reader;
@@ -89,6 +94,11 @@ final class OfferRules implements StepMachine.CallRules {
 
   @Override
   public void prepare(JsonNode calls) {
+    if (!isWarm) { // on a busy machine, loading classes outlasts the limit of an idle transaction
+      Offer offer = new Offer(new UUID(0, 0), WARM_UP.getBytes(UTF_8), null, null, null);
+      judge(offer, Instant.EPOCH, queue -> {});
+      isWarm = true;
+    }
     Set<String> absent = new HashSet<>();
     queuesOf(calls, queue -> discover(queue, absent));
   }
