@@ -48,8 +48,9 @@ final class EarlierRetry {
   }
 
   /** Returns all that an operator should know before a retry. */
-  static Optional<String> warnings(Api api, String task) {
+  static Optional<String> warnings(Api api, String task, boolean isFromStep) {
     return Stream.concat(undoWarnings(api, task), withParent(api, task).stream())
+        .filter(warning -> !(isFromStep && warning.contains("a plain retry runs again")))
         .reduce((first, second) -> first + " " + second);
   }
 

@@ -307,7 +307,7 @@ public final class TaskCommands {
       return ids.each(
           this,
           task -> {
-            EarlierRetry.warnings(api(), task)
+            EarlierRetry.warnings(api(), task, from != null)
                 .filter(advice -> EarlierRetry.of(api(), task).isEmpty())
                 .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it all the same?"));
             Answer retry = retry(task + "/retry", body);

@@ -16,6 +16,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskValue;
+import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.Workflows;
 import dev.warren.cli.Main;
@@ -417,6 +418,35 @@ abstract class LongTasksContract extends DurableContract {
 
     assertThat(retry.err()).contains("warning: this retry keeps the steps up to 'lock'");
     assertThat(result(TaskId.of(retry.out().strip()))).isEqualTo("done");
+  }
+
+  @Test
+  void theCommandLineWarnsOfAFallbackOnlyBeforeAPlainRetry() throws Exception {
+    TaskCall<Object> card = plain(c -> journal.contains("mended") ? 1 : Integer.parseInt("x"));
+    Code code =
+        c -> {
+          try {
+            c.apply("card", card);
+          } catch (TaskFailedException e) {
+            c.step("fallback", () -> {});
+          }
+          c.step("work", () -> {});
+          if (!journal.contains("mended")) {
+            throw new DoNotRetry("declined");
+          }
+          return "done";
+        };
+    List<TaskId<Object>> ids = List.of(tasks.enqueue(strict(code)), tasks.enqueue(strict(code)));
+    ids.forEach(id -> awaitState(id, "FAILED"));
+    note("mended");
+
+    Printed plain = command("retry", ids.get(0), "id");
+    Printed fromStep = command("retry", ids.get(1), "id", "--from=work");
+
+    assertThat(plain.err()).contains("a plain retry runs again");
+    assertThat(fromStep.err()).doesNotContain("a plain retry");
+    assertThat(result(TaskId.of(fromStep.out().strip()))).isEqualTo("done");
+    awaitState(TaskId.of(plain.out().strip()), "SUCCEEDED");
   }
 
   @Test
