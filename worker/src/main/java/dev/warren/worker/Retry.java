@@ -81,7 +81,8 @@ public final class Retry {
     Duration time = DurationText.parse(text.toLowerCase(Locale.ROOT));
     if (time == null || time.isNegative() || time.isZero() || time.toDays() > 366) {
       throw new IllegalArgumentException(
-          "'%s' is not a duration of up to 366 days, such as 30s or 500ms".formatted(text));
+          "'%s' is not a duration above zero and up to 366 days, such as 30s or 500ms"
+              .formatted(text));
     }
     return time;
   }

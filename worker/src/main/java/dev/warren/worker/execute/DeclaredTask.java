@@ -362,7 +362,7 @@ public record DeclaredTask(
       return duration;
     }
     throw new ConfigurationException(
-        "@Task(\"%s\", %s = \"%s\"): that is not a duration, such as 30s or 500ms"
+        "@Task(\"%s\", %s = \"%s\"): that is not a duration above zero, such as 30s or 500ms"
             .formatted(name(), rule, text),
         null);
   }

@@ -46,6 +46,9 @@ class DeclaredBatchTest {
     @Batch(maxWait = "soon")
     public void noDuration(List<String> texts) {}
 
+    @Task(value = "t", backoff = "0ms")
+    public void noBackoff() {}
+
     @Task(value = "t", once = true)
     @Batch
     public void once(List<String> texts) {}
@@ -75,6 +78,7 @@ class DeclaredBatchTest {
     "noAnnotation, a BatchContext needs @Batch",
     "tooLarge, size must be 1 to 500",
     "noDuration, is not a duration",
+    "noBackoff, is not a duration above zero",
     "once, cannot be durable or have once",
     "neverFull, maxConcurrent counts calls",
     "otherType, must have the parameters and the result of",
