@@ -67,7 +67,7 @@ final class LostTaskRounds {
     this.broker = broker;
     this.tracked = tracked;
     this.control = control;
-    this.waiting = new WaitingTasksLog(tracked::isPaused);
+    this.waiting = new WaitingTasksLog(tracked::isPaused, System::nanoTime);
     this.sender = new TaskSender(broker, wire);
   }
 

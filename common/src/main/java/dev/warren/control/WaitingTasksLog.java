@@ -3,6 +3,7 @@ package dev.warren.control;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.QueueCounts;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,19 +16,23 @@ public final class WaitingTasksLog {
 
   private static final Logger log = LoggerFactory.getLogger(WaitingTasksLog.class);
 
-  /** After an outage of the broker, workers may reconnect later than this client. */
+  /** At a start, and after an outage of the broker, workers may connect later than this client. */
   private static final Duration RECONNECT_GRACE = Duration.ofSeconds(15);
 
   private final OncePerMinute causes = new OncePerMinute();
   private final Predicate<String> isPaused;
+  private final LongSupplier nanoTime;
+  private final long startNanos;
 
   /** Creates the log of a client that does not know which queues are paused. */
   public WaitingTasksLog() {
-    this(queue -> false);
+    this(queue -> false, System::nanoTime);
   }
 
-  WaitingTasksLog(Predicate<String> isPaused) {
+  WaitingTasksLog(Predicate<String> isPaused, LongSupplier nanoTime) {
     this.isPaused = isPaused;
+    this.nanoTime = nanoTime;
+    this.startNanos = nanoTime.getAsLong();
   }
 
   /**
@@ -39,6 +44,7 @@ public final class WaitingTasksLog {
     if (counts.consumers() == 0
         && counts.ready() > 0
         && sinceOutage.compareTo(RECONNECT_GRACE) > 0
+        && nanoTime.getAsLong() - startNanos > RECONNECT_GRACE.toNanos()
         && !isPaused.test(queue)
         && causes.tryAcquire("queue " + queue)) {
       log.warn(
