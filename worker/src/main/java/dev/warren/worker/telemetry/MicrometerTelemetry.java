@@ -51,7 +51,7 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
 
   @Override
   public void started(String queue, TaskMessage task, @Nullable Duration waited) {
-    if (waited != null) {
+    if (waited != null && !isProbe(task)) {
       Key key = new Key("warren.task.wait", tasks.of(task.task()), queue, List.of());
       timer(key, "time between the due time of a task and its start").record(waited);
     }
@@ -59,6 +59,9 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
 
   @Override
   public void ended(String queue, TaskMessage task, Outcome outcome, @Nullable Duration ran) {
+    if (isProbe(task)) {
+      return;
+    }
     String name = tasks.of(task.task());
     String kind = OutcomeWord.of(outcome);
     if (ran != null) {
@@ -73,6 +76,13 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
       List<String> how = List.of("outcome", kind, "exception", exception(outcome));
       count(new Key("warren.tasks.finished", name, queue, how), "tasks that have ended for good");
     }
+  }
+
+  /** The search for lost tasks sends these. Celery's own uses of that task have arguments. */
+  private static boolean isProbe(TaskMessage task) {
+    return task.task().equals("celery.accumulate")
+        && task.args().isEmpty()
+        && task.kwargs().isEmpty();
   }
 
   private static boolean isFinal(Outcome.Kind kind) {
