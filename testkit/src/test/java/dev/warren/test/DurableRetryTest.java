@@ -183,6 +183,32 @@ class DurableRetryTest extends UndoFixture {
     assertThat(ledger).containsExactly("card", "fallback", "work");
   }
 
+  @ParameterizedTest
+  @CsvSource({"ship, card fallback ship ship", "fallback, card fallback ship fallback ship"})
+  void aRetryFromAStepKeepsTheFailureThatWasTheCauseOfALaterException(String step, String effects) {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("card", BOOK.with("card"));
+              } catch (TaskFailedException e) {
+                book(c, "fallback");
+                book(c, "ship");
+                if (!isMended) {
+                  throw new IllegalArgumentException("no receipt", e);
+                }
+              }
+            });
+    giveUp(id);
+    isMended = true;
+    broken = List.of();
+
+    assertThat(stored(retryFrom(stored(id), step)).state()).isEqualTo(TaskState.SUCCEEDED);
+
+    assertThat(ledger).containsExactly(effects.split(" "));
+  }
+
   @Test
   void allFailedMembersOfAGroupStayBehindItsFallbackAfterACancel() {
     broken = List.of("a", "b");

@@ -58,7 +58,7 @@ public record StepRequest(
    * @param progress the latest, if it is new; a run that waits has no time to report it otherwise
    * @param tries that have failed since the last request; null from workers of earlier releases
    * @param passedChildren whose results the code has read and gone on from, as in {@link Condition}
-   * @param caughtChildren all whose failures the code has caught, in that form; null if unchanged
+   * @param caughtChildren the text of all {@link CaughtFailures}; null if unchanged
    */
   public record Remarks(
       List<String> loose,
@@ -66,13 +66,7 @@ public record StepRequest(
       @Nullable Progress progress,
       @Nullable List<FailedTries> tries,
       @Nullable String passedChildren,
-      @Nullable String caughtChildren) {
-    /**
-     * Among the caught children, says that the code has then thrown an exception of its own, which
-     * may stand for any of them. No step has this number.
-     */
-    public static final int OWN_EXCEPTION = 0;
-  }
+      @Nullable String caughtChildren) {}
 
   /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
   public enum Verb {

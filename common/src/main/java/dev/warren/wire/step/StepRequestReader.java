@@ -84,9 +84,9 @@ public final class StepRequestReader {
                 && areThere(remarks.warnings().toArray())),
         "remarks that are lists of texts");
     String passed = remarks == null ? null : remarks.passedChildren();
-    require(passed == null || isNumbers(passed, 1), "the numbers of the passed children");
+    require(passed == null || isNumbers(passed), "the numbers of the passed children");
     String caught = remarks == null ? null : remarks.caughtChildren();
-    require(caught == null || isNumbers(caught, 0), "the numbers of the caught children");
+    require(caught == null || isCaughtFailures(caught), "the numbers of the caught children");
     return request;
   }
 
@@ -128,7 +128,7 @@ public final class StepRequestReader {
     }
     if (condition.children() != null) {
       require(
-          condition.needed() >= 0 && isNumbers(condition.children(), 1),
+          condition.needed() >= 0 && isNumbers(condition.children()),
           "the numbers of the awaited children");
       if (steps == 0) {
         return;
@@ -180,9 +180,17 @@ public final class StepRequestReader {
         "values and chunks that are JSON of at most " + Writing.MOST_BYTES + " bytes");
   }
 
-  private static boolean isNumbers(String text, int min) {
+  private static boolean isNumbers(String text) {
     try {
-      return Condition.numbers(text).get(0, min).isEmpty();
+      return !Condition.numbers(text).get(0);
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static boolean isCaughtFailures(String text) {
+    try {
+      return !CaughtFailures.parse(text).handled().get(0);
     } catch (IllegalArgumentException e) {
       return false;
     }

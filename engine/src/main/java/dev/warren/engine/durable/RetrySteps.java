@@ -2,12 +2,11 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.codec.ShortText;
+import dev.warren.wire.step.CaughtFailures;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
-import dev.warren.wire.step.StepRequest.Condition;
-import dev.warren.wire.step.StepRequest.Remarks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -42,11 +41,13 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
 
   /** A caught failure stays if a later step may have had an effect, as its fallback would. */
   private static BitSet handledChildren(StoredTask earlier, List<StepRecord> outline, int before) {
-    BitSet caught = Condition.numbers(earlier.steps().durable().story().caughtChildren());
-    if (caught.get(Remarks.OWN_EXCEPTION) && before == StepEnds.NUMBER_OF_UNDO) {
-      return new BitSet(); // only a retry from a step says which failures are meant
+    CaughtFailures failures =
+        CaughtFailures.parse(earlier.steps().durable().story().caughtChildren());
+    BitSet caught = failures.handled();
+    // Only a chosen step says which failures are meant.
+    if (before >= failures.firstHandler() && before < StepEnds.NUMBER_OF_UNDO) {
+      caught.or(failures.doubtful());
     }
-    caught.clear(Remarks.OWN_EXCEPTION);
     int lastEffect =
         outline.stream()
             .filter(step -> step.number() < StepEnds.NUMBER_OF_UNDO && step.mayHaveEffect())

@@ -1,8 +1,7 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.step.CaughtFailures;
 import dev.warren.wire.step.StepRecord;
-import dev.warren.wire.step.StepRequest.Condition;
-import dev.warren.wire.step.StepRequest.Remarks;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
@@ -10,28 +9,40 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the failures of children that the code has got, and that have not left its method. The
- * store needs them so that a retry does not run a child beside its fallback. One failure stands for
- * all of its group. Not thread-safe.
+ * Tracks the failures of children that the code has caught. The store needs them so that a retry
+ * does not run a child beside its fallback. One failure stands for all of its group. Not
+ * thread-safe.
  */
 @NullMarked
 final class CaughtChildren {
-  private final Set<String> groups = new HashSet<>();
-  private boolean hasOwnException;
+  private final Set<String> handled = new HashSet<>();
+  private final Set<String> doubtful = new HashSet<>();
+  private int firstHandler;
   private boolean hasUnsent;
 
   void thrown(StepRecord child) {
-    hasUnsent |= groups.add(child.group());
+    hasUnsent |= handled.add(child.group());
   }
 
-  void escaped(StepRecord child) {
-    hasUnsent |= groups.remove(child.group());
+  /**
+   * Notes that a failure has left the method.
+   *
+   * @param handler the first step since it was thrown, if there is one
+   */
+  void escaped(StepRecord child, @Nullable StepRecord handler) {
+    if (handled.remove(child.group())) {
+      hasUnsent = true;
+      if (handler != null) {
+        doubtful.add(child.group());
+        firstHandler = Math.max(firstHandler, handler.number());
+      }
+    }
   }
 
   /** Notes that the method has thrown an exception that names no failed step. */
   void threwOwnException() {
-    hasOwnException = true;
-    hasUnsent |= !groups.isEmpty();
+    hasUnsent |= doubtful.addAll(handled);
+    handled.clear();
   }
 
   boolean hasUnsent() {
@@ -44,12 +55,16 @@ final class CaughtChildren {
       return null;
     }
     hasUnsent = false;
+    return new CaughtFailures(numbers(handled, history), numbers(doubtful, history), firstHandler)
+        .text();
+  }
+
+  private static BitSet numbers(Set<String> groups, StepHistory history) {
     BitSet numbers = new BitSet();
-    numbers.set(Remarks.OWN_EXCEPTION, hasOwnException);
     history.all().stream()
         .filter(step -> step.kind() == StepRecord.Kind.CHILD && step.error() != null)
         .filter(child -> history.isAsked(child.name()) && groups.contains(child.group()))
         .forEach(child -> numbers.set(child.number()));
-    return Condition.text(numbers);
+    return numbers;
   }
 }

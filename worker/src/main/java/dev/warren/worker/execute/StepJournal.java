@@ -1087,7 +1087,10 @@ final class StepJournal {
         out.isEmpty()
             && !context.isAskedToEnd()
             && !(thrown instanceof Snooze || thrown instanceof RetryLater);
-    out.forEach(failure -> caughtChildren.escaped(failure.step));
+    out.forEach(
+        one ->
+            caughtChildren.escaped(
+                one.step, history.ownEffectsSince(one.place).findFirst().orElse(null)));
     if (isOwnFailure) {
       caughtChildren.threwOwnException();
     }
