@@ -31,10 +31,7 @@ record ChildRetries(StepTables tables, Instant now) {
     ChildTry child = ChildTry.of(step);
     return child.number() == 1
         ? null
-        : tables.steps(parent, List.of(child.previous().name())).stream()
-            .findFirst()
-            .map(StepRecord::child)
-            .orElse(null);
+        : tables.findStep(parent, child.previous().name()).map(StepRecord::child).orElse(null);
   }
 
   /**

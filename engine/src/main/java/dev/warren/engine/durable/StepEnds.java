@@ -162,7 +162,7 @@ public final class StepEnds {
   /** The id of a deleted carrier can come back, with another signal. */
   private boolean hasDelivered(StoredTask carrier, Content call, StoredTask receiver) {
     String key = Objects.requireNonNull(receiver.options().flow().unique()).key();
-    return !tables.steps(carrier.id(), List.of(PlanMachine.DELIVERED)).isEmpty()
+    return tables.findStep(carrier.id(), PlanMachine.DELIVERED).isPresent()
         && ExactJson.read(call.kwargs()).path("unique").asString("").equals(key);
   }
 
@@ -177,11 +177,7 @@ public final class StepEnds {
       return;
     }
     UnaryOperator<String> steps =
-        name ->
-            tables.steps(task.id(), List.of(name)).stream()
-                .findFirst()
-                .map(StepRecord::value)
-                .orElse("\"\"");
+        name -> tables.findStep(task.id(), name).map(StepRecord::value).orElse("\"\"");
     JsonNode index = ExactJson.read(steps.apply(CheckpointFormat.INDEX));
     SortedMap<Integer, String> values = new TreeMap<>();
     for (int place = part.done(); place < part.items(); place++) {
@@ -313,13 +309,17 @@ public final class StepEnds {
     }
   }
 
+  /** Returns the children of the steps that have not ended. */
+  static List<UUID> openChildren(List<StepRecord> outline) {
+    return outline.stream()
+        .filter(step -> step.endedAt() == null)
+        .map(StepRecord::child)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
   void cancelChildren(List<StepRecord> outline) {
-    List<UUID> running =
-        outline.stream()
-            .filter(step -> step.endedAt() == null)
-            .map(StepRecord::child)
-            .filter(Objects::nonNull)
-            .toList();
+    List<UUID> running = openChildren(outline);
     if (!running.isEmpty()) {
       tables.cancel(running, now);
     }

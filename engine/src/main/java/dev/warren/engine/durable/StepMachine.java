@@ -292,8 +292,7 @@ public final class StepMachine {
       request.names().forEach(name -> tables.removeFailed(task.id(), name));
     }
     StepRecord asked = request.steps().get(0);
-    StepRecord before =
-        tables.steps(task.id(), List.of(asked.name())).stream().findFirst().orElse(null);
+    StepRecord before = tables.findStep(task.id(), asked.name()).orElse(null);
     Instant since = now;
     if (before != null
         && declines

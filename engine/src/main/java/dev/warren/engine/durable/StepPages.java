@@ -38,9 +38,9 @@ final class StepPages {
   }
 
   static String value(StepTables tables, StoredTask task, StepRequest slice) {
-    return tables.steps(task.id(), slice.names().subList(0, 1)).stream()
+    return tables
+        .findStep(task.id(), slice.names().get(0))
         .map(step -> String.valueOf(step.value()))
-        .findFirst()
         .orElse("");
   }
 

@@ -3,6 +3,7 @@ package dev.warren.engine.durable;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Identity;
@@ -267,13 +268,11 @@ public final class StepStore implements Relatives {
     int atOnce = 20;
     List<StepRecord> whole = new ArrayList<>();
     long characters = 0;
-    for (int from = 0;
-        from < steps.size() && characters < 4L * StepRecord.MOST_BYTES;
-        from += atOnce) {
-      List<String> names =
-          steps.subList(from, Math.min(steps.size(), from + atOnce)).stream()
-              .map(StepRecord::name)
-              .toList();
+    for (List<String> names :
+        SqlValues.slices(steps.stream().map(StepRecord::name).toList(), atOnce)) {
+      if (characters >= 4L * StepRecord.MOST_BYTES) {
+        break;
+      }
       for (StepRecord step : rows.steps(task, names)) {
         whole.add(step);
         characters += step.value() == null ? 0 : step.value().length();

@@ -459,6 +459,11 @@ public final class StepTables {
         .list();
   }
 
+  /** Returns the step of this name with its value; empty if there is none. */
+  Optional<StepRecord> findStep(UUID task, String name) {
+    return steps(task, List.of(name)).stream().findFirst();
+  }
+
   /**
    * The steps after a name; the first ones for an empty name. Reads only as many values as fit: the
    * sizes come first.

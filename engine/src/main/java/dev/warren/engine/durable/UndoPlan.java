@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -122,13 +121,7 @@ record UndoPlan(StepTables tables) {
 
   /** Returns the task names of the maps that open steps wait for. */
   private Map<UUID, String> awaitedMaps(List<StepRecord> outline) {
-    List<UUID> awaited =
-        outline.stream()
-            .filter(step -> step.endedAt() == null)
-            .map(StepRecord::child)
-            .filter(Objects::nonNull)
-            .toList();
-    return tables.find(awaited).stream()
+    return tables.find(StepEnds.openChildren(outline)).stream()
         .filter(child -> child.task().equals(PlanFormat.WORKFLOW))
         .flatMap(child -> tables.content(child.id()).stream())
         .map(call -> ExactJson.read(call.kwargs()).path(StoredMap.AWAITED).asString(""))
