@@ -3,13 +3,13 @@ package dev.warren.engine.accept;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.accept.TaskInserts.Earlier;
-import dev.warren.engine.db.Failures;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.TaskCapacity;
+import dev.warren.wire.codec.Causes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -108,7 +108,7 @@ public final class AsyncSubmissionStore implements AutoCloseable {
 
   /** After a commit without an answer the task is in the store, or its outcome is unknown. */
   private CompletableFuture<Optional<Earlier>> settled(UUID id, Throwable failure) {
-    if (Failures.cause(failure) instanceof StoreUnavailableException unavailable
+    if (Causes.unwrap(failure) instanceof StoreUnavailableException unavailable
         && !unavailable.isCertain()) {
       return CompletableFuture.supplyAsync(
           () -> {

@@ -20,15 +20,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the members of {@link OptionsBody} that belong to flow control. */
-final class FlowOptions {
+record FlowOptions(FieldErrors errors) {
 
   private static final String AT = "/options/";
-
-  private final FieldErrors errors;
-
-  private FlowOptions(FieldErrors errors) {
-    this.errors = errors;
-  }
 
   static Flow read(OptionsBody body, FieldErrors errors) {
     FlowOptions reader = new FlowOptions(errors);

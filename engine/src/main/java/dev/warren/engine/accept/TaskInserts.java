@@ -289,11 +289,7 @@ public final class TaskInserts {
   }
 
   private static Idempotency key(NewRow row) {
-    Idempotency key = row.idempotency();
-    if (key == null) {
-      throw new IllegalArgumentException("a row without an idempotency key");
-    }
-    return key;
+    return Objects.requireNonNull(row.idempotency(), "a row without an idempotency key");
   }
 
   private static void bindKey(ParameterBinder to, Idempotency key, UUID task) throws SQLException {

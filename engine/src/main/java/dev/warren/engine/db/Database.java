@@ -7,6 +7,7 @@ import dev.warren.wire.codec.Causes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -356,10 +357,8 @@ public final class Database {
   }
 
   private static void pause(LostRaceException why) {
-    try {
-      Thread.sleep(ThreadLocalRandom.current().nextInt(1, LONGEST_PAUSE_MILLIS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    int millis = ThreadLocalRandom.current().nextInt(1, LONGEST_PAUSE_MILLIS);
+    if (!Threads.sleep(Duration.ofMillis(millis))) {
       throw new StoreUnavailableException("interrupted", why, true);
     }
   }

@@ -2,13 +2,13 @@ package dev.warren.engine.dispatch;
 
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.db.Failures;
 import dev.warren.engine.db.Periodic;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
@@ -118,7 +118,8 @@ public final class TaskPublisher implements AutoCloseable {
         .handle(
             (outcome, failure) -> {
               inFlight.remove(lease.id(), pending);
-              return new Answer(pending.lease, outcome, Failures.cause(failure));
+              Throwable cause = failure == null ? null : Causes.unwrap(failure);
+              return new Answer(pending.lease, outcome, cause);
             })
         .thenCompose(this::afterRenewal);
   }

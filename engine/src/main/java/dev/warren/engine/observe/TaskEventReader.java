@@ -88,16 +88,12 @@ final class TaskEventReader {
     List<ObservedTask> tasks = new ArrayList<>();
     try {
       JsonNode events = json.readTree(body);
-      if (events.isArray()) {
-        for (JsonNode event : events) {
-          if (tasks.size() < MOST_EVENTS) {
-            read(event, tasks);
-          } else {
-            unreadable.run();
-          }
+      for (JsonNode event : events.isArray() ? events : List.of(events)) {
+        if (tasks.size() < MOST_EVENTS) {
+          read(event, tasks);
+        } else {
+          unreadable.run();
         }
-      } else {
-        read(events, tasks);
       }
     } catch (JacksonException e) {
       unreadable.run();

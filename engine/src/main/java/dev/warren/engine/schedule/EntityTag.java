@@ -1,5 +1,7 @@
 package dev.warren.engine.schedule;
 
+import java.util.Arrays;
+
 /**
  * The entity tag of a schedule, which changes with its definition and its status.
  *
@@ -15,11 +17,8 @@ public final class EntityTag {
 
   /** Whether the value of an {@code If-Match} header allows a change. */
   static boolean matches(String match, StoredSchedule schedule) {
-    for (String tag : match.split(",")) {
-      if (tag.strip().equals("*") || tag.strip().equals(of(schedule))) {
-        return true;
-      }
-    }
-    return false;
+    return Arrays.stream(match.split(","))
+        .map(String::strip)
+        .anyMatch(tag -> tag.equals("*") || tag.equals(of(schedule)));
   }
 }

@@ -93,8 +93,6 @@ public record LiveWorkerView(
   }
 
   private static List<String> texts(JsonNode list) {
-    List<String> texts = new ArrayList<>();
-    list.forEach(one -> texts.add(one.asString("")));
-    return texts;
+    return list.valueStream().map(one -> one.asString("")).toList();
   }
 }
