@@ -32,8 +32,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Writes the messages of stored tasks. Thread-safe. */
-public final class TaskMessages {
+/**
+ * Writes the messages of stored tasks. Thread-safe.
+ *
+ * @param clock the store's time
+ * @param brokerClock the time by which workers judge what has expired
+ * @param claimsAll makes the runs of all tasks claim them, which a broker in this process needs.
+ *     Only so does the store know which runs had begun when the process ended
+ * @param epoch gives each message the store's {@link Ticket#EPOCH}
+ */
+public record TaskMessages(
+    WireFormat wire,
+    Supplier<String> replyQueue,
+    String intake,
+    Clock clock,
+    Clock brokerClock,
+    boolean claimsAll,
+    LongSupplier epoch) {
 
   /**
    * Clocks that differ by at most this much count as equal, because the broker reports whole
@@ -42,44 +57,6 @@ public final class TaskMessages {
   private static final Duration SAME_TIME = Duration.ofSeconds(2);
 
   private static final Duration LONGEST_TRACE = Duration.ofHours(1);
-
-  private final WireFormat wire;
-  private final Supplier<String> replyQueue;
-  private final String intake;
-  private final Clock clock;
-  private final Clock brokerClock;
-  private boolean claimsAll;
-  private LongSupplier epoch = () -> 0;
-
-  /**
-   * Creates a writer for the tasks of one store.
-   *
-   * @param clock the store's time
-   * @param brokerClock the time by which workers judge what has expired
-   */
-  public TaskMessages(
-      WireFormat wire, Supplier<String> replyQueue, String intake, Clock clock, Clock brokerClock) {
-    this.wire = wire;
-    this.replyQueue = replyQueue;
-    this.intake = intake;
-    this.clock = clock;
-    this.brokerClock = brokerClock;
-  }
-
-  /**
-   * Makes the runs of all tasks claim them, which a broker in this process needs. Only so does the
-   * store know which runs had begun when the process ended. Call it before the first message.
-   */
-  public TaskMessages claimingAll(boolean all) {
-    claimsAll = all;
-    return this;
-  }
-
-  /** Gives each message the store's {@link Ticket#EPOCH}. Call it before the first message. */
-  public TaskMessages inEpoch(LongSupplier current) {
-    epoch = current;
-    return this;
-  }
 
   /**
    * Returns the message of a task.

@@ -169,9 +169,14 @@ class TaskConfiguration {
   @Bean
   TaskMessages taskMessages(
       Broker broker, WireFormat wire, ResultQueue results, PausedQueues paused, Clock clock) {
-    return new TaskMessages(wire, results::name, broker.settings().intake(), clock, broker.clock())
-        .claimingAll(broker.inProcess() != null)
-        .inEpoch(() -> paused.version(results.name()));
+    return new TaskMessages(
+        wire,
+        results::name,
+        broker.settings().intake(),
+        clock,
+        broker.clock(),
+        broker.inProcess() != null,
+        () -> paused.version(results.name()));
   }
 
   @Bean

@@ -67,7 +67,8 @@ class StoredSubmissionsTest {
   private final TaskPublisher publisher =
       new TaskPublisher(
           this::send,
-          new TaskMessages(wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock),
+          new TaskMessages(
+              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, false, () -> 0),
           store.outbox,
           clock);
   private final PublishedMarker marker = new PublishedMarker(store.outbox, mock(), clock);

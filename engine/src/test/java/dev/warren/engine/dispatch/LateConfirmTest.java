@@ -43,7 +43,13 @@ class LateConfirmTest {
             return confirms.get(confirms.size() - 1);
           },
           new TaskMessages(
-              new WireFormat(1000), () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock),
+              new WireFormat(1000),
+              () -> "results",
+              WarrenSettings.DEFAULT_INTAKE,
+              clock,
+              clock,
+              false,
+              () -> 0),
           store.outbox,
           clock);
   private final PublishedMarker marker = mock();

@@ -54,7 +54,8 @@ class PublishesPerFaultTest {
             unanswered.add(new Pending(confirm));
             return confirm;
           },
-          new TaskMessages(wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock),
+          new TaskMessages(
+              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, false, () -> 0),
           store.outbox,
           clock);
 

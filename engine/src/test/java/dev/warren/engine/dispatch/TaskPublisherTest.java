@@ -41,7 +41,8 @@ class TaskPublisherTest {
   private final TaskPublisher publisher =
       new TaskPublisher(
           (queue, message) -> confirm,
-          new TaskMessages(wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock),
+          new TaskMessages(
+              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, false, () -> 0),
           slowToRenew(store),
           clock);
 
