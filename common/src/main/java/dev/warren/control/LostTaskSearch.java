@@ -2,6 +2,7 @@ package dev.warren.control;
 
 import dev.warren.control.LostTaskDetector.Silent;
 import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.publish.DelayQueues;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,7 +82,7 @@ final class LostTaskSearch {
   private @Nullable Long goneBefore;
 
   /** When each unanswered probe was made, the oldest first. */
-  private final Map<String, Long> probes = new LinkedHashMap<>();
+  private final Map<String, Long> probes = BoundedMaps.fifo(MOST_PROBES);
 
   private int timeouts; // of probes in a row
   private final Map<String, Trace> traces = new HashMap<>();
@@ -185,9 +185,6 @@ final class LostTaskSearch {
         return null;
       }
       timeouts++; // the probe itself may have been purged
-    }
-    if (probes.size() >= MOST_PROBES) {
-      probes.remove(probes.keySet().iterator().next());
     }
     String id = UUID.randomUUID().toString();
     probes.put(id, now);

@@ -6,12 +6,13 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Year;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The local times that a cron expression matches. Immutable. */
@@ -40,19 +41,16 @@ public final class CronTimes {
         fields.size() == 6 || fields.get(6).equals("*")
             ? null
             : CronUnit.YEAR.values(fields.get(6), dialect);
-    List<Predicate<LocalDate>> ofMonth = new ArrayList<>();
-    for (String part : fields.get(3).split(",", -1)) {
-      ofMonth.add(day(part, dialect));
-    }
-    List<Predicate<LocalDate>> ofWeek = new ArrayList<>();
-    for (String part : fields.get(5).split(",", -1)) {
-      ofWeek.add(weekday(part, dialect));
-    }
-    Predicate<LocalDate> day = ofMonth.stream().reduce(Predicate::or).orElseThrow();
-    Predicate<LocalDate> weekday = ofWeek.stream().reduce(Predicate::or).orElseThrow();
+    Predicate<LocalDate> day = anyOf(fields.get(3), part -> day(part, dialect));
+    Predicate<LocalDate> weekday = anyOf(fields.get(5), part -> weekday(part, dialect));
     boolean isEither =
         dialect == CronDialect.CRONTAB && !isStarred(fields.get(3)) && !isStarred(fields.get(5));
     this.days = isEither ? day.or(weekday) : day.and(weekday);
+  }
+
+  private static Predicate<LocalDate> anyOf(
+      String field, Function<String, Predicate<LocalDate>> read) {
+    return Stream.of(field.split(",", -1)).map(read).reduce(Predicate::or).orElseThrow();
   }
 
   /** As in crontab, only the first character counts. */

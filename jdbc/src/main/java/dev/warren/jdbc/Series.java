@@ -1,10 +1,10 @@
 package dev.warren.jdbc;
 
 import dev.warren.client.stored.Intake;
+import dev.warren.rabbit.connection.BoundedMaps;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.step.PlanFormat;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +29,7 @@ final class Series {
   private final Map<String, Boolean> namesKey = new ConcurrentHashMap<>();
 
   private final OncePerMinute warnings = new OncePerMinute();
-  private final Map<UUID, UUID> followed = new LinkedHashMap<>(); // guarded by this
+  private final Map<UUID, UUID> followed = BoundedMaps.fifo(MOST); // guarded by this
 
   /** Returns null if the entry keeps no order. */
   @Nullable UUID of(Intake.Entry entry) {
@@ -40,9 +40,6 @@ final class Series {
   private synchronized UUID chosen(List<UUID> all) {
     UUID chosen = followed.getOrDefault(all.get(0), all.get(0));
     all.subList(1, all.size()).forEach(other -> followed.put(other, chosen));
-    while (followed.size() > MOST) {
-      followed.remove(followed.keySet().iterator().next());
-    }
     return chosen;
   }
 

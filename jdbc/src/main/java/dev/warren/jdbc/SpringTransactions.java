@@ -4,7 +4,6 @@ import dev.warren.WarrenException.ConfigurationException;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,11 +103,9 @@ final class SpringTransactions {
   }
 
   private List<PlatformTransactionManager> findManagers() {
-    List<PlatformTransactionManager> found = new ArrayList<>();
-    beans.getBeansOfType(PlatformTransactionManager.class).values().stream()
+    return beans.getBeansOfType(PlatformTransactionManager.class).values().stream()
         .filter(this::isOurs)
-        .forEach(found::add);
-    return found;
+        .toList();
   }
 
   /** The managers for JDBC, JPA and Hibernate have this property, but no type in common. */

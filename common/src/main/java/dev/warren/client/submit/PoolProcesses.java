@@ -12,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 
 /** The settings that a pool passes to its worker processes. */
@@ -102,13 +102,8 @@ final class PoolProcesses {
    * certificates.
    */
   private static Map<String, String> trust() {
-    Map<String, String> found = new LinkedHashMap<>();
-    Properties properties = System.getProperties();
-    for (String name : properties.stringPropertyNames()) {
-      if (name.startsWith("javax.net.ssl.")) {
-        found.put(name, properties.getProperty(name));
-      }
-    }
-    return found;
+    return System.getProperties().stringPropertyNames().stream()
+        .filter(name -> name.startsWith("javax.net.ssl."))
+        .collect(Collectors.toMap(name -> name, System::getProperty));
   }
 }
