@@ -96,14 +96,12 @@ public final class QueueArguments {
     if (settings.maxLength() != null && settings.isBounded()) {
       arguments.put("x-max-length", settings.maxLength());
     }
-    if (settings.isBounded() || type == QueueType.QUORUM) {
-      arguments.put("x-overflow", "reject-publish");
-    }
     if (type == QueueType.QUORUM) { // it drops messages that were delivered too often
       arguments.put("x-delivery-limit", 20);
       arguments.put("x-dead-letter-strategy", "at-least-once");
     }
     if (settings.isBounded() || type == QueueType.QUORUM) { // as for tasks
+      arguments.put("x-overflow", "reject-publish");
       arguments.put("x-dead-letter-exchange", "");
       arguments.put("x-dead-letter-routing-key", Topology.dead(queue));
     }

@@ -176,14 +176,15 @@ public final class Topology {
   }
 
   /**
-   * Declares a client's reply queue.
+   * Declares the reply queue of a client or a chord.
    *
    * @throws IOException also if the queue is {@link ChannelErrors#isUnavailable unavailable}
    */
-  public static void declareReplyQueue(Connection connection, String queue, QueueType type)
+  public static void declareReplyQueue(
+      Connection connection, String queue, QueueType type, Duration expiry)
       throws IOException, TimeoutException {
     Map<String, Object> arguments = QueueArguments.unlimitedDeliveries(type);
-    arguments.put("x-expires", REPLY_QUEUE_EXPIRY.toMillis());
+    arguments.put("x-expires", expiry.toMillis());
     Channels.declareDurable(connection, queue, arguments);
   }
 
@@ -232,11 +233,23 @@ public final class Topology {
    */
   public static String declareControlQueue(Channel channel) throws IOException {
     declareControlExchange(channel);
-    String queue = "warren.control." + UUID.randomUUID();
-    Map<String, Object> arguments =
-        Map.of("x-queue-type", "classic", "x-message-ttl", CONTROL_TTL.toMillis());
+    return declareBound(
+        channel,
+        "warren.control.",
+        CONTROL_EXCHANGE,
+        "",
+        Map.of("x-message-ttl", CONTROL_TTL.toMillis()));
+  }
+
+  /** Declares and binds a classic queue of this connection, and returns its new name. */
+  static String declareBound(
+      Channel channel, String prefix, String exchange, String key, Map<String, Object> limits)
+      throws IOException {
+    String queue = prefix + UUID.randomUUID();
+    Map<String, Object> arguments = new LinkedHashMap<>(limits);
+    arguments.put("x-queue-type", "classic");
     channel.queueDeclare(queue, false, true, true, arguments);
-    channel.queueBind(queue, CONTROL_EXCHANGE, "");
+    channel.queueBind(queue, exchange, key);
     return queue;
   }
 

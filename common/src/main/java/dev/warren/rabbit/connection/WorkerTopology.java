@@ -5,7 +5,6 @@ import com.rabbitmq.client.Connection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 
 /** The exchange and the queues through which producers know workers. */
@@ -61,18 +60,9 @@ public final class WorkerTopology {
    */
   public static String declareWorkerEvents(Channel channel) throws IOException {
     declareEventsExchange(channel);
-    String queue = "warren.workers." + UUID.randomUUID();
-    Map<String, Object> arguments =
-        Map.of(
-            "x-queue-type",
-            "classic",
-            "x-max-length",
-            MOST_EVENTS,
-            "x-message-ttl",
-            EVENT_TTL.toMillis());
-    channel.queueDeclare(queue, false, true, true, arguments);
-    channel.queueBind(queue, EVENTS_EXCHANGE, "worker.#");
-    return queue;
+    Map<String, Object> limits =
+        Map.of("x-max-length", MOST_EVENTS, "x-message-ttl", EVENT_TTL.toMillis());
+    return Topology.declareBound(channel, "warren.workers.", EVENTS_EXCHANGE, "worker.#", limits);
   }
 
   /**
@@ -82,11 +72,9 @@ public final class WorkerTopology {
    */
   public static String declareOverheardCommands(Channel channel) throws IOException {
     Topology.declareControlExchange(channel);
-    String queue = "warren.workers.commands." + UUID.randomUUID();
-    channel.queueDeclare(
-        queue, false, true, true, Map.of("x-queue-type", "classic", "x-max-length", MOST_EVENTS));
-    channel.queueBind(queue, Topology.CONTROL_EXCHANGE, "");
-    return queue;
+    Map<String, Object> limits = Map.of("x-max-length", MOST_EVENTS);
+    return Topology.declareBound(
+        channel, "warren.workers.commands.", Topology.CONTROL_EXCHANGE, "", limits);
   }
 
   /**
@@ -97,11 +85,8 @@ public final class WorkerTopology {
    */
   public static String declareEndsOfTasks(Channel channel, String exchange) throws IOException {
     channel.exchangeDeclare(exchange, "fanout", false, true, Map.of());
-    String queue = ENDS_OF_TASKS + UUID.randomUUID();
-    channel.queueDeclare(
-        queue, false, true, true, Map.of("x-queue-type", "classic", "x-max-length", MOST_ENDS));
-    channel.queueBind(queue, exchange, "");
-    return queue;
+    return Topology.declareBound(
+        channel, ENDS_OF_TASKS, exchange, "", Map.of("x-max-length", MOST_ENDS));
   }
 
   /**

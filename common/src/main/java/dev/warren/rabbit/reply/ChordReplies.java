@@ -12,7 +12,7 @@ import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.QueueArguments;
+import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
@@ -112,10 +112,7 @@ public final class ChordReplies implements AutoCloseable {
       Connection connection, String queue, @Nullable QueueType type, Duration expiry)
       throws IOException, TimeoutException {
     // Each check requeues the replies.
-    Map<String, Object> arguments =
-        QueueArguments.unlimitedDeliveries(type == null ? QueueType.CLASSIC : type);
-    arguments.put("x-expires", expiry.toMillis());
-    Channels.declareDurable(connection, queue, arguments);
+    Topology.declareReplyQueue(connection, queue, type == null ? QueueType.CLASSIC : type, expiry);
   }
 
   /**

@@ -148,7 +148,7 @@ final class ReplyInbox {
     // A queue that was found may be gone a moment later. Declaring it would hide that loss.
     if (!declared || !QueueInspection.exists(connection, queue)) {
       lost |= declared;
-      Topology.declareReplyQueue(connection, queue, type);
+      Topology.declareReplyQueue(connection, queue, type, Topology.REPLY_QUEUE_EXPIRY);
       declared = true;
     }
     return Channels.open(
