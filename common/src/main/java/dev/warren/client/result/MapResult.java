@@ -177,12 +177,7 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> {
   @Override
   public boolean cancel() {
     boolean first = fail(cancelled()); // before the chunks, so that feed() stops
-    List<String> revoked = new ArrayList<>();
-    for (PendingResult<?> handle : running.keySet()) {
-      if (handle.fail(cancelled())) {
-        revoked.add(handle.id());
-      }
-    }
+    List<String> revoked = PendingResult.failAll(running.keySet(), handle -> cancelled());
     if (!revoked.isEmpty()) {
       revoker.revoke(revoked);
     }

@@ -17,9 +17,12 @@ import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -295,6 +298,18 @@ public final class PendingResult<R> extends FutureResult<R> {
       revoker.revoke(List.of(id()));
     }
     return first;
+  }
+
+  /** Fails the handles that have not ended, and returns their ids. */
+  public static List<String> failAll(
+      Collection<PendingResult<?>> handles, Function<PendingResult<?>, WarrenException> why) {
+    List<String> failed = new ArrayList<>();
+    for (PendingResult<?> handle : handles) {
+      if (handle.fail(why.apply(handle))) {
+        failed.add(handle.id());
+      }
+    }
+    return failed;
   }
 
   @Override

@@ -14,7 +14,6 @@ import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.WireMessage;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -108,13 +107,7 @@ public final class PoolTasks {
 
   /** Fails all handles that have not ended, and revokes their tasks. */
   public void giveUp(WarrenException why) {
-    List<String> revoked = new ArrayList<>();
-    for (PendingResult<?> handle : handles) {
-      if (handle.fail(why)) {
-        revoked.add(handle.id());
-      }
-    }
-    warren.revoker().revoke(revoked);
+    revoke(PendingResult.failAll(handles, handle -> why));
   }
 
   String replyQueue() {

@@ -49,13 +49,7 @@ final class StreamSender<R> {
    */
   List<String> giveUp() {
     givenUp = true;
-    List<String> failed = new ArrayList<>();
-    for (PendingResult<?> handle : running) {
-      if (handle.fail(streamClosed(handle))) {
-        failed.add(handle.id());
-      }
-    }
-    return failed;
+    return PendingResult.failAll(running, StreamSender::streamClosed);
   }
 
   private static TaskRevokedException streamClosed(PendingResult<?> handle) {
