@@ -34,6 +34,11 @@ public abstract class ForwardingTasks implements StoredTasks {
   /** Lets the engine get what this thread has committed, before a call that names no task. */
   protected void catchUp(boolean isForChange) {}
 
+  /** Precedes each call that reads or changes the tasks of a query. */
+  protected void beforeQuery(boolean isForChange) {
+    catchUp(isForChange);
+  }
+
   /** Lets the engine get a task, or throws, before a call that changes it or reads its value. */
   protected void requireStored(TaskId<?> id) {}
 
@@ -79,13 +84,13 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public Page<TaskStatus<?>> search(TaskQuery query) {
-    catchUp(false);
+    beforeQuery(false);
     return others().search(query);
   }
 
   @Override
   public TaskCount count(TaskQuery query) {
-    catchUp(false);
+    beforeQuery(false);
     return others().count(query);
   }
 
@@ -96,26 +101,26 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public BulkResult cancelAll(TaskQuery query) {
-    catchUp(true);
-    return others().cancelAll(query);
+    beforeQuery(true);
+    return changed(others().cancelAll(query));
   }
 
   @Override
   public BulkResult retryAll(TaskQuery query) {
-    catchUp(true);
-    return others().retryAll(query);
+    beforeQuery(true);
+    return changed(others().retryAll(query));
   }
 
   @Override
   public BulkResult deleteAll(TaskQuery query) {
-    catchUp(true);
-    return others().deleteAll(query);
+    beforeQuery(true);
+    return changed(others().deleteAll(query));
   }
 
   @Override
   public BulkResult resumeAll(TaskQuery query) {
-    catchUp(true);
-    return others().resumeAll(query);
+    beforeQuery(true);
+    return changed(others().resumeAll(query));
   }
 
   @Override

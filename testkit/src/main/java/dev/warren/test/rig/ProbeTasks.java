@@ -1,16 +1,12 @@
 package dev.warren.test.rig;
 
 import dev.warren.AsyncResult;
-import dev.warren.BulkResult;
-import dev.warren.Page;
 import dev.warren.Schedules;
 import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
 import dev.warren.TaskCall;
-import dev.warren.TaskCount;
 import dev.warren.TaskId;
-import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.TaskStream;
@@ -169,46 +165,12 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
     return intake.watch(id, listener, isOnItsWay);
   }
 
-  @Override
-  public Page<TaskStatus<?>> search(TaskQuery query) {
-    return settled(() -> super.search(query));
-  }
-
-  @Override
-  public TaskCount count(TaskQuery query) {
-    return settled(() -> super.count(query));
-  }
-
-  @Override
-  public BulkResult cancelAll(TaskQuery query) {
-    return changing(() -> super.cancelAll(query));
-  }
-
-  @Override
-  public BulkResult retryAll(TaskQuery query) {
-    return changing(() -> super.retryAll(query));
-  }
-
-  @Override
-  public BulkResult deleteAll(TaskQuery query) {
-    return changing(() -> super.deleteAll(query));
-  }
-
-  @Override
-  public BulkResult resumeAll(TaskQuery query) {
-    return changing(() -> super.resumeAll(query));
-  }
-
   /** A test sees what its transactions have committed, so that it does not depend on chance. */
-  private <T> T settled(Supplier<T> question) {
+  @Override
+  protected void beforeQuery(boolean isForChange) {
     if (!rig.drain.isInside()) {
       rig.drain.settle();
     }
-    return question.get();
-  }
-
-  private BulkResult changing(Supplier<BulkResult> change) {
-    return rig.changed(settled(change));
   }
 
   @Override
