@@ -6,7 +6,6 @@ import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,11 +74,6 @@ public final class IsolationRouter implements TaskExecutor {
   }
 
   @Override
-  public boolean knows(TaskMessage task) {
-    return registry.knows(task);
-  }
-
-  @Override
   public Isolation isolation(TaskMessage task) {
     return registry.rules(task).or(byDefault).isolation();
   }
@@ -121,20 +115,6 @@ public final class IsolationRouter implements TaskExecutor {
           : recovery.runBatches(task, batches.size(), stuck);
     }
     return executor.run(task, revoked, reports, stuck);
-  }
-
-  @Override
-  public @Nullable Duration acquirePermit(TaskMessage task) {
-    TaskRateLimit quota = registry.rules(task).quota();
-    return quota == null ? null : quota.begin();
-  }
-
-  @Override
-  public void releasePermit(TaskMessage task) {
-    TaskRateLimit quota = registry.rules(task).quota();
-    if (quota != null) {
-      quota.end();
-    }
   }
 
   @Override

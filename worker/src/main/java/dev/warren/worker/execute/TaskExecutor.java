@@ -4,12 +4,10 @@ import dev.warren.Progress;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks for the slots, each on its slot's thread or in a process that this thread waits for.
@@ -17,26 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface TaskExecutor extends AutoCloseable {
 
-  /** Whether {@link #run} would find the task. */
-  boolean knows(TaskMessage task);
-
   /** Where {@link #run} would run the task: in a thread or in a process. */
   default Isolation isolation(TaskMessage task) {
     return Isolation.THREAD;
   }
-
-  /**
-   * Reserves a place for a task within the limits of its name. After a successful call, the caller
-   * must call {@link #releasePermit} once, whether or not the task has run.
-   *
-   * @return null if the place is reserved; otherwise the wait before the next attempt
-   */
-  default @Nullable Duration acquirePermit(TaskMessage task) {
-    return null;
-  }
-
-  /** Releases the place of a task that has ended or does not run. */
-  default void releasePermit(TaskMessage task) {}
 
   /**
    * Runs one task that was read from the wire, and blocks until its attempt is over. Never throws.

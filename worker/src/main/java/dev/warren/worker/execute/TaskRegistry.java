@@ -279,6 +279,25 @@ public final class TaskRegistry {
     return rules(task).quota() != null;
   }
 
+  /**
+   * Reserves a place for a task within the limits of its name. After a successful call, the caller
+   * must call {@link #releasePermit} once, whether or not the task has run.
+   *
+   * @return null if the place is reserved; otherwise the wait before the next attempt
+   */
+  public @Nullable Duration acquirePermit(TaskMessage task) {
+    TaskRateLimit quota = rules(task).quota();
+    return quota == null ? null : quota.begin();
+  }
+
+  /** Releases the place of a task that has ended or does not run. */
+  public void releasePermit(TaskMessage task) {
+    TaskRateLimit quota = rules(task).quota();
+    if (quota != null) {
+      quota.end();
+    }
+  }
+
   /** Returns the format of replies; null if this registry has only a mapper. */
   @Nullable WireFormat wire() {
     return wire;

@@ -73,11 +73,6 @@ public final class ThreadExecutor implements TaskExecutor {
     return true;
   }
 
-  @Override
-  public boolean knows(TaskMessage task) {
-    return registry.knows(task);
-  }
-
   /** As below, but waits for a stuck task to end. */
   public Outcome run(TaskMessage task, BooleanSupplier revoked, Consumer<Progress> reports) {
     return run(task, revoked, reports, outcome -> {});

@@ -101,11 +101,6 @@ public final class ProcessExecutor implements TaskExecutor {
   }
 
   @Override
-  public boolean knows(TaskMessage task) {
-    return registry.knows(task);
-  }
-
-  @Override
   public void stopping() {
     pool.stopping();
   }
@@ -150,7 +145,7 @@ public final class ProcessExecutor implements TaskExecutor {
       BooleanSupplier revoked,
       Consumer<Progress> reports,
       Consumer<Outcome> stuck) {
-    if (!knows(task)) {
+    if (!registry.knows(task)) {
       return registry.unknown(task);
     }
     Frame run;

@@ -71,21 +71,6 @@ record SlotParts(
             context.timer(),
             context.clock(),
             context.broker().isStepped());
-    TaskRunner runner =
-        new TaskRunner(
-            executor,
-            revocations,
-            new TaskRunner.Reservations(
-                settle.chords(),
-                new MaxTasks(context.properties().maxTasks(), beforeLast),
-                durable,
-                batches,
-                registry::slotsOf),
-            settle.settlement(),
-            new TaskReporter(
-                settle.replies(), events, executor, registry.secrets(), context.telemetry()),
-            threads,
-            context.clock());
     DeclaredLimits limits =
         new DeclaredLimits(
             context.broker(),
@@ -93,7 +78,21 @@ record SlotParts(
             settle.replies(),
             settle.republisher(),
             settle.settlement());
-    runner.guard((delivery, task) -> limits.areHeld(delivery, task, registry.turnRule(task)));
+    TaskRunner runner =
+        new TaskRunner(
+            registry,
+            executor,
+            revocations,
+            new TaskRunner.Reservations(
+                settle.chords(),
+                new MaxTasks(context.properties().maxTasks(), beforeLast),
+                durable,
+                batches,
+                limits),
+            settle.settlement(),
+            new TaskReporter(settle.replies(), events, executor, registry, context.telemetry()),
+            threads,
+            context.clock());
     SlotPool slots =
         new SlotPool(
             threads,

@@ -11,6 +11,7 @@ import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
 import dev.warren.worker.execute.TaskExecutor;
+import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Replies;
 import dev.warren.worker.settle.TaskReport;
@@ -32,6 +33,7 @@ public final class TaskReporter {
   private final Replies replies;
   private final TaskEvents events;
   private final TaskExecutor executor;
+  private final TaskRegistry registry;
   private final SecretCalls secrets;
   private final WarrenTelemetry telemetry;
 
@@ -39,12 +41,13 @@ public final class TaskReporter {
       Replies replies,
       TaskEvents events,
       TaskExecutor executor,
-      SecretCalls secrets,
+      TaskRegistry registry,
       WarrenTelemetry telemetry) {
     this.replies = replies;
     this.events = events;
     this.executor = executor;
-    this.secrets = secrets;
+    this.registry = registry;
+    this.secrets = registry.secrets();
     this.telemetry = telemetry;
   }
 
@@ -70,7 +73,7 @@ public final class TaskReporter {
 
   /** Reports that the worker has read the task's message. */
   void received(Delivery delivery, TaskMessage task) {
-    if (executor.knows(task)) { // Celery sends no event of an unknown task
+    if (registry.knows(task)) { // Celery sends no event of an unknown task
       Map<String, @Nullable Object> headers = delivery.message().headers();
       if (secrets.mayHaveSecrets(task.task()) && events.isEnabled()) {
         headers = new HashMap<>(headers);
@@ -84,7 +87,7 @@ public final class TaskReporter {
 
   /** Reports that the task begins to run. */
   void started(Delivery delivery, TaskMessage task, Instant startedAt) {
-    if (!executor.knows(task)) {
+    if (!registry.knows(task)) {
       return;
     }
     if (task.trackStarted() && !delivery.hasClaimed()) {

@@ -14,7 +14,9 @@ import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.execute.StepRun;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogContext;
+import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Chords;
+import dev.warren.worker.settle.DeclaredLimits;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Settlement;
 import java.time.Clock;
@@ -28,11 +30,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,12 +49,13 @@ public final class TaskRunner {
 
   private static final Logger log = LoggerFactory.getLogger(TaskRunner.class);
 
+  private final TaskRegistry registry;
   private final TaskExecutor executor;
   private final Revocations revocations;
   private final Chords chords;
   private final DurableRuns durable;
   private final Batches batches;
-  private final ToIntFunction<TaskMessage> slots;
+  private final DeclaredLimits declared;
   private final Settlement settlement;
   private final TaskReporter reports;
   private final MaxTasks limit;
@@ -71,7 +72,6 @@ public final class TaskRunner {
   private volatile LongConsumer listener = nanos -> {};
   private volatile BiFunction<TaskMessage, Supplier<Outcome>, Outcome> around =
       (task, run) -> run.get();
-  private volatile BiPredicate<Delivery, TaskMessage> guard = (delivery, task) -> true;
 
   /** What a task must get before it runs, beside a place within the limits of its name. */
   public record Reservations(
@@ -79,9 +79,10 @@ public final class TaskRunner {
       MaxTasks limit,
       DurableRuns durable,
       Batches batches,
-      ToIntFunction<TaskMessage> slots) {}
+      DeclaredLimits declared) {}
 
   public TaskRunner(
+      TaskRegistry registry,
       TaskExecutor executor,
       Revocations revocations,
       Reservations reservations,
@@ -89,12 +90,13 @@ public final class TaskRunner {
       TaskReporter reports,
       SlotThreads threads,
       Clock clock) {
+    this.registry = registry;
     this.executor = executor;
     this.revocations = revocations;
     this.chords = reservations.chords();
     this.durable = reservations.durable();
     this.batches = reservations.batches();
-    this.slots = reservations.slots();
+    this.declared = reservations.declared();
     this.settlement = settlement;
     this.reports = reports;
     this.limit = reservations.limit();
@@ -108,13 +110,6 @@ public final class TaskRunner {
    */
   public void onRun(LongConsumer nanos) {
     listener = nanos;
-  }
-
-  /**
-   * Sets what decides whether a task may run, and takes care of the delivery of one that may not.
-   */
-  public void guard(BiPredicate<Delivery, TaskMessage> mayRun) {
-    guard = mayRun;
   }
 
   /** Sets what surrounds each run on its slot's thread, and may change its outcome. */
@@ -208,7 +203,7 @@ public final class TaskRunner {
     if (ChordMessage.is(task)) {
       reports.received(delivery, called);
     }
-    if (!guard.test(delivery, called)) {
+    if (!declared.areHeld(delivery, called, registry.turnRule(called))) {
       return;
     }
     if (batches.gathers(called)) {
@@ -216,7 +211,7 @@ public final class TaskRunner {
       return;
     }
     try (SlotNumbers.Held held =
-        threads.take(slots.applyAsInt(called), () -> revocations.isRevoked(called))) {
+        threads.take(registry.slotsOf(called), () -> revocations.isRevoked(called))) {
       holding.set(held);
       reserve(delivery, called);
     } catch (InterruptedException e) { // the worker stops
@@ -240,7 +235,7 @@ public final class TaskRunner {
       delivery.ack();
       return;
     }
-    Duration wait = executor.acquirePermit(called);
+    Duration wait = registry.acquirePermit(called);
     if (wait != null) {
       settlement.delayFor(delivery, called, wait);
       return;
@@ -252,15 +247,15 @@ public final class TaskRunner {
         settlement.requeue(delivery);
       }
     } finally {
-      executor.releasePermit(called);
+      registry.releasePermit(called);
     }
   }
 
   private void begin(Delivery delivery, TaskMessage task) {
     TaskLogContext.put(task, delivery.queue());
     // A claim would tell the store that a task runs which this worker only puts off.
-    if (!durable.mustClaim(delivery, task) || !executor.knows(task)) {
-      begin(delivery, task, executor.knows(task) ? durable.unclaimed(delivery, task) : null);
+    if (!durable.mustClaim(delivery, task) || !registry.knows(task)) {
+      begin(delivery, task, registry.knows(task) ? durable.unclaimed(delivery, task) : null);
     } else {
       claimAndBegin(delivery, task, false);
     }
