@@ -1,6 +1,5 @@
 package dev.warren.worker.execute;
 
-import dev.warren.wire.TaskError;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import org.jspecify.annotations.NullMarked;
@@ -39,9 +38,7 @@ public final class OnceDeferredException extends RuntimeException {
   }
 
   Outcome outcome() {
-    return new Outcome(
-        Outcome.Kind.NOT_STARTED,
-        null,
-        new TaskError("TransactionNotBegun", String.valueOf(getMessage()), null));
+    return Outcome.of(
+        Outcome.Kind.NOT_STARTED, "TransactionNotBegun", String.valueOf(getMessage()));
   }
 }

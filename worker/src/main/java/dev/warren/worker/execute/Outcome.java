@@ -203,7 +203,12 @@ public record Outcome(
 
   /** Returns a failure that no exception of the task has caused. */
   public static Outcome failedAs(String type, String message) {
-    return new Outcome(Kind.FAILED, null, new TaskError(type, message, null));
+    return of(Kind.FAILED, type, message);
+  }
+
+  /** Creates an outcome that has no value, and whose error has no trace. */
+  static Outcome of(Kind kind, String type, String message) {
+    return new Outcome(kind, null, new TaskError(type, message, null));
   }
 
   /**
@@ -240,8 +245,7 @@ public record Outcome(
 
   /** The task cannot begin now. */
   public static Outcome notStarted(@Nullable String why) {
-    return new Outcome(
-        Kind.NOT_STARTED, null, new TaskError("NotStarted", bounded(String.valueOf(why)), null));
+    return of(Kind.NOT_STARTED, "NotStarted", bounded(String.valueOf(why)));
   }
 
   /** Children do not start, and no other worker can take the task. */
@@ -334,8 +338,7 @@ public record Outcome(
   }
 
   static Outcome unknownTask(String message) {
-    return new Outcome(
-        Kind.UNKNOWN_TASK, null, new TaskError(TaskError.NOT_REGISTERED, message, null));
+    return of(Kind.UNKNOWN_TASK, TaskError.NOT_REGISTERED, message);
   }
 
   /** Not all tasks before a chord's callback have succeeded, so the callback does not run. */
@@ -345,12 +348,12 @@ public record Outcome(
 
   /** The task's {@code expires} has passed. */
   public static Outcome expired() {
-    return new Outcome(Kind.EXPIRED, null, new TaskError(TaskError.REVOKED, "expired", null));
+    return of(Kind.EXPIRED, TaskError.REVOKED, "expired");
   }
 
   /** The task was revoked before it began. */
   public static Outcome revoked() {
-    return new Outcome(Kind.REVOKED, null, new TaskError(TaskError.REVOKED, "revoked", null));
+    return of(Kind.REVOKED, TaskError.REVOKED, "revoked");
   }
 
   /** The task was revoked while it ran, and the interrupt ended it. */
@@ -365,28 +368,23 @@ public record Outcome(
 
   /** The code of a durable task has ended for a cancel. The store warns of a missing undo call. */
   static Outcome terminatedAfterStep() {
-    TaskError why = new TaskError(TaskError.REVOKED, "terminated after a step", null);
-    return new Outcome(Kind.REVOKED, null, why);
+    return of(Kind.REVOKED, TaskError.REVOKED, "terminated after a step");
   }
 
   /** A cancel has ended the run of a durable task, which may not have reached an undoWith. */
   public static Outcome beforeUndoReplay() {
-    TaskError why = new TaskError(TaskError.REVOKED, "cancelled; an undo replay follows", null);
-    return new Outcome(Kind.ABANDONED, null, why);
+    return of(Kind.ABANDONED, TaskError.REVOKED, "cancelled; an undo replay follows");
   }
 
   /** A cancelled task ends although its undo replay has not reached the next step. */
   public static Outcome undoReplayFailed(String errorType) {
     String message = "cancelled; its undo replay failed with " + errorType;
-    return new Outcome(Kind.REVOKED, null, new TaskError(TaskError.REVOKED, message, null));
+    return of(Kind.REVOKED, TaskError.REVOKED, message);
   }
 
   /** The worker shuts down. */
   public static Outcome abandoned() {
-    return new Outcome(
-        Kind.ABANDONED,
-        null,
-        new TaskError(TaskError.WORKER_SHUTDOWN, "the worker shut down", null));
+    return of(Kind.ABANDONED, TaskError.WORKER_SHUTDOWN, "the worker shut down");
   }
 
   /** Truncates a text, and replaces lone surrogates, which JSON cannot carry. */

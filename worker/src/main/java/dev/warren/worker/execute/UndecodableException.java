@@ -21,9 +21,7 @@ final class UndecodableException extends RuntimeException {
 
   /** The task waits while a service is away. Otherwise it becomes a dead letter. */
   Outcome outcome() {
-    return new Outcome(
-        mayPass ? Outcome.Kind.NOT_STARTED : Outcome.Kind.GAVE_UP,
-        null,
-        new TaskError(TaskError.NOT_DECODABLE, String.valueOf(getMessage()), null));
+    Outcome.Kind kind = mayPass ? Outcome.Kind.NOT_STARTED : Outcome.Kind.GAVE_UP;
+    return Outcome.of(kind, TaskError.NOT_DECODABLE, String.valueOf(getMessage()));
   }
 }
