@@ -184,8 +184,17 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"ship, card fallback ship ship", "fallback, card fallback ship fallback ship"})
-  void aRetryFromAStepKeepsTheFailureThatWasTheCauseOfALaterException(String step, String effects) {
+  @CsvSource({
+    "nothing, ship, ship mail",
+    "nothing, fallback, fallback ship mail",
+    "nothing, card (try 2), card",
+    "a failed resume, ship, ship mail",
+    "a failed resume, card (try 2), card",
+    "a successful resume, ship, ''",
+    "a retry from mail, ship, ship mail"
+  })
+  void aRetryFromAStepKeepsTheFailureThatWasTheCauseOfALaterException(
+      String earlierRepair, String step, String effects) {
     broken = List.of("card");
     TaskId<Object> id =
         start(
@@ -193,20 +202,28 @@ class DurableRetryTest extends UndoFixture {
               try {
                 c.apply("card", BOOK.with("card"));
               } catch (TaskFailedException e) {
-                book(c, "fallback");
-                book(c, "ship");
+                List.of("fallback", "ship", "mail").forEach(name -> book(c, name));
                 if (!isMended) {
                   throw new IllegalArgumentException("no receipt", e);
                 }
               }
             });
+    if (earlierRepair.endsWith("resume")) {
+      broken = earlierRepair.contains("failed") ? broken : List.of();
+      tasks.resume(id);
+    }
     giveUp(id);
+    if (earlierRepair.endsWith("mail")) {
+      id = retryFrom(stored(id), "mail");
+      giveUp(id);
+    }
     isMended = true;
     broken = List.of();
+    ledger.clear();
 
     assertThat(stored(retryFrom(stored(id), step)).state()).isEqualTo(TaskState.SUCCEEDED);
 
-    assertThat(ledger).containsExactly(effects.split(" "));
+    assertThat(String.join(" ", ledger)).isEqualTo(effects);
   }
 
   @Test

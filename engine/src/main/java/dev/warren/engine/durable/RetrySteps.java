@@ -3,6 +3,7 @@ package dev.warren.engine.durable;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.codec.ShortText;
 import dev.warren.wire.step.CaughtFailures;
+import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +48,10 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     BitSet caught = failures.handled();
     // Only a chosen step says which failures are meant.
     if (before >= failures.firstHandler() && before < StepEnds.NUMBER_OF_UNDO) {
-      caught.or(failures.doubtful());
+      Set<String> children = childrenToKeep(outline, failures.doubtful(), before);
+      outline.stream()
+          .filter(step -> children.contains(childName(step)))
+          .forEach(step -> caught.set(step.number()));
     }
     int lastEffect =
         outline.stream()
@@ -56,6 +61,23 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
             .max()
             .orElse(0);
     return caught.get(0, Math.min(lastEffect, before));
+  }
+
+  /** Names the doubtful children, except the chosen one and those whose later try has succeeded. */
+  private static Set<String> childrenToKeep(List<StepRecord> outline, BitSet doubtful, int before) {
+    Set<String> names = new HashSet<>();
+    outline.stream()
+        .filter(step -> doubtful.get(step.number()))
+        .forEach(step -> names.add(childName(step)));
+    outline.stream()
+        .filter(step -> step.number() == before || step.hasSucceeded())
+        .forEach(step -> names.remove(childName(step)));
+    return names;
+  }
+
+  /** Returns the name that all tries of a child share. */
+  private static String childName(StepRecord step) {
+    return ChildTry.of(step.name()).step();
   }
 
   /**

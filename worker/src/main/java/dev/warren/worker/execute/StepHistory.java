@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The recorded steps of a task, and which of them this run has asked for. Not thread-safe. */
@@ -165,15 +164,22 @@ final class StepHistory {
 
   /** Returns the last step or child that the task's own thread has asked for since a place. */
   @Nullable String lastOwnEffectSince(int place) {
-    return ownEffectsSince(place).map(StepRecord::name).reduce((first, last) -> last).orElse(null);
-  }
-
-  /** Returns all of those, in the order in which it has asked. */
-  Stream<StepRecord> ownEffectsSince(int place) {
     return askedSince(place).stream()
         .filter(name -> !loose.contains(name) && known.containsKey(name))
-        .map(name -> Objects.requireNonNull(known.get(name)))
-        .filter(StepRecord::mayHaveEffect);
+        .filter(name -> Objects.requireNonNull(known.get(name)).mayHaveEffect())
+        .reduce((first, last) -> last)
+        .orElse(null);
+  }
+
+  /**
+   * Returns the first step or child since a place. Loose ones count, as a retry's kept steps do.
+   */
+  @Nullable StepRecord firstEffectSince(int place) {
+    return askedSince(place).stream()
+        .map(known::get)
+        .filter(step -> step != null && step.mayHaveEffect())
+        .findFirst()
+        .orElse(null);
   }
 
   /** The first step that the run must still ask for; null if there is none. */

@@ -1087,10 +1087,7 @@ final class StepJournal {
         out.isEmpty()
             && !context.isAskedToEnd()
             && !(thrown instanceof Snooze || thrown instanceof RetryLater);
-    out.forEach(
-        one ->
-            caughtChildren.escaped(
-                one.step, history.ownEffectsSince(one.place).findFirst().orElse(null)));
+    out.forEach(one -> caughtChildren.escaped(one.step, history.firstEffectSince(one.place)));
     if (isOwnFailure) {
       caughtChildren.threwOwnException();
     }
