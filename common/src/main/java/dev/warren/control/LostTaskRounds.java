@@ -12,6 +12,7 @@ import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.ProbeMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlReply;
@@ -44,9 +45,6 @@ final class LostTaskRounds {
   private static final Duration ANSWERS_TIMEOUT = Duration.ofSeconds(3);
 
   private static final int MOST_SHOWN = 5;
-
-  /** A task that returns its arguments, and that Celery's workers know as well. */
-  private static final String PROBE = "celery.accumulate";
 
   private static final Logger log = LoggerFactory.getLogger(LostTaskRounds.class);
 
@@ -191,7 +189,7 @@ final class LostTaskRounds {
     if (search == null || id == null) {
       return;
     }
-    TaskMessage probe = TaskMessage.of(id, PROBE, List.of(), Map.of()).replyingTo(replyQueue);
+    TaskMessage probe = ProbeMessage.of(id).replyingTo(replyQueue);
     sender
         .send(queue, probe)
         .whenComplete(

@@ -6,6 +6,7 @@ import dev.warren.engine.task.ObservedTask.Call;
 import dev.warren.engine.task.ObservedTask.Step;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.wire.ProbeMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.ShortText;
 import java.time.Clock;
@@ -141,7 +142,7 @@ final class TaskEventReader {
    * have arguments. The probe's other events lack a name, so they store nothing.
    */
   private static boolean isProbe(JsonNode event) {
-    return event.path("name").asString("").equals("celery.accumulate")
+    return event.path("name").asString("").equals(ProbeMessage.TASK)
         && event.path("args").asString("").matches("(\\(\\)|\\[])?")
         && event.path("kwargs").asString("").matches("(\\{})?");
   }

@@ -1,5 +1,6 @@
 package dev.warren.worker.telemetry;
 
+import dev.warren.wire.ProbeMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.execute.Outcome;
 import io.micrometer.core.instrument.Counter;
@@ -51,7 +52,7 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
 
   @Override
   public void started(String queue, TaskMessage task, @Nullable Duration waited) {
-    if (waited != null && !isProbe(task)) {
+    if (waited != null && !ProbeMessage.is(task)) {
       Key key = new Key("warren.task.wait", tasks.of(task.task()), queue, List.of());
       timer(key, "time between the due time of a task and its start").record(waited);
     }
@@ -59,7 +60,7 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
 
   @Override
   public void ended(String queue, TaskMessage task, Outcome outcome, @Nullable Duration ran) {
-    if (isProbe(task)) {
+    if (ProbeMessage.is(task)) {
       return;
     }
     String name = tasks.of(task.task());
@@ -76,13 +77,6 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
       List<String> how = List.of("outcome", kind, "exception", exception(outcome));
       count(new Key("warren.tasks.finished", name, queue, how), "tasks that have ended for good");
     }
-  }
-
-  /** The search for lost tasks sends these. Celery's own uses of that task have arguments. */
-  private static boolean isProbe(TaskMessage task) {
-    return task.task().equals("celery.accumulate")
-        && task.args().isEmpty()
-        && task.kwargs().isEmpty();
   }
 
   private static boolean isFinal(Outcome.Kind kind) {
