@@ -3,6 +3,7 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
+import dev.warren.wire.step.CaughtFailures;
 import dev.warren.wire.step.PlanFormat;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ final class EarlierRetry {
   /** Returns all that an operator should know before a retry. */
   static Optional<String> warnings(Api api, String task, boolean isFromStep) {
     return Stream.concat(undoWarnings(api, task), withParent(api, task).stream())
-        .filter(warning -> !(isFromStep && warning.contains("a plain retry runs again")))
+        .filter(warning -> !(isFromStep && warning.contains(CaughtFailures.PLAIN_RETRY_WARNING)))
         .reduce((first, second) -> first + " " + second);
   }
 

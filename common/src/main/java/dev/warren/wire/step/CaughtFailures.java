@@ -14,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record CaughtFailures(BitSet handled, BitSet doubtful, int firstHandler) {
 
+  /** Marks the warning of a doubtful failure, which does not concern a retry from a step. */
+  public static final String PLAIN_RETRY_WARNING = "which a plain retry runs again";
+
   /**
    * Reads a {@link #text}. A text with one set has no doubtful failures.
    *

@@ -8,6 +8,7 @@ import dev.warren.schedule.Hash;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Causes;
+import dev.warren.wire.step.CaughtFailures;
 import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.FailedStep;
@@ -1125,7 +1126,8 @@ final class StepJournal {
             failure ->
                 warnOfHandler(
                     failure,
-                    "which a plain retry runs again, because the task's own exception may stand for it. A resume does so only if it is that exception's cause. If that child has had a fallback, retry from a later step"));
+                    CaughtFailures.PLAIN_RETRY_WARNING
+                        + ", because the task's own exception may stand for it. A resume does so only if it is that exception's cause. If that child has had a fallback, retry from a later step"));
   }
 
   /** Only the operator knows what a handler has done, so this holds nothing. */
