@@ -222,10 +222,10 @@ public final class StepMachine {
     if (step.kind() != Kind.ATTEMPT || task.options().origin().retryOf() == null) {
       return step;
     }
-    return tables.steps(task.id(), List.of(step.name())).stream()
+    return tables
+        .findStep(task.id(), step.name())
         .filter(before -> before.kind() == Kind.ATTEMPT)
         .map(before -> RetrySteps.failedTry(step, step.value(), before.child()))
-        .findFirst()
         .orElse(step);
   }
 
