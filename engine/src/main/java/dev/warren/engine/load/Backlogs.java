@@ -31,10 +31,16 @@ public final class Backlogs {
   private static final String IS_DUE =
       "(due_at is null or due_at <= :now) and publish_at <= :attempt";
 
+  /**
+   * A task that has been due for this long counts also while it is being published. A full queue is
+   * offered a few such tasks several times a second, and refuses them.
+   */
+  private static final Duration WAITED = Duration.ofSeconds(1);
+
   public static final String COUNTS =
       """
       select queue,
-        count(case when %s then 1 end) as due,
+        count(case when %s or coalesce(due_at, submitted_at) <= :waited then 1 end) as due,
         count(case when due_at > :now and due_at <= :soon then 1 end) as soon,
         count(case when due_at > :now then 1 end) as later,
         min(case when %s then coalesce(due_at, submitted_at) end) as oldest
@@ -90,6 +96,7 @@ public final class Backlogs {
               .sql(COUNTS)
               .param("now", SqlValues.time(now))
               .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
+              .param("waited", SqlValues.time(now.minus(WAITED)))
               .param("soon", SqlValues.time(now.plus(SOON)))
               .query(
                   row -> {

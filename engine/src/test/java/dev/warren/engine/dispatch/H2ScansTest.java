@@ -28,7 +28,9 @@ class H2ScansTest {
     database.sql(FINISHED).update();
     OffsetDateTime now = OffsetDateTime.now();
     Map<String, Object> values =
-        Map.of("queue", "q", "limit", 10, "now", now, "soon", now, "attempt", now, "before", now);
+        Map.of(
+            "queue", "q", "limit", 10, "now", now, "soon", now, "attempt", now, "waited", now,
+            "before", now);
 
     for (String query : List.of(Backlogs.COUNTS, Backlogs.OLDEST, OutboxClaims.SILENT)) {
       String plan =

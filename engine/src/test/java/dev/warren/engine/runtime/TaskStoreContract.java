@@ -251,7 +251,6 @@ public abstract class TaskStoreContract {
         List.of(
             row(dueIn("q", 0), NOW, true, null),
             row(dueIn("q", 0), NOW.plusMillis(250), true, null), // refused by a full queue
-            row(dueIn("q", 0), LEASE_END, true, null), // is being published
             row(dueIn("q", 59), NOW.plusSeconds(59), true, null),
             row(dueIn("q", 61), NOW.plusSeconds(61), true, null),
             row(dueIn("p", 61), NOW.plusSeconds(61), true, null)));
@@ -260,6 +259,15 @@ public abstract class TaskStoreContract {
         .containsOnly(
             Map.entry("q", new Backlog(2, 1, 2, NOW.minusSeconds(9))),
             Map.entry("p", new Backlog(0, 0, 1, null)));
+  }
+
+  @Test
+  void aTaskThatIsBeingPublishedCountsOnceItHasWaited() {
+    StoredTask task = dueIn("q", 0);
+    store.add(List.of(row(task, LEASE_END, true, null)));
+
+    assertThat(backlogs.byQueue(task.submittedAt().plusMillis(999)).get("q").due()).isZero();
+    assertThat(backlogs.byQueue(NOW)).containsOnly(Map.entry("q", new Backlog(1, 0, 0, null)));
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.warren.it.kit.WorkerProcess;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,13 +50,15 @@ class QueueLoadApiTest {
   }
 
   private static JsonNode awaitLoad(String what, Predicate<JsonNode> condition) {
-    return Deadline.awaitValue(
+    AtomicReference<JsonNode> load = new AtomicReference<>();
+    Deadline.awaitAsserted(
         what,
         Deadline.HEALED,
         () -> {
-          JsonNode load = producer.rest().get("/api/v1/queues/" + QUEUE + "/load").json();
-          return condition.test(load) ? load : null;
+          load.set(producer.rest().get("/api/v1/queues/" + QUEUE + "/load").json());
+          assertThat(condition).accepts(load.get());
         });
+    return load.get();
   }
 
   @Test
