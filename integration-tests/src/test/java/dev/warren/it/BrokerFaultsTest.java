@@ -9,6 +9,8 @@ import dev.warren.Warren;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.AmqpProxy;
+import dev.warren.it.kit.AmqpProxy.Frame;
+import dev.warren.it.kit.AmqpProxy.Method;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -150,6 +152,35 @@ class BrokerFaultsTest {
       assertThat(held.starts).hasValue(1);
     }
     allIsWell();
+  }
+
+  /** RabbitMQ ends the channels of a connection one by one, and only then tells its client. */
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void aRedeliveryOnAConnectionThatIsBeingClosedCountsNoLoss() throws Exception {
+    String uri = broker.newVirtualHost();
+    Held held = new Held();
+    held.release.complete("done");
+    try (Warren client = Warren.connect(uri);
+        AmqpProxy proxy = new AmqpProxy(broker);
+        LogLines log = new LogLines("dev.warren.worker")) {
+      workerOf(held, uri).close(); // declares the queue
+      AsyncResult<String> handle = client.pool().applyAsync(TaskRef.of("held", String.class));
+      try (PlainAmqp amqp = PlainAmqp.to(uri)) {
+        Deadline.await("the task waits", Deadline.TASK, () -> amqp.count("tasks") == 1);
+        amqp.look("tasks");
+      }
+      proxy.toClient(
+          AmqpProxy.changing(
+              frame -> frame.is(Method.CHANNEL_FLOW_OK) ? Frame.connectionForced() : frame));
+
+      try (Worker own = workerOf(held, proxy.before(uri))) {
+        assertThat(handle.get(Deadline.HEALED)).isEqualTo("done");
+      }
+
+      assertThat(log.all).noneMatch(line -> line.contains("lost its worker"));
+      assertThat(held.starts).hasValue(1);
+    }
   }
 
   /** The worker that gets the task next has seen nothing of the close. */

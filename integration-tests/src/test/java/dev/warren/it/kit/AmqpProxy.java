@@ -1,5 +1,6 @@
 package dev.warren.it.kit;
 
+import com.rabbitmq.client.AMQP;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -24,7 +25,9 @@ public final class AmqpProxy implements AutoCloseable {
   /** The methods of AMQP 0-9-1 that tests look for. */
   public enum Method {
     CONNECTION_START(10, 10),
+    CONNECTION_CLOSE(10, 50),
     CHANNEL_OPEN(20, 10),
+    CHANNEL_FLOW_OK(20, 21),
     CHANNEL_CLOSE(20, 40),
     QUEUE_DECLARE(50, 10),
     QUEUE_DELETE(50, 40),
@@ -54,6 +57,12 @@ public final class AmqpProxy implements AutoCloseable {
       this.type = type;
       this.channel = channel;
       this.payload = payload;
+    }
+
+    /** Returns the frame with which a node that stops closes a connection. */
+    public static Frame connectionForced() {
+      ByteBuffer close = ByteBuffer.allocate(11).putInt(Method.CONNECTION_CLOSE.code);
+      return new Frame(METHOD, 0, close.putShort((short) AMQP.CONNECTION_FORCED).array());
     }
 
     public boolean is(Method method) {

@@ -321,6 +321,15 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     return tag.channel().isOpen() && !settled;
   }
 
+  /** Asks the broker whether the channel is still open. Blocks for a call. */
+  public boolean pingChannel() {
+    DeliveryTag current;
+    synchronized (this) {
+      current = tag;
+    }
+    return current.ping();
+  }
+
   /** Whether this worker still holds the delivery, and has held it for at least this time. */
   public synchronized boolean isHeldFor(Duration time) {
     return isOpen() && System.nanoTime() - tag.since() >= time.toNanos();

@@ -1,7 +1,9 @@
 package dev.warren.worker.settle;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.AlreadyClosedException;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.rabbit.consume.Acknowledgements;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,16 @@ record DeliveryTag(
     }
     acks.flush();
     return !acks.isPending(number);
+  }
+
+  /** Makes a call that changes nothing. Returns false if the channel is closed. */
+  boolean ping() {
+    try {
+      channel.rpc(new AMQP.Channel.Flow.Builder().active(true).build());
+    } catch (IOException | ShutdownSignalException e) {
+      log.debug("The broker did not answer on the channel of a delivery: {}", e.toString());
+    }
+    return channel.isOpen();
   }
 
   void requeue() {

@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
  *   <li>L7: a new step resets the count of a durable task, so only its claim tells whether this is
  *       its last attempt. If it is, a copy says so, and takes its turn under L3. In one process a
  *       claim would count as a start, so the message has the store's count.
+ *   <li>L8: RabbitMQ ends the channels of a connection before it tells the client, and may
+ *       redeliver from one to the next. So a loss counts only after the broker has answered on its
+ *       channel.
  * </ul>
  */
 public final class LostAttempts {
@@ -166,6 +169,11 @@ public final class LostAttempts {
   /** Whether a delivery was lost, and its task may run once more. */
   boolean mayRunAgain(Delivery delivery) {
     return isLost(delivery) && !isTooOften(delivery);
+  }
+
+  /** Returns whether a lost delivery came on a closing connection (L8). Blocks for a call. */
+  boolean isOnClosingConnection(Delivery delivery) {
+    return !delivery.isExcused() && broker.inProcess() == null && !delivery.pingChannel();
   }
 
   /** Requeues a delivery that was lost, with its new count. */

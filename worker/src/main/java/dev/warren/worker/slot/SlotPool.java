@@ -181,6 +181,10 @@ public final class SlotPool {
 
   /** A broker that crashes also forgets its latest acknowledgements, so the task may be done. */
   private void requeueLost(Delivery delivery) {
+    if (lostAttempts.isOnClosingConnection(delivery)) {
+      delivery.abandon();
+      return;
+    }
     withRedeliveries.add(delivery.queue());
     runner
         .hasSucceeded(delivery)
