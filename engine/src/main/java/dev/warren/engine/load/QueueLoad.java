@@ -31,7 +31,7 @@ public record QueueLoad(
   static QueueLoad of(Reading reading, Duration target, int max) {
     Waiting waiting = reading.waiting();
     Work work = reading.work();
-    long backlog = waiting.total() + work.running();
+    long backlog = reading.notBegun() + work.running();
     return new QueueLoad(
         reading.queue(),
         waiting,
@@ -53,9 +53,23 @@ public record QueueLoad(
     }
     double seconds = target.toMillis() / MILLIS;
     long atLeast = Math.max(running, Math.min(1, backlog)); // a mean may be 0
-    return Math.max(atLeast, (long) Math.ceil(reading.waiting().total() * mean / seconds));
+    return Math.max(atLeast, (long) Math.ceil(reading.notBegun() * mean / seconds));
   }
 
-  /** What is known of a queue. */
-  record Reading(String queue, Waiting waiting, Work work, boolean paused, boolean approximate) {}
+  /**
+   * What is known of a queue.
+   *
+   * @param prefetched tasks that wait for a slot inside a worker
+   */
+  record Reading(
+      String queue,
+      Waiting waiting,
+      long prefetched,
+      Work work,
+      boolean paused,
+      boolean approximate) {
+    long notBegun() {
+      return waiting.total() + prefetched;
+    }
+  }
 }

@@ -200,6 +200,7 @@ public final class QueueLoads implements AutoCloseable {
             Math.min(Waiting.MOST_COUNTED, outbox.due()),
             Math.min(Waiting.MOST_COUNTED, outbox.soon()),
             age(outbox.oldest(), database.oldest().get(queue))),
+        prefetched(queue),
         work(queue),
         paused.isPaused(queue),
         isVague);
@@ -210,6 +211,15 @@ public final class QueueLoads implements AutoCloseable {
     return oldest == null
         ? null
         : Math.max(0, Duration.between(oldest, clock.instant()).toMillis() / MILLIS);
+  }
+
+  /** Leaves out silent workers, whose tasks the broker may have requeued. */
+  private long prefetched(String queue) {
+    return workers.live().stream()
+        .filter(KnownWorker::isOnline)
+        .flatMap(one -> Optional.ofNullable(one.event().queues().get(queue)).stream())
+        .mapToLong(share -> Math.max(0, share.held() - share.running()))
+        .sum();
   }
 
   private Work work(String queue) {

@@ -18,6 +18,7 @@ class QueueLoadTest {
     return new Reading(
         "tasks",
         new Waiting(waiting, 0, outbox, soon, null),
+        0,
         new Work(running, 0, new Work.Slots(running, 100), new Work.Rate(0, 0), mean),
         paused,
         false);

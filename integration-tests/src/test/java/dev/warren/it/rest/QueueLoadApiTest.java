@@ -49,13 +49,14 @@ class QueueLoadApiTest {
     worker.close();
   }
 
-  private static JsonNode awaitLoad(String what, Predicate<JsonNode> condition) {
+  private static JsonNode awaitLoad(
+      EmbeddedProducer from, String what, Predicate<JsonNode> condition) {
     AtomicReference<JsonNode> load = new AtomicReference<>();
     Deadline.awaitAsserted(
         what,
         Deadline.HEALED,
         () -> {
-          load.set(producer.rest().get("/api/v1/queues/" + QUEUE + "/load").json());
+          load.set(from.rest().get("/api/v1/queues/" + QUEUE + "/load").json());
           assertThat(condition).accepts(load.get());
         });
     return load.get();
@@ -76,6 +77,7 @@ class QueueLoadApiTest {
   private void checkLoadBehindALongTask() {
     JsonNode renewed =
         awaitLoad(
+            producer,
             "the message of the long task has left the queue",
             load -> load.path("renewed").asInt() == 1);
     assertThat(renewed.path("running").asInt()).isEqualTo(1);
@@ -87,11 +89,48 @@ class QueueLoadApiTest {
         .isEqualTo(202);
     JsonNode full =
         awaitLoad( // broker and database are read one after the other, while tasks move
+            producer,
             "the rest waits in the database, and all 41 tasks count",
             load -> load.path("outbox").asInt() >= 30 && load.path("backlog").asInt() == 41);
 
     assertThat(full.path("waiting").asInt()).isLessThanOrEqualTo(BOUND);
     assertThat(full.path("oldestSeconds").asDouble(-1)).isNotNegative();
+  }
+
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void aTaskThatWaitsInsideABusyWorkerCounts() {
+    String uri = TestBroker.shared().newVirtualHost();
+    try (EmbeddedWorker busy =
+            WorkerProcess.on(uri)
+                .queue(QUEUE)
+                .concurrency(1)
+                .set("warren.worker.queues", QUEUE + ",other")
+                .set("warren.queues.other.max-length", BOUND)
+                .startEmbedded();
+        EmbeddedProducer own =
+            ProducerProcess.on(uri)
+                .queue(QUEUE)
+                .set("warren.queues.other.max-length", BOUND)
+                .startEmbedded()) {
+      Map<String, Object> call =
+          Map.of("task", "demo.sleep", "args", List.of(600), "queue", "other");
+      String running = own.rest().post("/api/v1/tasks", call).json().path("id").asString();
+      awaitLoad(own, "the only slot is busy", load -> load.at("/slots/busy").asInt() == 1);
+      own.tasks().accepted("demo.sleep", 0);
+
+      JsonNode load =
+          awaitLoad(
+              own,
+              "the task counts, although neither database nor queue has it",
+              one ->
+                  one.path("backlog").asInt() == 1
+                      && one.path("waiting").asInt() + one.path("outbox").asInt() == 0);
+
+      assertThat(load.path("running").asInt()).isZero();
+      assertThat(load.path("wantedSlots").asInt()).isOne();
+      own.rest().post("/api/v1/tasks/" + running + "/cancel", Map.of());
+    }
   }
 
   @Test
