@@ -226,6 +226,138 @@ class DurableRetryTest extends UndoFixture {
     assertThat(String.join(" ", ledger)).isEqualTo(effects);
   }
 
+  /** The repair records 'work' and 'receipt' behind 'ship', which the code reaches after them. */
+  @ParameterizedTest
+  @CsvSource({
+    "CHILD, retry, ship, ship mail",
+    "CHILD, resume, ship, ship mail",
+    "GROUP, retry, ship, ship mail",
+    "BROKEN_STEP, retry, ship, ship mail",
+    "BROKEN_STEP, resume, ship, ship mail",
+    "CHILD, retry, receipt, receipt ship mail",
+    "CHILD, retry, work, work receipt ship mail",
+    "BROKEN_STEP, resume, work, work receipt ship mail"
+  })
+  void aRetryFromAStepGoesByTheOrderOfTheCode(
+      Work work, String earlierRepair, String step, String effects) {
+    TaskId<Object> id = start(c -> shipsInAnyCase(c, work));
+    probe.advance(Duration.ofDays(1)); // a step uses up its tries
+    isMended = true;
+    if (earlierRepair.equals("resume")) {
+      tasks.resume(id);
+      probe.advance(Duration.ofMinutes(1));
+    } else {
+      giveUp(id);
+      id = retry(id);
+    }
+    assertThat(ledger).containsSubsequence("fallback", "ship", "work", "receipt", "mail");
+    ledger.clear();
+
+    assertThat(stored(retryFrom(stored(id), step)).state()).isEqualTo(TaskState.SUCCEEDED);
+
+    assertThat(String.join(" ", ledger)).isEqualTo(effects);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CHILD", "GROUP"})
+  void aChildThatHasFailedAgainInARetryStillWarnsAndStaysBehindItsFallback(Work work) {
+    TaskId<Object> id = start(c -> shipsInAnyCase(c, work));
+    giveUp(id);
+    TaskId<Object> again = tasks.retry(id);
+    probe.advance(Duration.ofMinutes(1));
+    assertThat(warnings(again)).singleElement().asString().contains("after the failure of 'work");
+    giveUp(again);
+    isMended = true;
+    ledger.clear();
+
+    retryFrom(stored(again), "ship");
+
+    assertThat(ledger).containsExactly("ship");
+  }
+
+  @Test
+  void aRetryThatHasNeverRunKnowsTheOrderOfItsKeptSteps() {
+    TaskId<Object> id = start(c -> shipsInAnyCase(c, Work.DECLINED_STEP));
+    TaskId<Object> unrun = acceptRetryFrom(stored(retry(id)), "mail");
+    tasks.cancel(unrun);
+    probe.drain();
+    ledger.clear();
+
+    retryFrom(stored(unrun), "ship");
+
+    assertThat(ledger).containsExactly("ship", "mail");
+  }
+
+  private void shipsInAnyCase(TaskContext c, Work work) {
+    RuntimeException failure = null;
+    try {
+      work(c, work);
+      book(c, "receipt");
+    } catch (RuntimeException e) {
+      failure = e;
+      book(c, "fallback");
+    }
+    book(c, "ship");
+    if (failure != null) {
+      throw failure;
+    }
+    book(c, "mail");
+  }
+
+  @Test
+  void aStepThatARepairHasRunKeepsItsInnerUndoInARetryFromALaterStep() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.step(
+                    "work",
+                    () -> {
+                      workOrThrow(new IllegalStateException("a bug"));
+                      c.undoWith("refund", BOOK.with("refund"));
+                    });
+              } catch (IllegalStateException e) {
+                book(c, "ship");
+                throw e;
+              }
+              book(c, "ship");
+              if (!broken.isEmpty()) {
+                throw new DoNotRetry("declined");
+              }
+            });
+    probe.advance(Duration.ofDays(1));
+    isMended = true;
+    tasks.resume(id);
+    probe.advance(Duration.ofMinutes(1));
+    ledger.clear();
+    broken = List.of("the order");
+
+    retryFrom(stored(id), "ship");
+
+    assertThat(ledger).containsExactly("ship", "refund");
+  }
+
+  @Test
+  void aTaskThatFailsWithAChildsRefusalWarnsOfThatChildsFallback() {
+    innerCode =
+        c -> {
+          throw new DoNotRetry("declined");
+        };
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("card", INNER.with());
+              } catch (TaskFailedException e) {
+                book(c, "fallback");
+                throw e;
+              }
+            });
+
+    assertThat(stored(id).state()).isEqualTo(TaskState.FAILED);
+    assertThat(warnings(id)).singleElement().asString().contains("after the failure of 'card'");
+  }
+
   @Test
   void allFailedMembersOfAGroupStayBehindItsFallbackAfterACancel() {
     broken = List.of("a", "b");
@@ -371,11 +503,16 @@ class DurableRetryTest extends UndoFixture {
   }
 
   private TaskId<Object> retryFrom(StoredTask task, String step) {
+    TaskId<Object> again = acceptRetryFrom(task, step);
+    probe.advance(Duration.ofMinutes(1));
+    return again;
+  }
+
+  private TaskId<Object> acceptRetryFrom(StoredTask task, String step) {
     JsonNode change = JsonNodeFactory.instance.objectNode().put("from", step);
     TasksApi.Retry retry = new TasksApi.Retry(null, change, null, false);
     var again =
         probe.lookUps().rig().ask(TasksApi.class, api -> api.retry(ApiCaller.TEST, task, retry));
-    probe.advance(Duration.ofMinutes(1));
     return TaskId.of(again.stored().join().task().id().toString());
   }
 

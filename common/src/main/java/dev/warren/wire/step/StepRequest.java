@@ -59,6 +59,7 @@ public record StepRequest(
    * @param tries that have failed since the last request; null from workers of earlier releases
    * @param passedChildren whose results the code has read and gone on from, as in {@link Condition}
    * @param caughtChildren the text of all {@link CaughtFailures}; null if unchanged
+   * @param order the text of the {@link StepOrder}; null if unchanged
    */
   public record Remarks(
       List<String> loose,
@@ -66,7 +67,8 @@ public record StepRequest(
       @Nullable Progress progress,
       @Nullable List<FailedTries> tries,
       @Nullable String passedChildren,
-      @Nullable String caughtChildren) {}
+      @Nullable String caughtChildren,
+      @Nullable String order) {}
 
   /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
   public enum Verb {

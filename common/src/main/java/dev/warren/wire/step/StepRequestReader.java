@@ -87,6 +87,8 @@ public final class StepRequestReader {
     require(passed == null || isNumbers(passed), "the numbers of the passed children");
     String caught = remarks == null ? null : remarks.caughtChildren();
     require(caught == null || isCaughtFailures(caught), "the numbers of the caught children");
+    String order = remarks == null ? null : remarks.order();
+    require(order == null || isOrder(order), "the order of the steps");
     return request;
   }
 
@@ -191,6 +193,15 @@ public final class StepRequestReader {
   private static boolean isCaughtFailures(String text) {
     try {
       return !CaughtFailures.parse(text).handled().get(0);
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static boolean isOrder(String text) {
+    try {
+      StepOrder.parse(text);
+      return true;
     } catch (IllegalArgumentException e) {
       return false;
     }

@@ -132,7 +132,7 @@ public record StepsView(
             .collect(Collectors.toSet());
     List<StepRecord> steps = timeline.steps();
     return new StepsView(
-        steps.stream().map(step -> of(task, step, timeline)).toList(),
+        durable.story().inCodeOrder(steps).stream().map(step -> of(task, step, timeline)).toList(),
         timeline.hasMore() && !steps.isEmpty()
             ? String.valueOf(steps.get(steps.size() - 1).number())
             : null,

@@ -6,6 +6,7 @@ import dev.warren.wire.step.CaughtFailures;
 import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepOrder;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import java.time.Instant;
@@ -20,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which steps a retry gets from its earlier task.
  *
- * @param outline the earlier task's steps by their numbers
- * @param before the number of the first step that runs again in any case
+ * @param outline the earlier task's steps in the order of its code
+ * @param before the index of the first step that runs again in any case
  * @param handled the numbers of the failed children that do not run again
  */
 @NullMarked
@@ -37,7 +37,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
   private static final int MAX_LISTED_STEPS = 20;
   private static final int MAX_QUOTED_LENGTH = 200;
 
-  RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
+  private RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
     this(earlier, outline, before, handledChildren(earlier, outline, before));
   }
 
@@ -45,32 +45,48 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
   private static BitSet handledChildren(StoredTask earlier, List<StepRecord> outline, int before) {
     CaughtFailures failures =
         CaughtFailures.parse(earlier.steps().durable().story().caughtChildren());
+    List<StepRecord> own = outline.subList(0, countOwn(outline));
     BitSet caught = failures.handled();
     // Only a chosen step says which failures are meant.
-    if (before >= failures.firstHandler() && before < StepEnds.NUMBER_OF_UNDO) {
-      Set<String> children = childrenToKeep(outline, failures.doubtful(), before);
+    if (before < own.size()
+        && own.stream()
+            .skip(before + 1L)
+            .noneMatch(step -> step.number() == failures.firstHandler())) {
+      Set<String> children = childrenToKeep(outline, failures.doubtful(), own.get(before));
       outline.stream()
           .filter(step -> children.contains(childName(step)))
           .forEach(step -> caught.set(step.number()));
     }
-    int lastEffect =
-        outline.stream()
-            .filter(step -> step.number() < StepEnds.NUMBER_OF_UNDO && step.mayHaveEffect())
-            .filter(step -> step.kind() == Kind.CHILD || step.error() == null)
-            .mapToInt(StepRecord::number)
-            .max()
-            .orElse(0);
-    return caught.get(0, Math.min(lastEffect, before));
+    int lastEffect = own.size() - 1;
+    while (lastEffect > 0 && !mayHaveHadEffect(own.get(lastEffect))) {
+      lastEffect--;
+    }
+    BitSet handled = new BitSet();
+    own.stream()
+        .limit(Math.max(0, Math.min(lastEffect, before)))
+        .forEach(step -> handled.set(step.number()));
+    handled.and(caught);
+    return handled;
+  }
+
+  private static boolean mayHaveHadEffect(StepRecord step) {
+    return step.mayHaveEffect() && (step.kind() == Kind.CHILD || step.error() == null);
+  }
+
+  /** Counts the steps of the task's own code. Its undo follows them. */
+  private static int countOwn(List<StepRecord> outline) {
+    return (int) outline.stream().filter(step -> step.number() < StepEnds.NUMBER_OF_UNDO).count();
   }
 
   /** Names the doubtful children, except the chosen one and those whose later try has succeeded. */
-  private static Set<String> childrenToKeep(List<StepRecord> outline, BitSet doubtful, int before) {
+  private static Set<String> childrenToKeep(
+      List<StepRecord> outline, BitSet doubtful, StepRecord chosen) {
     Set<String> names = new HashSet<>();
     outline.stream()
         .filter(step -> doubtful.get(step.number()))
         .forEach(step -> names.add(childName(step)));
     outline.stream()
-        .filter(step -> step.number() == before || step.hasSucceeded())
+        .filter(step -> step.equals(chosen) || step.hasSucceeded())
         .forEach(step -> names.remove(childName(step)));
     return names;
   }
@@ -80,15 +96,26 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     return ChildTry.of(step.name()).step();
   }
 
+  /** Returns the steps of a plain retry. */
+  static RetrySteps plain(StoredTask earlier, List<StepRecord> byNumber) {
+    return new RetrySteps(earlier, inCodeOrder(earlier, byNumber), countOwn(byNumber));
+  }
+
+  private static List<StepRecord> inCodeOrder(StoredTask earlier, List<StepRecord> byNumber) {
+    return earlier.steps().durable().story().inCodeOrder(byNumber);
+  }
+
   /**
    * Returns the steps of a retry that begins at a step, or at a group of children.
    *
    * @throws IllegalArgumentException if the earlier task has no such step
    */
-  static RetrySteps from(StoredTask earlier, List<StepRecord> outline, String name) {
-    for (StepRecord step : outline) {
-      if (step.name().equals(name) || step.name().startsWith(name + "[")) {
-        return new RetrySteps(earlier, outline, step.number());
+  static RetrySteps from(StoredTask earlier, List<StepRecord> byNumber, String name) {
+    List<StepRecord> outline = inCodeOrder(earlier, byNumber);
+    for (int i = 0; i < outline.size(); i++) {
+      String recorded = outline.get(i).name();
+      if (recorded.equals(name) || recorded.startsWith(name + "[")) {
+        return new RetrySteps(earlier, outline, i);
       }
     }
     int more = outline.size() - MAX_LISTED_STEPS;
@@ -105,8 +132,8 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
    * whether it has, so the retry runs.
    */
   List<String> cleanUpWarnings() {
-    String kept = lastSuccess(number -> number < before);
-    String later = lastSuccess(number -> number > before);
+    String kept = lastSuccess(leading());
+    String later = lastSuccess(outline.subList(before + 1, outline.size()));
     return kept == null || later == null
         ? List.of()
         : List.of(
@@ -114,18 +141,28 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
                 .formatted(kept, later));
   }
 
-  private @Nullable String lastSuccess(IntPredicate numbers) {
-    return outline.stream()
-        .filter(step -> step.hasSucceeded() && numbers.test(step.number()))
+  private static @Nullable String lastSuccess(List<StepRecord> steps) {
+    return steps.stream()
+        .filter(StepRecord::hasSucceeded)
         .map(StepRecord::name)
         .filter(name -> !name.startsWith(StepRecord.SINCE))
         .reduce((first, last) -> last)
         .orElse(null);
   }
 
+  /** Returns the steps that may be kept. */
+  List<StepRecord> leading() {
+    return outline.subList(0, before);
+  }
+
   /** Returns the steps that do not run again. */
   List<StepRecord> kept() {
-    return outline.stream().filter(step -> step.number() < before && isFinal(step)).toList();
+    return leading().stream().filter(this::isFinal).toList();
+  }
+
+  /** Returns the text of their {@link StepOrder}, which holds until a run reports its own. */
+  String orderOfKept() {
+    return StepOrder.text(kept().stream().map(StepRecord::number).toList());
   }
 
   /** Returns whether the outcome of a step holds for a retry. */
@@ -206,10 +243,9 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
   private Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
     Set<String> children = childNames();
     Map<UUID, StepRecord> failed = new HashMap<>();
-    for (StepRecord step : outline) {
+    for (StepRecord step : leading()) {
       if (step.child() != null
           && step.error() != null
-          && step.number() < before
           && !isFinal(step)
           && !adopted.contains(step.name())
           && !children.contains(step.nextTryName())) {

@@ -16,6 +16,7 @@ import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.engine.task.TaskStory;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.CheckpointFormat;
 import dev.warren.wire.step.PlanFormat;
@@ -389,7 +390,7 @@ public final class StepEnds {
                     content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
             .isPresent();
     if (isSameCall && keepsSteps(earlier, outline)) {
-      inherit(retry, new RetrySteps(earlier, outline, NUMBER_OF_UNDO));
+      inherit(retry, RetrySteps.plain(earlier, outline));
       return;
     }
     StoredTask undo = new OpenUndos(tables).ownUndo(earlier);
@@ -411,9 +412,7 @@ public final class StepEnds {
 
   /** Returns the steps that a plain retry with the same arguments keeps. */
   public static List<StepRecord> keptByARetry(StoredTask earlier, List<StepRecord> outline) {
-    return keepsSteps(earlier, outline)
-        ? new RetrySteps(earlier, outline, NUMBER_OF_UNDO).kept()
-        : List.of();
+    return keepsSteps(earlier, outline) ? RetrySteps.plain(earlier, outline).kept() : List.of();
   }
 
   /**
@@ -445,7 +444,8 @@ public final class StepEnds {
       StepState steps = retry.task().steps().with(Run.NONE);
       DurableState durable = steps.durable().withStepsOf(earlier.steps().durable());
       String caught = StepRequest.Condition.text(from.handled());
-      tables.noted(retry.task().with(steps.with(durable.with(durable.story().caught(caught)))));
+      TaskStory story = durable.story().caught(caught).reordered(from.orderOfKept());
+      tables.noted(retry.task().with(steps.with(durable.with(story))));
     }
   }
 
@@ -453,11 +453,9 @@ public final class StepEnds {
   private Set<String> adoptRetriedChildren(UUID task, RetrySteps from) {
     ChildRetries retries = new ChildRetries(tables, now);
     Set<String> names = new HashSet<>();
-    for (StepRecord step : from.outline()) {
+    for (StepRecord step : from.leading()) {
       StepRecord adopted =
-          step.number() < from.before() && !from.isFinal(step)
-              ? retries.adopt(task, step, retries.latest(step.child()))
-              : null;
+          from.isFinal(step) ? null : retries.adopt(task, step, retries.latest(step.child()));
       if (adopted != null) {
         tables.add(task, adopted);
         names.add(adopted.name());

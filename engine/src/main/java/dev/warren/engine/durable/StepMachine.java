@@ -125,6 +125,7 @@ public final class StepMachine {
     TaskStory story = durable.story();
     story = remarks.passedChildren() == null ? story : story.passed(remarks.passedChildren());
     story = remarks.caughtChildren() == null ? story : story.caught(remarks.caughtChildren());
+    story = remarks.order() == null ? story : story.reordered(remarks.order());
     if (!story.equals(durable.story())) {
       task = noted(task, task.steps().with(durable.with(story)));
     }

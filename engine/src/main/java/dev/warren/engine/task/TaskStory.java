@@ -2,6 +2,8 @@ package dev.warren.engine.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.step.FailedTries;
+import dev.warren.wire.step.StepOrder;
+import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
 import java.util.BitSet;
@@ -14,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a durable task or a workflow keeps mainly for those who look at it. An engine of an earlier
  * release may drop it, which costs at most a needless warning, a later second cancel, another
- * resume, or a retry that repeats a caught child as that release does.
+ * resume, or a retry that chooses its steps as that release does.
  *
  * @param firstStartedAt when its first run began; null until a second one has begun
  * @param tries of the steps that have failed last
  * @param stages what each stage of a plan calls, in words
  * @param passedChildren see {@link StepRequest.Remarks}
  * @param caughtChildren see {@link StepRequest.Remarks}
+ * @param order see {@link StepRequest.Remarks}
  * @param cancelledAt the time of the first cancel, if that has not ended the task at once
  * @param lastStepAtResume the highest step number at the latest resume; null if there was none
  */
@@ -31,9 +34,10 @@ public record TaskStory(
     List<String> stages,
     String passedChildren,
     String caughtChildren,
+    String order,
     @Nullable Instant cancelledAt,
     @Nullable Integer lastStepAtResume) {
-  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "", "", null, null);
+  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "", "", "", null, null);
 
   // Each read of the task's row includes this record.
   private static final int MOST_STEPS = 20;
@@ -43,13 +47,21 @@ public record TaskStory(
     stages = Objects.requireNonNullElse(stages, List.of());
     passedChildren = Objects.requireNonNullElse(passedChildren, "");
     caughtChildren = Objects.requireNonNullElse(caughtChildren, "");
+    order = Objects.requireNonNullElse(order, "");
   }
 
   /** A run begins after one that began at this time, if that is not null. */
   public TaskStory after(@Nullable Instant run) {
     return firstStartedAt == null
         ? new TaskStory(
-            run, tries, stages, passedChildren, caughtChildren, cancelledAt, lastStepAtResume)
+            run,
+            tries,
+            stages,
+            passedChildren,
+            caughtChildren,
+            order,
+            cancelledAt,
+            lastStepAtResume)
         : this;
   }
 
@@ -67,6 +79,7 @@ public record TaskStory(
         stages,
         passedChildren,
         caughtChildren,
+        order,
         cancelledAt,
         lastStepAtResume);
   }
@@ -83,6 +96,7 @@ public record TaskStory(
         calls,
         passedChildren,
         caughtChildren,
+        order,
         cancelledAt,
         lastStepAtResume);
   }
@@ -91,14 +105,28 @@ public record TaskStory(
   public TaskStory cancelled(Instant now) {
     return cancelledAt == null
         ? new TaskStory(
-            firstStartedAt, tries, stages, passedChildren, caughtChildren, now, lastStepAtResume)
+            firstStartedAt,
+            tries,
+            stages,
+            passedChildren,
+            caughtChildren,
+            order,
+            now,
+            lastStepAtResume)
         : this;
   }
 
   /** Notes a resume of a task whose highest step number is {@code lastStep}. */
   public TaskStory resumed(int lastStep) {
     return new TaskStory(
-        firstStartedAt, tries, stages, passedChildren, caughtChildren, cancelledAt, lastStep);
+        firstStartedAt,
+        tries,
+        stages,
+        passedChildren,
+        caughtChildren,
+        order,
+        cancelledAt,
+        lastStep);
   }
 
   /** Returns the step numbers of the children that the code has gone on from. */
@@ -116,6 +144,7 @@ public record TaskStory(
         stages,
         StepRequest.Condition.text(all),
         caughtChildren,
+        order,
         cancelledAt,
         lastStepAtResume);
   }
@@ -123,11 +152,36 @@ public record TaskStory(
   /** Replaces the children whose failures the code has caught. */
   public TaskStory caught(String children) {
     return new TaskStory(
-        firstStartedAt, tries, stages, passedChildren, children, cancelledAt, lastStepAtResume);
+        firstStartedAt,
+        tries,
+        stages,
+        passedChildren,
+        children,
+        order,
+        cancelledAt,
+        lastStepAtResume);
+  }
+
+  /** Replaces the text of the {@link StepOrder}. */
+  public TaskStory reordered(String text) {
+    return new TaskStory(
+        firstStartedAt,
+        tries,
+        stages,
+        passedChildren,
+        caughtChildren,
+        text,
+        cancelledAt,
+        lastStepAtResume);
+  }
+
+  /** Sorts steps that are in the order of their numbers into the order of the task's code. */
+  public List<StepRecord> inCodeOrder(List<StepRecord> steps) {
+    return order.isEmpty() ? steps : StepOrder.parse(order).sort(steps);
   }
 
   /** The steps of the next round have the same names. */
   TaskStory continued() {
-    return new TaskStory(firstStartedAt, List.of(), stages, "", "", cancelledAt, null);
+    return new TaskStory(firstStartedAt, List.of(), stages, "", "", "", cancelledAt, null);
   }
 }

@@ -418,7 +418,7 @@ public abstract class StepStoreContract {
     for (Instant end : List.of(NOW, NOW, LATER, LATER)) {
       FailedTries tried = FailedTries.one("a", NOW, end, new TaskError("IOException", "502", null));
       StepRequest.Remarks remarks =
-          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried), null, null);
+          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried), null, null, null);
       ask(
           new StepRequest(
               Verb.RECORD,

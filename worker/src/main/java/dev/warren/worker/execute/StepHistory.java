@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -150,6 +149,10 @@ final class StepHistory {
     return asked.stream().skip(place).toList();
   }
 
+  boolean isLoose(String name) {
+    return loose.contains(name);
+  }
+
   /** Notes a step that this run begins in another thread. */
   void loosen(String name) {
     loose.add(name);
@@ -160,15 +163,6 @@ final class StepHistory {
     return askedSince(place).stream()
         .filter(name -> !loose.contains(name))
         .anyMatch(name -> !known.containsKey(name) || known.get(name).number() > number);
-  }
-
-  /** Returns the last step or child that the task's own thread has asked for since a place. */
-  @Nullable String lastOwnEffectSince(int place) {
-    return askedSince(place).stream()
-        .filter(name -> !loose.contains(name) && known.containsKey(name))
-        .filter(name -> Objects.requireNonNull(known.get(name)).mayHaveEffect())
-        .reduce((first, last) -> last)
-        .orElse(null);
   }
 
   /**

@@ -155,6 +155,7 @@ final class StepJournal {
   // all guarded by this
   private final StepHistory history = new StepHistory();
   private final StepThreads threads = new StepThreads(history, own);
+  private final StepPath path = new StepPath(history);
   private final ChildReads children = new ChildReads();
   private final CaughtChildren caughtChildren = new CaughtChildren();
   private final List<Failure> unrecorded = new ArrayList<>();
@@ -526,8 +527,11 @@ final class StepJournal {
             "step '%s' is recorded as a %s, and is a %s now; give the new one another name, and declare the old one as dropped"
                 .formatted(name, step.kind(), kind));
       }
-      boolean needsSite = isUndoReplay || !own.equals(Thread.currentThread());
-      threads.begin(name, kind, needsSite ? CallSite.here(own) : null);
+      boolean isOwnThread = own.equals(Thread.currentThread());
+      threads.begin(name, kind, isUndoReplay || !isOwnThread ? CallSite.here(own) : null);
+      if (isOwnThread && !(history.isLoose(name) && CallSite.here(own).isLoose())) {
+        path.add(name);
+      }
       return new Begun(name, step);
     }
     // A stepOnce with a marker may have committed. Its result is in the application's database
@@ -576,6 +580,8 @@ final class StepJournal {
     if (site.isLoose()) {
       loose.add(name);
       history.loosen(name);
+    } else {
+      path.add(name);
     }
     goOn(site);
     return new Begun(name, null, site, followsInterrupt && !site.isLoose());
@@ -684,6 +690,7 @@ final class StepJournal {
         object(answer.detail());
       }
       some.forEach(step -> history.know(step.kind() == Kind.CHILD ? step.with(null) : step));
+      some.forEach(step -> path.recorded(step.name()));
       answer.steps().forEach(history::know); // children that were refused
       from = to;
     }
@@ -1001,9 +1008,10 @@ final class StepJournal {
     if (!isUnwound) {
       if (thrown != null) {
         escaped(thrown);
-        if (caughtChildren.hasUnsent()) {
-          ask(Verb.RECORD, List.of(), List.of(), null);
-        }
+      }
+      if ((thrown != null && caughtChildren.hasUnsent())
+          || (!(line instanceof RehearsalLine) && path.hasUnsent())) {
+        ask(Verb.RECORD, List.of(), List.of(), null);
       }
       return cause != null ? cause : thrown;
     }
@@ -1132,7 +1140,7 @@ final class StepJournal {
 
   /** Only the operator knows what a handler has done, so this holds nothing. */
   private void warnOfHandler(Failure failure, String advice) {
-    String handler = history.lastOwnEffectSince(failure.place);
+    String handler = path.lastEffectSince(failure.place);
     if (handler != null) {
       warnings.add(
           "step '%s' has run after the failure of '%s', %s. If an earlier step has been reversed since, as by an unlock or a refund, fail the task and retry it from that earlier step. For a refund, use undoWith"
@@ -1163,7 +1171,8 @@ final class StepJournal {
         .filter(failure -> Objects.requireNonNull(failure.site).isLoose())
         .forEach(failure -> again.putIfAbsent(failure.step.name(), attempt(failure.step, 0)));
     int place = out.stream().mapToInt(Failure::place).min().orElseThrow();
-    if (note == EndNote.HELD && !again.isEmpty()) {
+    if ((note == EndNote.HELD && !again.isEmpty())
+        || (out.get(0).step.kind() == Kind.CHILD && !isCancelled)) {
       warnOfHandler(out.get(0), "which a resume or a retry may run again");
     }
     // What has handled the failure is not asked for once the step succeeds.
@@ -1259,6 +1268,7 @@ final class StepJournal {
             : latest;
     String passed = verb == Verb.SLICE ? null : children.takeUnsent();
     String caught = verb == Verb.SLICE ? null : caughtChildren.takeUnsent(history);
+    String order = verb == Verb.SLICE ? null : path.takeUnsent();
     StepRequest request =
         new StepRequest(
             verb,
@@ -1274,9 +1284,10 @@ final class StepJournal {
                     && tries.isEmpty()
                     && passed == null
                     && caught == null
+                    && order == null
                 ? null
                 : new StepRequest.Remarks(
-                    marked, List.copyOf(warnings), news, tries, passed, caught),
+                    marked, List.copyOf(warnings), news, tries, passed, caught, order),
             null);
     StepAnswer answer = line.ask(request);
     if (answer.verdict() == Verdict.CANCELLED) {

@@ -92,7 +92,7 @@ public final class StepRun implements StepLine {
     if (isDurable) {
       String why =
           "the cancel has killed the task's process. If that was inside a step other than a stepOnce, the step's effect is neither recorded nor undone, so check for it. An undoWith behind a step that is not recorded is missing too";
-      var remarks = new StepRequest.Remarks(List.of(), List.of(why), null, null, null, null);
+      var remarks = new StepRequest.Remarks(List.of(), List.of(why), null, null, null, null, null);
       send(
           new StepRequest(Verb.RECORD, task, run, null, List.of(), List.of(), null, remarks, null));
     }
