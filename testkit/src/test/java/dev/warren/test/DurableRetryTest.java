@@ -337,6 +337,28 @@ class DurableRetryTest extends UndoFixture {
     assertThat(ledger).containsExactly("ship", "refund");
   }
 
+  @ParameterizedTest
+  @CsvSource({"charge, refund 2", "ship, refund 1"})
+  void aRetryFromAStepUndoesWhatThatStepHasDoneLast(String step, String refund) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              book(c, "reserve");
+              c.undoWith("release", BOOK.with("release"));
+              c.step("charge", () -> c.undoWith("refund", BOOK.with("refund " + runs.get())));
+              book(c, "ship");
+              if (isMended) {
+                throw new DoNotRetry("declined");
+              }
+            });
+    isMended = true;
+    ledger.clear();
+
+    retryFrom(stored(id), step);
+
+    assertThat(ledger).containsExactly("ship", refund, "release");
+  }
+
   @Test
   void aTaskThatFailsWithAChildsRefusalWarnsOfThatChildsFallback() {
     innerCode =

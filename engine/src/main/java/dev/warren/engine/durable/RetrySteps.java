@@ -110,12 +110,13 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
    *
    * @throws IllegalArgumentException if the earlier task has no such step
    */
-  static RetrySteps from(StoredTask earlier, List<StepRecord> byNumber, String name) {
+  static RetrySteps from(
+      StoredTask earlier, List<StepRecord> byNumber, String name, Set<String> looseUndos) {
     List<StepRecord> outline = inCodeOrder(earlier, byNumber);
     for (int i = 0; i < outline.size(); i++) {
       String recorded = outline.get(i).name();
       if (recorded.equals(name) || recorded.startsWith(name + "[")) {
-        return new RetrySteps(earlier, outline, i);
+        return startingAt(earlier, outline, i, looseUndos);
       }
     }
     int more = outline.size() - MAX_LISTED_STEPS;
@@ -125,6 +126,24 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
                 ShortText.of(name, MAX_QUOTED_LENGTH),
                 outline.stream().limit(MAX_LISTED_STEPS).map(StepRecord::name).toList(),
                 more > 0 ? " and " + more + " more" : ""));
+  }
+
+  /**
+   * An undo call inside a step is loose, and recorded before that step, so it must not be kept
+   * either. If a loose call is from outside the step, the retry's code records it again.
+   */
+  private static RetrySteps startingAt(
+      StoredTask earlier, List<StepRecord> outline, int index, Set<String> looseUndos) {
+    Kind kind = outline.get(index).kind();
+    int first = index;
+    while ((kind == Kind.STEP || kind == Kind.ATTEMPT)
+        && first > 0
+        && looseUndos.contains(outline.get(first - 1).name())) {
+      first--;
+    }
+    List<StepRecord> ordered = new ArrayList<>(outline);
+    ordered.add(first, ordered.remove(index));
+    return new RetrySteps(earlier, ordered, first);
   }
 
   /**

@@ -422,7 +422,7 @@ public final class StepEnds {
    */
   public void inheritBefore(StoredTask earlier, NewRow retry, String from) {
     List<StepRecord> outline = tables.outline(earlier.id());
-    RetrySteps steps = RetrySteps.from(earlier, outline, from);
+    RetrySteps steps = RetrySteps.from(earlier, outline, from, tables.looseUndos(earlier.id()));
     inherit(retry, steps);
     warn(retry.task(), steps.cleanUpWarnings());
   }
