@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -86,9 +87,13 @@ public final class StepRequestReader {
     String passed = remarks == null ? null : remarks.passedChildren();
     require(passed == null || isNumbers(passed), "the numbers of the passed children");
     String caught = remarks == null ? null : remarks.caughtChildren();
-    require(caught == null || isCaughtFailures(caught), "the numbers of the caught children");
+    require(
+        caught == null || isWellFormed(() -> !CaughtFailures.parse(caught).handled().get(0)),
+        "the numbers of the caught children");
     String order = remarks == null ? null : remarks.order();
-    require(order == null || isOrder(order), "the order of the steps");
+    require(
+        order == null || isWellFormed(() -> StepOrder.parse(order) != null),
+        "the order of the steps");
     return request;
   }
 
@@ -183,25 +188,12 @@ public final class StepRequestReader {
   }
 
   private static boolean isNumbers(String text) {
-    try {
-      return !Condition.numbers(text).get(0);
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
+    return isWellFormed(() -> !Condition.numbers(text).get(0));
   }
 
-  private static boolean isCaughtFailures(String text) {
+  private static boolean isWellFormed(BooleanSupplier parser) {
     try {
-      return !CaughtFailures.parse(text).handled().get(0);
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
-  }
-
-  private static boolean isOrder(String text) {
-    try {
-      StepOrder.parse(text);
-      return true;
+      return parser.getAsBoolean();
     } catch (IllegalArgumentException e) {
       return false;
     }

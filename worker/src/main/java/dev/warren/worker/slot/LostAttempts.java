@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
  *       its last attempt. If it is, a copy says so, and takes its turn under L3. In one process a
  *       claim would count as a start, so the message has the store's count.
  *   <li>L8: RabbitMQ ends the channels of a connection before it tells the client, and may
- *       redeliver from one to the next. So a loss counts only after the broker has answered on its
- *       channel.
+ *       redeliver from one to the next. So a loss counts only if its channel is still open after a
+ *       call to the broker.
  * </ul>
  */
 public final class LostAttempts {
