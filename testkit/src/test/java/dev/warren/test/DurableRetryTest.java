@@ -9,8 +9,6 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.Workflows;
-import dev.warren.engine.api.ApiCaller;
-import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.worker.DoNotRetry;
@@ -24,8 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /** What a retry runs again in code with catch and finally blocks. */
 class DurableRetryTest extends UndoFixture {
@@ -288,6 +284,51 @@ class DurableRetryTest extends UndoFixture {
     assertThat(ledger).containsExactly("ship", "mail");
   }
 
+  @ParameterizedTest
+  @CsvSource({"work, work ship mail", "fallback, ship mail", "mail, mail"})
+  void aFallbackThatARepairHasNotReachedIsListedBehindItsWork(String step, String repeated) {
+    TaskId<Object> id = start(c -> shipsInAnyCase(c, Work.DECLINED_STEP));
+    TaskId<Object> repaired = retry(id);
+    assertThat(probe.steps(repaired))
+        .extracting(StepStatus::name)
+        .containsExactly("work", "receipt", "fallback", "ship", "mail");
+    ledger.clear();
+
+    retryFrom(stored(repaired), step);
+
+    ledger.remove("receipt");
+    assertThat(String.join(" ", ledger)).isEqualTo(repeated);
+  }
+
+  @Test
+  void aRetryFromAStepKeepsTheUndoOfAnEarlierFallbackThatItDoesNotReach() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                work(c, Work.DECLINED_STEP);
+              } catch (DoNotRetry e) {
+                book(c, "fallback");
+                c.undoWith("refund", BOOK.with("refund"));
+                book(c, "ship");
+                throw new IllegalStateException(e);
+              }
+              book(c, "ship");
+              if (!broken.isEmpty()) {
+                throw new DoNotRetry("declined");
+              }
+            });
+    isMended = true;
+    tasks.resume(id);
+    probe.advance(Duration.ofMinutes(1));
+    ledger.clear();
+    broken = List.of("the order");
+
+    retryFrom(stored(id), "ship");
+
+    assertThat(ledger).containsExactly("ship", "refund");
+  }
+
   private void shipsInAnyCase(TaskContext c, Work work) {
     RuntimeException failure = null;
     try {
@@ -357,6 +398,8 @@ class DurableRetryTest extends UndoFixture {
     retryFrom(stored(id), step);
 
     assertThat(ledger).containsExactly("ship", refund, "release");
+    assertThat(tasks.steps(id)).hasSize(5).allMatch(listed -> listed.child() == null);
+    assertThat(probe.steps(id)).hasSize(5).allMatch(listed -> listed.child() == null);
   }
 
   @Test
@@ -528,14 +571,6 @@ class DurableRetryTest extends UndoFixture {
     TaskId<Object> again = acceptRetryFrom(task, step);
     probe.advance(Duration.ofMinutes(1));
     return again;
-  }
-
-  private TaskId<Object> acceptRetryFrom(StoredTask task, String step) {
-    JsonNode change = JsonNodeFactory.instance.objectNode().put("from", step);
-    TasksApi.Retry retry = new TasksApi.Retry(null, change, null, false);
-    var again =
-        probe.lookUps().rig().ask(TasksApi.class, api -> api.retry(ApiCaller.TEST, task, retry));
-    return TaskId.of(again.stored().join().task().id().toString());
   }
 
   private void book(TaskContext c, String name) {

@@ -4,7 +4,9 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
+import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.QueriesApi;
+import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
@@ -16,6 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.function.ThrowingConsumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** A durable task whose code a test supplies, and a ledger of its effects. */
 abstract class UndoFixture {
@@ -92,6 +96,14 @@ abstract class UndoFixture {
 
   List<String> warnings(TaskId<?> id) {
     return stored(id).steps().durable().warnings();
+  }
+
+  TaskId<Object> acceptRetryFrom(StoredTask task, String step) {
+    JsonNode change = JsonNodeFactory.instance.objectNode().put("from", step);
+    TasksApi.Retry retry = new TasksApi.Retry(null, change, null, false);
+    var again =
+        probe.lookUps().rig().ask(TasksApi.class, api -> api.retry(ApiCaller.TEST, task, retry));
+    return TaskId.of(again.stored().join().task().id().toString());
   }
 
   void pollForCancel(TaskContext c) {

@@ -63,6 +63,7 @@ public record StepAnswer(
    * @param build of the latest run; null if it is unknown
    * @param buildSince steps up to this time may be from other builds; null if none is
    * @param lastStepAtResume the highest step number at the latest resume; null if there was none
+   * @param order the text of the {@link StepOrder}; null if the steps are in that of their numbers
    */
   public record Grant(
       String queue,
@@ -73,7 +74,8 @@ public record StepAnswer(
       @Nullable UUID scope,
       @Nullable String build,
       @Nullable Instant buildSince,
-      @Nullable Integer lastStepAtResume) {}
+      @Nullable Integer lastStepAtResume,
+      @Nullable String order) {}
 
   public static StepAnswer of(Verdict verdict) {
     return new StepAnswer(verdict, null, List.of(), false, null);

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  *     the call. For a SIGNAL that still waits, the places of the secrets in its value, if it has
  *     any. For a failure, a {@link FailedStep}. Null for a sleep, a time-out, and other steps that
  *     have not ended. In an answer, empty if it needs {@link StepRequest.Verb#SLICE}
- * @param child the id of a CHILD's task. In a request, see also {@link #withOnceMarker}
+ * @param child the id of a CHILD's task. See also {@link #withOnceMarker} and {@link UndoOwner}
  * @param endedAt null while a wait lasts or a child runs
  */
 public record StepRecord(
@@ -122,6 +122,11 @@ public record StepRecord(
    */
   public StepRecord withOnceMarker(@Nullable UUID marker) {
     return new StepRecord(name, number, kind, value, error, marker, startedAt, endedAt);
+  }
+
+  /** Returns the id of the child's task; null if there is none. */
+  public @Nullable UUID childTask() {
+    return kind == Kind.UNDO ? null : child;
   }
 
   /** Returns the value of a signal for this wait, with marks around its secrets. */

@@ -191,16 +191,16 @@ public record QueriesApi(
   public StepsView steps(StoredTask task, int after, int limit, boolean withValues) {
     return StepsView.of(
         task,
-        stepStore.timeline(task.id(), after, limit, withValues),
+        stepStore.timeline(task, after, limit, withValues),
         task.state().isFinished() && task.steps().isDurable()
             ? stepStore.outline(task.id())
             : List.of(),
         after == 0 ? stepStore.untaken(task.id(), MAX_UNTAKEN) : List.of());
   }
 
-  /** Returns all steps of a task as they are recorded, without their values. */
+  /** Returns all steps of a task in the order of its code, without their values. */
   public List<StepRecord> stepRecords(StoredTask task) {
-    return stepStore.outline(task.id());
+    return task.steps().durable().story().inCodeOrder(stepStore.outline(task.id()));
   }
 
   /** Tasks that belong to a task. {@link Related} and {@link Workflow} describe the members. */

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of a durable task, in the order in which it began them.
+ * The steps of a durable task, in the order of its code.
  *
  * @param next the cursor of the next page; left out on the last one
  * @param signals the oldest 100 that no wait has taken, on the first page; left out if there are
@@ -132,7 +132,7 @@ public record StepsView(
             .collect(Collectors.toSet());
     List<StepRecord> steps = timeline.steps();
     return new StepsView(
-        durable.story().inCodeOrder(steps).stream().map(step -> of(task, step, timeline)).toList(),
+        steps.stream().map(step -> of(task, step, timeline)).toList(),
         timeline.hasMore() && !steps.isEmpty()
             ? String.valueOf(steps.get(steps.size() - 1).number())
             : null,
@@ -149,6 +149,7 @@ public record StepsView(
 
   private static StepView of(StoredTask task, StepRecord step, StepStore.Timeline timeline) {
     TaskError error = timeline.error(step);
+    UUID child = step.childTask();
     boolean isUndo = step.kind() == StepRecord.Kind.UNDO;
     String value = isUndo || error != null || step.endedAt() == null ? null : step.value();
     return new StepView(
@@ -159,7 +160,7 @@ public record StepsView(
         timeline.state(task, step),
         value == null || value.isEmpty() ? null : Secrets.hideIfThere(value),
         TaskView.ErrorView.brief(error),
-        step.child() == null ? null : child(step.child(), timeline.children().get(step.child())),
+        child == null ? null : child(child, timeline.children().get(child)),
         TriesView.of(task.steps().durable().story().of(step.name())),
         new SpanView(step.startedAt(), step.endedAt()));
   }

@@ -9,6 +9,7 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepOrder;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
+import dev.warren.wire.step.UndoOwner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -110,13 +111,12 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
    *
    * @throws IllegalArgumentException if the earlier task has no such step
    */
-  static RetrySteps from(
-      StoredTask earlier, List<StepRecord> byNumber, String name, Set<String> looseUndos) {
+  static RetrySteps from(StoredTask earlier, List<StepRecord> byNumber, String name) {
     List<StepRecord> outline = inCodeOrder(earlier, byNumber);
     for (int i = 0; i < outline.size(); i++) {
       String recorded = outline.get(i).name();
       if (recorded.equals(name) || recorded.startsWith(name + "[")) {
-        return startingAt(earlier, outline, i, looseUndos);
+        return new RetrySteps(earlier, outline, i);
       }
     }
     int more = outline.size() - MAX_LISTED_STEPS;
@@ -126,24 +126,6 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
                 ShortText.of(name, MAX_QUOTED_LENGTH),
                 outline.stream().limit(MAX_LISTED_STEPS).map(StepRecord::name).toList(),
                 more > 0 ? " and " + more + " more" : ""));
-  }
-
-  /**
-   * An undo call inside a step is loose, and recorded before that step, so it must not be kept
-   * either. If a loose call is from outside the step, the retry's code records it again.
-   */
-  private static RetrySteps startingAt(
-      StoredTask earlier, List<StepRecord> outline, int index, Set<String> looseUndos) {
-    Kind kind = outline.get(index).kind();
-    int first = index;
-    while ((kind == Kind.STEP || kind == Kind.ATTEMPT)
-        && first > 0
-        && looseUndos.contains(outline.get(first - 1).name())) {
-      first--;
-    }
-    List<StepRecord> ordered = new ArrayList<>(outline);
-    ordered.add(first, ordered.remove(index));
-    return new RetrySteps(earlier, ordered, first);
   }
 
   /**
@@ -174,14 +156,30 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     return outline.subList(0, before);
   }
 
-  /** Returns the steps that do not run again. */
+  /**
+   * Returns the steps that do not run again. An undo call inside a step goes with that step, which
+   * has another idempotency key if it runs again.
+   */
   List<StepRecord> kept() {
-    return leading().stream().filter(this::isFinal).toList();
+    Set<String> names =
+        leading().stream().filter(this::isFinal).map(StepRecord::name).collect(Collectors.toSet());
+    Set<Long> owners = names.stream().map(UndoOwner::hash).collect(Collectors.toSet());
+    return outline.stream()
+        .filter(
+            step -> {
+              UndoOwner owner = UndoOwner.of(step);
+              return owner == null ? names.contains(step.name()) : owners.contains(owner.step());
+            })
+        .toList();
   }
 
-  /** Returns the text of their {@link StepOrder}, which holds until a run reports its own. */
-  String orderOfKept() {
-    return StepOrder.text(kept().stream().map(StepRecord::number).toList());
+  /** Returns the text of the {@link StepOrder} for the steps that the retry has got. */
+  String orderOf(Set<String> names) {
+    return StepOrder.text(
+        outline.stream()
+            .filter(step -> names.contains(step.name()))
+            .map(StepRecord::number)
+            .toList());
   }
 
   /** Returns whether the outcome of a step holds for a retry. */
@@ -202,7 +200,8 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     Instant cancelledAt = earlier.steps().durable().story().cancelledAt();
     return cancelledAt != null
         && (endedAt.isAfter(cancelledAt)
-            || (endedAt.equals(cancelledAt) && step.equals(outline.get(outline.size() - 1))));
+            || (endedAt.equals(cancelledAt)
+                && outline.stream().noneMatch(other -> other.number() > step.number())));
   }
 
   /**

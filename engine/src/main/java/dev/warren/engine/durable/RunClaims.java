@@ -11,6 +11,7 @@ import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.engine.task.TaskStory;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
@@ -158,6 +159,7 @@ final class RunClaims {
 
   static StepAnswer.Grant grant(StoredTask task) {
     DurableState.StepOrigin origin = task.steps().durable().stepOrigin();
+    TaskStory story = task.steps().durable().story();
     return new StepAnswer.Grant(
         task.queue(),
         task.attempts(),
@@ -167,7 +169,8 @@ final class RunClaims {
         task.scope().equals(task.id()) ? null : task.scope(),
         origin.build(),
         origin.buildSince(),
-        task.steps().durable().story().lastStepAtResume());
+        story.lastStepAtResume(),
+        story.order().isEmpty() ? null : story.order());
   }
 
   private StepTables.StepPage page(StoredTask task, String after) {

@@ -422,7 +422,7 @@ public final class StepEnds {
    */
   public void inheritBefore(StoredTask earlier, NewRow retry, String from) {
     List<StepRecord> outline = tables.outline(earlier.id());
-    RetrySteps steps = RetrySteps.from(earlier, outline, from, tables.looseUndos(earlier.id()));
+    RetrySteps steps = RetrySteps.from(earlier, outline, from);
     inherit(retry, steps);
     warn(retry.task(), steps.cleanUpWarnings());
   }
@@ -434,7 +434,10 @@ public final class StepEnds {
     tables.copySignals(earlier.id(), id);
     Set<String> adopted = adoptRetriedChildren(id, from);
     Collection<StepRecord> tries = from.failedTries(adopted, tables::find);
-    if (!adopted.isEmpty() || !kept.isEmpty() || !tries.isEmpty()) {
+    Set<String> all = new HashSet<>(kept);
+    all.addAll(adopted);
+    tries.forEach(step -> all.add(step.name()));
+    if (!all.isEmpty()) {
       tables.copy(earlier.id(), id, kept);
       tables.copyValues(earlier.id(), id);
       tries.forEach(step -> tables.add(id, step));
@@ -444,7 +447,7 @@ public final class StepEnds {
       StepState steps = retry.task().steps().with(Run.NONE);
       DurableState durable = steps.durable().withStepsOf(earlier.steps().durable());
       String caught = StepRequest.Condition.text(from.handled());
-      TaskStory story = durable.story().caught(caught).reordered(from.orderOfKept());
+      TaskStory story = durable.story().caught(caught).reordered(from.orderOf(all));
       tables.noted(retry.task().with(steps.with(durable.with(story))));
     }
   }

@@ -263,7 +263,7 @@ public final class StepMachine {
         step.kind(),
         step.value(),
         step.error(),
-        step.kind() == Kind.STEP ? step.child() : null,
+        step.kind() == Kind.STEP || step.kind() == Kind.UNDO ? step.child() : null,
         took.isNegative() ? now : now.minus(took),
         ended == null ? null : now);
   }

@@ -14,6 +14,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskStory;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.ChildTry;
@@ -196,19 +197,20 @@ public final class StepStore implements Relatives {
   }
 
   /**
-   * The steps of a task after a number, in their order.
+   * The steps of a task in the order of its code.
    *
+   * @param after the number of the last step of the page before; 0 for the first page
    * @param withValues whether to read the values; the list then ends early once they are large
    */
-  public Timeline timeline(UUID task, int after, int limit, boolean withValues) {
+  public Timeline timeline(StoredTask task, int after, int limit, boolean withValues) {
+    TaskStory story = task.steps().durable().story();
     return database.read(
         () -> {
           StepTables rows = rows(Instant.EPOCH);
-          List<StepRecord> all =
-              rows.outline(task).stream().filter(step -> step.number() > after).toList();
+          List<StepRecord> all = behind(after, story.inCodeOrder(rows.outline(task.id())));
           List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
           if (withValues) {
-            steps = valued(rows, task, steps);
+            steps = story.inCodeOrder(valued(rows, task.id(), steps));
           }
           Map<UUID, StoredTask> children = new HashMap<>();
           List<UUID> ids = steps.stream().map(StepRecord::child).filter(Objects::nonNull).toList();
@@ -229,6 +231,14 @@ public final class StepStore implements Relatives {
               undo,
               steps.size() < all.size());
         });
+  }
+
+  /** A failed step has another number once it has run again. */
+  private static List<StepRecord> behind(int number, List<StepRecord> steps) {
+    int index = steps.stream().map(StepRecord::number).toList().indexOf(number);
+    return index < 0
+        ? steps.stream().filter(step -> step.number() > number).toList()
+        : steps.subList(index + 1, steps.size());
   }
 
   /** The next try of a child is stored as a failed attempt, although it has not begun. */

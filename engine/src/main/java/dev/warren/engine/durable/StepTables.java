@@ -533,16 +533,6 @@ public final class StepTables {
         .list();
   }
 
-  /** Returns the names of the undo calls that runs need not ask for. */
-  Set<String> looseUndos(UUID task) {
-    flushSteps();
-    return database
-        .sql("select name from task_step where task_id = ? and loose = true and kind = 'UNDO'")
-        .param(task)
-        .query((row, index) -> TaskRows.text(row, "name"))
-        .set();
-  }
-
   /** Notes that runs need not ask for these steps. */
   void loosen(UUID task, Collection<String> names) {
     if (!names.isEmpty()) {

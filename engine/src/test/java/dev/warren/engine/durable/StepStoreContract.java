@@ -526,7 +526,7 @@ public abstract class StepStoreContract {
     assertThat(List.of(task, children.get(0), children.get(1)))
         .extracting(this::state)
         .containsOnly(TaskState.REVOKED);
-    assertThat(steps.timeline(task, 0, 10, true).steps())
+    assertThat(steps.timeline(tasks.find(task).orElseThrow(), 0, 10, true).steps())
         .allMatch(step -> step.value() == null && step.error() != null);
   }
 
@@ -539,7 +539,28 @@ public abstract class StepStoreContract {
     assertThat(claim(1, 0).steps()).extracting(StepRecord::value).containsExactly("1", "1");
     tasks.apply(List.of(success(task, new Ticket(1, 0))), NOW);
     tasks.prune(LATER, LATER, 10);
-    assertThat(steps.timeline(task, 0, 10, true).steps()).isEmpty();
+    assertThat(steps.outline(task)).isEmpty();
+  }
+
+  @Test
+  protected void theOrderOfTheCodeHoldsAcrossPagesAndReachesTheNextRun() {
+    claim(0, 0);
+    for (int number = 1; number <= 5; number++) {
+      record(task, run(0, 0), step("s" + number, number, Kind.STEP, "1"));
+    }
+    var order = new StepRequest.Remarks(List.of(), List.of(), null, null, null, null, "4-5<2");
+    ask(
+        new StepRequest(
+            Verb.RECORD, task, run(0, 0), null, List.of(), List.of(), null, order, null));
+    StoredTask stored = tasks.find(task).orElseThrow();
+
+    assertThat(steps.timeline(stored, 0, 2, true).steps())
+        .extracting(StepRecord::number)
+        .containsExactly(1, 4);
+    assertThat(steps.timeline(stored, 4, 2, true).steps())
+        .extracting(StepRecord::number)
+        .containsExactly(5, 2);
+    assertThat(claim(0, 1).grant().order()).isEqualTo("4-5<2");
   }
 
   private long life(UUID id) {

@@ -23,6 +23,7 @@ import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepValues;
+import dev.warren.wire.step.UndoOwner;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Race;
 import dev.warren.worker.Retry;
@@ -497,12 +498,20 @@ final class RunningSteps implements Steps {
   @Override
   public void undoWith(String name, TaskCall<?> call) {
     Inside step = INSIDE.get();
-    if (step == null
-        ? pass(() -> journal.begin(name, Kind.UNDO)).recorded() == null
-        : journal.beginUndoInside(name, step.isOnce)) {
-      journal.record(
-          List.of(journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now())));
+    if (step == null) {
+      if (pass(() -> journal.begin(name, Kind.UNDO)).recorded() == null) {
+        journal.record(List.of(undo(name, call)));
+      }
+      return;
     }
+    UndoOwner owner = UndoOwner.of(step.name, journal.scope());
+    if (journal.beginUndoInside(name, owner, step.isOnce)) {
+      journal.record(List.of(owner.mark(undo(name, call))));
+    }
+  }
+
+  private StepRecord undo(String name, TaskCall<?> call) {
+    return journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now());
   }
 
   /**

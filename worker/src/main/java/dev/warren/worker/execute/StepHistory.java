@@ -4,6 +4,7 @@ import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
+import dev.warren.wire.step.UndoOwner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -151,6 +152,22 @@ final class StepHistory {
 
   boolean isLoose(String name) {
     return loose.contains(name);
+  }
+
+  boolean isUnaskedAndLoose(String name) {
+    return unasked.containsKey(name) && loose.contains(name);
+  }
+
+  /**
+   * Returns whether a recorded undo call is neither from this task's tries of a step, nor from
+   * another step. A retry can inherit it, with the idempotency key of the earlier task.
+   */
+  boolean isStale(StepRecord undo, UndoOwner caller) {
+    UndoOwner owner = UndoOwner.of(undo);
+    if (owner == null || owner.step() == caller.step()) {
+      return !caller.equals(owner);
+    }
+    return known.keySet().stream().noneMatch(name -> UndoOwner.hash(name) == owner.step());
   }
 
   /** Notes a step that this run begins in another thread. */

@@ -20,6 +20,7 @@ import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.UndoOwner;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.RetryLater;
@@ -218,6 +219,7 @@ final class StepJournal {
                 .formatted(MOST_LOADED_BYTES));
       }
       if (!page.hasMore()) {
+        path.load(Objects.requireNonNullElse(grant.order(), ""));
         return;
       }
       page =
@@ -486,6 +488,7 @@ final class StepJournal {
       record(List.of(next(name, Kind.STEP, "true", line.wire().clock().now())));
     }
     history.ask(name);
+    path.reach(name, false);
     return true;
   }
 
@@ -529,9 +532,7 @@ final class StepJournal {
       }
       boolean isOwnThread = own.equals(Thread.currentThread());
       threads.begin(name, kind, isUndoReplay || !isOwnThread ? CallSite.here(own) : null);
-      if (isOwnThread && !(history.isLoose(name) && CallSite.here(own).isLoose())) {
-        path.add(name);
-      }
+      path.reach(name, isOwnThread && !(history.isLoose(name) && CallSite.here(own).isLoose()));
       return new Begun(name, step);
     }
     // A stepOnce with a marker may have committed. Its result is in the application's database
@@ -547,6 +548,7 @@ final class StepJournal {
     CallSite site = CallSite.here(own);
     boolean followsInterrupt = context.isAskedToEnd() && !threads.hasStoppedInCall();
     threads.begin(name, kind, site);
+    path.reach(name, !site.isLoose());
     StepRecord missed = step != null ? null : site.isLoose() ? awaitReplay(kind) : history.missed();
     if (kind == Kind.UNDO && isUndoReplay) {
       StepRecord instead = missed != null || site.isLoose() ? missed : history.attemptAhead();
@@ -580,9 +582,8 @@ final class StepJournal {
     if (site.isLoose()) {
       loose.add(name);
       history.loosen(name);
-    } else {
-      path.add(name);
     }
+    path.begin(name);
     goOn(site);
     return new Begun(name, null, site, followsInterrupt && !site.isLoose());
   }
@@ -636,15 +637,16 @@ final class StepJournal {
    * @param replaces whether this try's call counts, because earlier tries were rolled back
    * @return whether the call is to be recorded
    */
-  synchronized boolean beginUndoInside(String name, boolean replaces) {
+  synchronized boolean beginUndoInside(String name, UndoOwner owner, boolean replaces) {
     requireOwned();
     StepRecord step = history.get(StepRecord.requireName("step", name));
     if (step != null && step.kind() != Kind.UNDO) {
       throw refusal("two steps are named '%s'; give each its own name".formatted(name));
     }
-    history.ask(name);
+    boolean isFirstCall = history.ask(name);
     loose.add(name);
-    return step == null || replaces;
+    path.begin(name);
+    return step == null || replaces || (isFirstCall && history.isStale(step, owner));
   }
 
   /** J3. */
@@ -690,7 +692,6 @@ final class StepJournal {
         object(answer.detail());
       }
       some.forEach(step -> history.know(step.kind() == Kind.CHILD ? step.with(null) : step));
-      some.forEach(step -> path.recorded(step.name()));
       answer.steps().forEach(history::know); // children that were refused
       from = to;
     }
@@ -1268,6 +1269,7 @@ final class StepJournal {
             : latest;
     String passed = verb == Verb.SLICE ? null : children.takeUnsent();
     String caught = verb == Verb.SLICE ? null : caughtChildren.takeUnsent(history);
+    path.add(steps);
     String order = verb == Verb.SLICE ? null : path.takeUnsent();
     StepRequest request =
         new StepRequest(

@@ -1,0 +1,45 @@
+package dev.warren.wire.step;
+
+import dev.warren.schedule.Hash;
+import java.util.UUID;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The step in whose code an undo call was made. The record of the call has it in the place of a
+ * child, which engines of all releases copy into a retry.
+ *
+ * @param step the hash of the step's name
+ * @param scope tells a task from its retry, in which that step has another idempotency key
+ */
+@NullMarked
+public record UndoOwner(long step, long scope) {
+  public static UndoOwner of(String step, UUID scope) {
+    return new UndoOwner(hash(step), scope.getLeastSignificantBits());
+  }
+
+  /** Returns null for any other record, and for a call that an earlier release has recorded. */
+  public static @Nullable UndoOwner of(StepRecord record) {
+    UUID mark = record.kind() == StepRecord.Kind.UNDO ? record.child() : null;
+    return mark == null
+        ? null
+        : new UndoOwner(mark.getMostSignificantBits(), mark.getLeastSignificantBits());
+  }
+
+  public static long hash(String step) {
+    return Hash.uuid(new UUID(0, 0), step).getMostSignificantBits();
+  }
+
+  /** Returns an undo call with this owner. */
+  public StepRecord mark(StepRecord undo) {
+    return new StepRecord(
+        undo.name(),
+        undo.number(),
+        undo.kind(),
+        undo.value(),
+        null,
+        new UUID(step, scope),
+        undo.startedAt(),
+        undo.endedAt());
+  }
+}
