@@ -12,6 +12,7 @@ import dev.warren.Workflows;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Retry;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -318,15 +319,102 @@ class DurableRetryTest extends UndoFixture {
                 throw new DoNotRetry("declined");
               }
             });
-    isMended = true;
-    tasks.resume(id);
-    probe.advance(Duration.ofMinutes(1));
+    resume(id);
     ledger.clear();
     broken = List.of("the order");
 
     retryFrom(stored(id), "ship");
 
     assertThat(ledger).containsExactly("ship", "refund");
+  }
+
+  @Test
+  void stepsThatTheCodeNamesLikeTriesKeepTheirOrderInARetry() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              RuntimeException failure = null;
+              try {
+                work(c, Work.DECLINED_STEP);
+              } catch (DoNotRetry e) {
+                failure = e;
+              }
+              List.of("poll (try 2)", "pause", "poll (try 3)").forEach(name -> book(c, name));
+              if (failure != null) {
+                throw failure;
+              }
+            });
+
+    assertThat(probe.steps(retry(id)))
+        .extracting(StepStatus::name)
+        .containsExactly("work", "poll (try 2)", "pause", "poll (try 3)");
+  }
+
+  @Test
+  void aFallbackThatNoRunReachesAnyMoreIsNoHandlerOfALaterFailure() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              worksOrFallsBack(c);
+              try {
+                c.apply("card", BOOK.with("card"));
+              } catch (TaskFailedException e) {
+                c.step(
+                    "notify",
+                    Retry.times(1),
+                    () -> {
+                      throw new IllegalStateException("a bug");
+                    });
+              }
+            });
+    broken = List.of("card");
+    resume(id);
+    giveUp(id);
+    broken = List.of();
+    ledger.clear();
+
+    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
+
+    assertThat(ledger).containsExactly("card");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aNeedlessFallbackStaysLastWithoutAnEntryForEachLaterStep(boolean isDropped) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              if (isDropped) {
+                c.dropped("fallback");
+              }
+              worksOrFallsBack(c);
+              for (int i = 1; i <= 2; i++) {
+                book(c, "part " + i);
+                c.sleep("pause " + i, Duration.ofSeconds(1));
+              }
+            });
+
+    resume(id);
+
+    assertThat(probe.steps(id))
+        .extracting(StepStatus::name)
+        .containsExactly("work", "part 1", "pause 1", "part 2", "pause 2", "fallback");
+    assertThat(stored(id).steps().durable().story().order()).isEqualTo("2-2<999999");
+  }
+
+  private void worksOrFallsBack(TaskContext c) {
+    try {
+      c.step("work", Retry.times(1), () -> workOrThrow(new IllegalStateException("a bug")));
+    } catch (IllegalStateException e) {
+      book(c, "fallback");
+      throw e;
+    }
+  }
+
+  private void resume(TaskId<Object> id) {
+    isMended = true;
+    tasks.resume(id);
+    probe.advance(Duration.ofMinutes(1));
   }
 
   private void shipsInAnyCase(TaskContext c, Work work) {
@@ -367,9 +455,7 @@ class DurableRetryTest extends UndoFixture {
               }
             });
     probe.advance(Duration.ofDays(1));
-    isMended = true;
-    tasks.resume(id);
-    probe.advance(Duration.ofMinutes(1));
+    resume(id);
     ledger.clear();
     broken = List.of("the order");
 

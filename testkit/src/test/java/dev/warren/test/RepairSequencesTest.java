@@ -40,7 +40,10 @@ class RepairSequencesTest extends UndoFixture {
   private int lastName = 100;
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("warren.repair.seeds", 40));
+    // These reach a kept failure that runs again, and one that is recorded behind replayed steps.
+    IntStream rare = IntStream.of(23, 302, 56, 102, 313, 392);
+    return IntStream.concat(
+        rare, IntStream.range(0, Integer.getInteger("warren.repair.seeds", 15)));
   }
 
   @ParameterizedTest

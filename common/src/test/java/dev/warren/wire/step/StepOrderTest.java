@@ -29,9 +29,14 @@ class StepOrderTest {
     for (int round = 0; round < 1_000; round++) {
       Collections.shuffle(numbers, random);
 
-      assertThat(StepOrder.parse(StepOrder.text(numbers)).sort(steps))
+      int reached = random.nextInt(numbers.size() + 1);
+      StepOrder order = StepOrder.parse(StepOrder.text(numbers, reached));
+
+      assertThat(order.sort(steps)).extracting(StepRecord::number).isEqualTo(numbers);
+      assertThat(order.sort(steps))
+          .filteredOn(order::isReached)
           .extracting(StepRecord::number)
-          .isEqualTo(numbers);
+          .isEqualTo(numbers.subList(0, reached));
     }
   }
 

@@ -200,7 +200,7 @@ public record QueriesApi(
 
   /** Returns all steps of a task in the order of its code, without their values. */
   public List<StepRecord> stepRecords(StoredTask task) {
-    return task.steps().durable().story().inCodeOrder(stepStore.outline(task.id()));
+    return task.steps().durable().story().codeOrder().sort(stepStore.outline(task.id()));
   }
 
   /** Tasks that belong to a task. {@link Related} and {@link Workflow} describe the members. */

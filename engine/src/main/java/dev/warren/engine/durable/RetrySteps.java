@@ -58,8 +58,10 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
           .filter(step -> children.contains(childName(step)))
           .forEach(step -> caught.set(step.number()));
     }
+    StepOrder order = earlier.steps().durable().story().codeOrder();
     int lastEffect = own.size() - 1;
-    while (lastEffect > 0 && !mayHaveHadEffect(own.get(lastEffect))) {
+    while (lastEffect > 0
+        && !(mayHaveHadEffect(own.get(lastEffect)) && order.isReached(own.get(lastEffect)))) {
       lastEffect--;
     }
     BitSet handled = new BitSet();
@@ -103,7 +105,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
   }
 
   private static List<StepRecord> inCodeOrder(StoredTask earlier, List<StepRecord> byNumber) {
-    return earlier.steps().durable().story().inCodeOrder(byNumber);
+    return earlier.steps().durable().story().codeOrder().sort(byNumber);
   }
 
   /**

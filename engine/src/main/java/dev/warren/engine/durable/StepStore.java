@@ -14,15 +14,14 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
-import dev.warren.engine.task.TaskStory;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepOrder;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -203,17 +202,21 @@ public final class StepStore implements Relatives {
    * @param withValues whether to read the values; the list then ends early once they are large
    */
   public Timeline timeline(StoredTask task, int after, int limit, boolean withValues) {
-    TaskStory story = task.steps().durable().story();
+    StepOrder order = task.steps().durable().story().codeOrder();
     return database.read(
         () -> {
           StepTables rows = rows(Instant.EPOCH);
-          List<StepRecord> all = behind(after, story.inCodeOrder(rows.outline(task.id())));
+          List<StepRecord> all =
+              order.sort(rows.outline(task.id())).stream()
+                  .filter(step -> order.compare(step.number(), after) > 0)
+                  .toList();
           List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
           if (withValues) {
-            steps = story.inCodeOrder(valued(rows, task.id(), steps));
+            steps = order.sort(valued(rows, task.id(), steps));
           }
           Map<UUID, StoredTask> children = new HashMap<>();
-          List<UUID> ids = steps.stream().map(StepRecord::child).filter(Objects::nonNull).toList();
+          List<UUID> ids =
+              steps.stream().map(StepRecord::childTask).filter(Objects::nonNull).toList();
           new TaskReads(database).findBrief(ids).forEach(child -> children.put(child.id(), child));
           Map<String, StepRecord> undone = new HashMap<>();
           StepRecord undo =
@@ -231,14 +234,6 @@ public final class StepStore implements Relatives {
               undo,
               steps.size() < all.size());
         });
-  }
-
-  /** A failed step has another number once it has run again. */
-  private static List<StepRecord> behind(int number, List<StepRecord> steps) {
-    int index = steps.stream().map(StepRecord::number).toList().indexOf(number);
-    return index < 0
-        ? steps.stream().filter(step -> step.number() > number).toList()
-        : steps.subList(index + 1, steps.size());
   }
 
   /** The next try of a child is stored as a failed attempt, although it has not begun. */
@@ -288,7 +283,6 @@ public final class StepStore implements Relatives {
         characters += step.value() == null ? 0 : step.value().length();
       }
     }
-    whole.sort(Comparator.comparingInt(StepRecord::number));
     return whole;
   }
 }

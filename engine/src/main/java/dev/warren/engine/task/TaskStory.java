@@ -3,7 +3,6 @@ package dev.warren.engine.task;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.StepOrder;
-import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
 import java.util.BitSet;
@@ -175,9 +174,9 @@ public record TaskStory(
         lastStepAtResume);
   }
 
-  /** Sorts steps that are in the order of their numbers into the order of the task's code. */
-  public List<StepRecord> inCodeOrder(List<StepRecord> steps) {
-    return order.isEmpty() ? steps : StepOrder.parse(order).sort(steps);
+  /** Returns the order in which the task's code reaches its steps. */
+  public StepOrder codeOrder() {
+    return StepOrder.parse(order);
   }
 
   /** The steps of the next round have the same names. */

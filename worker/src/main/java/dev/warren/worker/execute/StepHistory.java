@@ -76,6 +76,10 @@ final class StepHistory {
     return asked.size() > StepRecord.MOST || known.size() >= StepRecord.MOST;
   }
 
+  int lastNumber() {
+    return lastNumber;
+  }
+
   int nextNumber() {
     return ++lastNumber;
   }
@@ -152,10 +156,6 @@ final class StepHistory {
 
   boolean isLoose(String name) {
     return loose.contains(name);
-  }
-
-  boolean isUnaskedAndLoose(String name) {
-    return unasked.containsKey(name) && loose.contains(name);
   }
 
   /**

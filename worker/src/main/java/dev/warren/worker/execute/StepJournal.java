@@ -488,7 +488,7 @@ final class StepJournal {
       record(List.of(next(name, Kind.STEP, "true", line.wire().clock().now())));
     }
     history.ask(name);
-    path.reach(name, false);
+    path.reach(new ChildTry(name, 1), false);
     return true;
   }
 
@@ -523,6 +523,7 @@ final class StepJournal {
           "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
               .formatted(given, given));
     }
+    ChildTry its = history.names(given).contains(name) ? new ChildTry(name, 1) : ChildTry.of(name);
     StepRecord step = history.get(name);
     if (step != null && step.kind() != Kind.ATTEMPT) {
       if (step.kind() != kind) {
@@ -532,7 +533,7 @@ final class StepJournal {
       }
       boolean isOwnThread = own.equals(Thread.currentThread());
       threads.begin(name, kind, isUndoReplay || !isOwnThread ? CallSite.here(own) : null);
-      path.reach(name, isOwnThread && !(history.isLoose(name) && CallSite.here(own).isLoose()));
+      path.reach(its, isOwnThread && !(history.isLoose(name) && CallSite.here(own).isLoose()));
       return new Begun(name, step);
     }
     // A stepOnce with a marker may have committed. Its result is in the application's database
@@ -548,7 +549,7 @@ final class StepJournal {
     CallSite site = CallSite.here(own);
     boolean followsInterrupt = context.isAskedToEnd() && !threads.hasStoppedInCall();
     threads.begin(name, kind, site);
-    path.reach(name, !site.isLoose());
+    path.reach(its, !site.isLoose());
     StepRecord missed = step != null ? null : site.isLoose() ? awaitReplay(kind) : history.missed();
     if (kind == Kind.UNDO && isUndoReplay) {
       StepRecord instead = missed != null || site.isLoose() ? missed : history.attemptAhead();

@@ -3,6 +3,7 @@ package dev.warren.worker.execute;
 import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.StepOrder;
 import dev.warren.wire.step.StepRecord;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,21 +26,29 @@ final class StepPath {
    * The position of a step.
    *
    * @param index of the loaded step that it is, or that it precedes
-   * @param rank among the steps with that index
+   * @param rank among those with that index: the highest number when it got there
+   * @param move tells moved steps of one rank apart; 0 for any other
    */
-  private record Place(int index, int rank, int number) {}
+  private record Place(int index, int rank, int move, int number) {}
 
   private static final int LOADED = Integer.MAX_VALUE; // the rank of a step that has not moved
   private static final Comparator<Place> ORDER =
-      Comparator.comparingInt(Place::index).thenComparingInt(Place::rank);
+      Comparator.comparingInt(Place::index)
+          .thenComparingInt(Place::rank)
+          .thenComparingInt(Place::move);
 
   private final StepHistory history;
   private final Map<String, Place> places = new HashMap<>();
-  private final Set<String> sequential = new HashSet<>(); // asked for outside parallel jobs
+  private final List<Place> replaced = new ArrayList<>(); // the store may refuse their successors
+  private final Set<String> reached = new HashSet<>();
+  private final Set<String> sequential = new HashSet<>(); // reached outside parallel jobs
   private final Map<String, Integer> begunAt = new HashMap<>(); // the indexes of steps that run
   private List<StepRecord> loaded = List.of();
-  private int passed; // how many of the loaded steps are behind the run
-  private int passedInSequence; // the same, without parallel jobs
+  private int onlyUndosFrom; // an index of the loaded steps, as are the next three
+  private int passed;
+  private int passedInSequence;
+  private int storedUnreachedFrom;
+  private int moves;
   private boolean mayDiffer;
   private String stored = "";
 
@@ -48,33 +58,36 @@ final class StepPath {
 
   /** Takes the text of the store's order, once the history is loaded. */
   void load(String order) {
-    loaded =
-        StepOrder.parse(order)
-            .sort(
-                history.all().stream()
-                    .sorted(Comparator.comparingInt(StepRecord::number))
-                    .toList());
+    loaded = StepOrder.parse(order).sort(history.all());
     for (int i = 0; i < loaded.size(); i++) {
-      places.put(loaded.get(i).name(), new Place(i, LOADED, loaded.get(i).number()));
+      StepRecord step = loaded.get(i);
+      places.put(step.name(), new Place(i, LOADED, 0, step.number()));
+      onlyUndosFrom = step.kind() == StepRecord.Kind.UNDO ? onlyUndosFrom : i + 1;
     }
     stored = order;
-    mayDiffer = !order.isEmpty(); // it may name steps that the store has refused
+    storedUnreachedFrom = loaded.size();
+    mayDiffer = !order.isEmpty();
   }
 
   /** Notes that the run has reached a step. The earliest try of a child tells where that is. */
-  void reach(String name, boolean isSequential) {
+  void reach(ChildTry step, boolean isSequential) {
     if (isSequential) {
-      sequential.add(name);
+      sequential.add(step.name());
     }
-    List<String> tries = recordedTries(name);
+    List<String> tries =
+        IntStream.rangeClosed(1, step.number())
+            .mapToObj(number -> new ChildTry(step.step(), number).name())
+            .filter(places::containsKey)
+            .toList();
+    reached.addAll(tries);
     Place first = tries.isEmpty() ? null : places.get(tries.get(0));
     if (first == null || first.rank != LOADED) {
       return;
     }
-    if (isSequential && history.isLoose(name) && first.index < passedInSequence) {
-      for (String one : tries) {
+    if (isSequential && history.isLoose(step.name()) && first.index < passedInSequence) {
+      for (String name : tries) {
         places.computeIfPresent(
-            one, (same, place) -> new Place(passed, history.nextNumber(), place.number));
+            name, (same, old) -> new Place(passed, history.lastNumber(), ++moves, old.number));
       }
       mayDiffer = true;
     } else {
@@ -82,27 +95,25 @@ final class StepPath {
     }
   }
 
-  private void pass(int count, boolean isSequential) {
-    passed = Math.max(passed, count);
-    passedInSequence = isSequential ? Math.max(passedInSequence, count) : passedInSequence;
-  }
-
-  private List<String> recordedTries(String name) {
-    ChildTry last = ChildTry.of(name);
-    return IntStream.rangeClosed(1, last.number())
-        .mapToObj(number -> new ChildTry(last.step(), number).name())
-        .filter(places::containsKey)
-        .toList();
+  private void pass(int index, boolean isSequential) {
+    passed = Math.max(passed, index);
+    passedInSequence = isSequential ? Math.max(passedInSequence, index) : passedInSequence;
   }
 
   /** Notes where a step runs. Its failure may be recorded only after later steps are replayed. */
   void begin(String name) {
-    begunAt.put(name, nextIndex());
+    reached.add(name);
+    begunAt.put(name, firstUnreached());
     pass(passed, sequential.contains(name));
   }
 
-  private int nextIndex() {
-    while (passed < loaded.size() && !history.isUnaskedAndLoose(loaded.get(passed).name())) {
+  /** Undo calls at the end are those of a step whose worker has died, and stay ahead of it. */
+  private int firstUnreached() {
+    while (passed < loaded.size()) {
+      String name = loaded.get(passed).name();
+      if (passed < onlyUndosFrom && history.isLoose(name) && !reached.contains(name)) {
+        break;
+      }
       passed++;
     }
     return passed;
@@ -111,17 +122,22 @@ final class StepPath {
   /** Places steps that are about to be recorded. */
   void add(List<StepRecord> steps) {
     for (StepRecord step : steps) {
-      Place earlier = places.get(step.name());
-      Integer index = begunAt.get(step.name());
+      Place old = places.get(step.name());
       int number = step.number();
-      if (earlier == null || earlier.number != number) {
-        Place place =
-            index == null && earlier != null
-                ? new Place(earlier.index, earlier.rank, number)
-                : new Place(index == null ? nextIndex() : index, number, number);
-        places.put(step.name(), place);
-        mayDiffer |= place.index < loaded.size();
+      if (old != null && old.number == number) {
+        continue;
       }
+      if (old != null) {
+        replaced.add(old);
+      }
+      Integer index = begunAt.get(step.name());
+      boolean staysInPlace = index == null && old != null;
+      Place place =
+          staysInPlace
+              ? new Place(old.index, old.rank, old.move, number)
+              : new Place(index == null ? firstUnreached() : index, number, 0, number);
+      places.put(step.name(), place);
+      mayDiffer |= staysInPlace || place.index != storedUnreachedFrom;
     }
   }
 
@@ -137,18 +153,27 @@ final class StepPath {
   }
 
   boolean hasUnsent() {
-    return mayDiffer && !text().equals(stored);
+    return (mayDiffer || passed > storedUnreachedFrom) && !text().equals(stored);
   }
 
   /** Returns the text of the order if the store has another; otherwise null. */
   @Nullable String takeUnsent() {
+    if (!mayDiffer && passed <= storedUnreachedFrom) {
+      return null;
+    }
     String before = stored;
-    stored = mayDiffer ? text() : stored;
+    stored = text();
+    storedUnreachedFrom = passed;
     mayDiffer = false;
     return stored.equals(before) ? null : stored;
   }
 
   private String text() {
-    return StepOrder.text(places.values().stream().sorted(ORDER).map(Place::number).toList());
+    Place unreached = new Place(firstUnreached(), LOADED, 0, 0);
+    List<Place> all =
+        Stream.concat(replaced.stream(), places.values().stream()).sorted(ORDER).toList();
+    return StepOrder.text(
+        all.stream().map(Place::number).toList(),
+        (int) all.stream().filter(place -> ORDER.compare(place, unreached) < 0).count());
   }
 }
