@@ -17,6 +17,8 @@ import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -400,6 +402,156 @@ class DurableRetryTest extends UndoFixture {
         .extracting(StepStatus::name)
         .containsExactly("work", "part 1", "pause 1", "part 2", "pause 2", "fallback");
     assertThat(stored(id).steps().durable().story().order()).isEqualTo("2-2<999999");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1, refund", "false, 2, refund", "true, 1, ''"})
+  void theUndoOfANeedlessFallbackRunsOnceDespiteRetriesFromAStep(
+      boolean isUndone, int retries, String left) {
+    broken = List.of("ship");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                worksOrFallsBack(c);
+              } catch (IllegalStateException e) {
+                c.undoWith("refund", BOOK.with("refund"));
+                throw e;
+              }
+              c.apply("ship", BOOK.with("ship"));
+            });
+    resume(id);
+    for (int i = 0; i < retries; i++) {
+      tasks.fail(id, isUndone);
+      probe.drain();
+      id = retryFrom(stored(id), "ship");
+    }
+    ledger.clear();
+
+    giveUp(id);
+
+    assertThat(String.join(" ", ledger)).isEqualTo(left);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, refund 1", "true, refund 2"})
+  void theInnerUndoOfAFailedStepStaysInARetryUntilTheStepCallsItAgain(
+      boolean callsAgain, String refund) {
+    TaskId<Object> id =
+        start(
+            c ->
+                c.step(
+                    "charge",
+                    Retry.times(1),
+                    () -> {
+                      if (callsAgain || !isMended) {
+                        c.undoWith("refund", BOOK.with("refund " + runs.get()));
+                      }
+                      throw new IllegalStateException("a bug");
+                    }));
+    tasks.fail(id, false);
+
+    giveUp(retry(id));
+
+    assertThat(ledger).containsExactly(refund);
+  }
+
+  @Test
+  void aRenamedInnerUndoRunsOnce() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.renamed("refund", "pay back");
+              c.step(
+                  "charge",
+                  Retry.times(1),
+                  () -> {
+                    c.undoWith(isMended ? "pay back" : "refund", BOOK.with("refund"));
+                    throw new IllegalStateException("a bug");
+                  });
+            });
+    resume(id);
+
+    giveUp(id);
+
+    assertThat(ledger).containsExactly("refund");
+  }
+
+  @Test
+  void aParallelStepThatRunsAgainWhileAnotherIsRecordedBindsNoLaterRun() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              if (ledger.isEmpty()) {
+                CompletableFuture<Void> begun = new CompletableFuture<>();
+                CompletableFuture<Void> booked = new CompletableFuture<>();
+                Runnable work =
+                    () -> {
+                      begun.complete(null);
+                      booked.orTimeout(30, TimeUnit.SECONDS).join();
+                      workOrThrow(new IllegalStateException("a bug"));
+                    };
+                CompletableFuture<Void> job =
+                    CompletableFuture.runAsync(() -> c.step("work", Retry.times(1), work::run));
+                begun.get(30, TimeUnit.SECONDS);
+                if (isMended) {
+                  book(c, "meanwhile");
+                }
+                booked.complete(null);
+                job.join();
+              } else {
+                book(c, "meanwhile");
+              }
+              c.sleep("pause", Duration.ofSeconds(1));
+            });
+
+    resume(id);
+
+    assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"card, true", "card (try 2), true", "card, false"})
+  void aRetryFromAnyNameOfAChildRepeatsIt(String name, boolean hasFirstTry) {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("card", BOOK.with("card"));
+              } catch (TaskFailedException e) {
+                book(c, "fallback");
+                throw e;
+              }
+            });
+    if (!hasFirstTry) {
+      resume(id);
+      giveUp(id);
+    }
+    broken = List.of();
+    if (hasFirstTry) {
+      resume(id);
+    } else {
+      id = retry(id);
+    }
+    ledger.clear();
+
+    retryFrom(stored(id), name);
+
+    assertThat(ledger).containsExactly("card");
+  }
+
+  @Test
+  void aRetryFromTheUndoIsRefused() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.undoWith("refund", BOOK.with("refund"));
+              throw new DoNotRetry("declined");
+            });
+
+    assertThatThrownBy(() -> retryFrom(stored(id), "warren.undo"))
+        .hasMessageContaining("it has [refund]");
   }
 
   private void worksOrFallsBack(TaskContext c) {

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public record UndoOwner(long step, long scope) {
+  /** Marks a call that a retry has got without its step. It stays until the code makes it again. */
+  public static final UndoOwner ORPHAN = new UndoOwner(0, 0);
+
   public static UndoOwner of(String step, UUID scope) {
     return new UndoOwner(hash(step), scope.getLeastSignificantBits());
   }

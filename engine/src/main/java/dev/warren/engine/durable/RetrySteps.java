@@ -1,6 +1,7 @@
 package dev.warren.engine.durable;
 
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.codec.ShortText;
 import dev.warren.wire.step.CaughtFailures;
 import dev.warren.wire.step.ChildTry;
@@ -19,10 +20,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -115,19 +118,36 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
    */
   static RetrySteps from(StoredTask earlier, List<StepRecord> byNumber, String name) {
     List<StepRecord> outline = inCodeOrder(earlier, byNumber);
-    for (int i = 0; i < outline.size(); i++) {
-      String recorded = outline.get(i).name();
-      if (recorded.equals(name) || recorded.startsWith(name + "[")) {
-        return new RetrySteps(earlier, outline, i);
-      }
+    List<StepRecord> own = outline.subList(0, countOwn(outline));
+    Optional<StepRecord> named =
+        own.stream()
+            .filter(step -> step.name().equals(name) || step.name().startsWith(name + "["))
+            .findFirst();
+    // All tries of a child stand for the earliest one that the task has.
+    String child = named.isEmpty() ? name : childName(named.get());
+    Optional<StepRecord> chosen =
+        named
+            .filter(step -> !isTryOfChild(step))
+            .or(
+                () ->
+                    own.stream()
+                        .filter(step -> isTryOfChild(step) && childName(step).equals(child))
+                        .findFirst());
+    if (chosen.isPresent()) {
+      return new RetrySteps(earlier, outline, outline.indexOf(chosen.get()));
     }
-    int more = outline.size() - MAX_LISTED_STEPS;
+    int more = own.size() - MAX_LISTED_STEPS;
     throw new IllegalArgumentException(
         "must be the name of one of the task's steps, not '%s'; it has %s%s"
             .formatted(
                 ShortText.of(name, MAX_QUOTED_LENGTH),
-                outline.stream().limit(MAX_LISTED_STEPS).map(StepRecord::name).toList(),
+                own.stream().limit(MAX_LISTED_STEPS).map(StepRecord::name).toList(),
                 more > 0 ? " and " + more + " more" : ""));
+  }
+
+  /** The next try of a child is an attempt without a value until it begins. */
+  private static boolean isTryOfChild(StepRecord step) {
+    return step.kind() == Kind.CHILD || (step.kind() == Kind.ATTEMPT && step.value() == null);
   }
 
   /**
@@ -172,6 +192,26 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
               UndoOwner owner = UndoOwner.of(step);
               return owner == null ? names.contains(step.name()) : owners.contains(owner.step());
             })
+        .toList();
+  }
+
+  /**
+   * Returns the undo calls that have not run, and whose steps the retry drops although it may not
+   * repeat them: those of a failed try, or of a fallback that the code no longer reaches.
+   */
+  List<String> orphans(Set<String> kept) {
+    if (earlier.state() != TaskState.SUCCEEDED && !earlier.steps().durable().skipsUndo()) {
+      return List.of();
+    }
+    StepOrder order = earlier.steps().durable().story().codeOrder();
+    return Stream.concat(
+            leading().stream(),
+            outline.stream()
+                .skip(before)
+                .filter(
+                    step -> !order.isReached(step) || UndoOwner.ORPHAN.equals(UndoOwner.of(step))))
+        .filter(step -> step.kind() == Kind.UNDO && !kept.contains(step.name()))
+        .map(StepRecord::name)
         .toList();
   }
 

@@ -23,6 +23,7 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.UndoOwner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -435,12 +436,18 @@ public final class StepEnds {
     Set<String> adopted = adoptRetriedChildren(id, from);
     Collection<StepRecord> tries = from.failedTries(adopted, tables::find);
     Set<String> all = new HashSet<>(kept);
+    List<String> orphans = from.orphans(all);
+    all.addAll(orphans);
     all.addAll(adopted);
     tries.forEach(step -> all.add(step.name()));
     if (!all.isEmpty()) {
       tables.copy(earlier.id(), id, kept);
       tables.copyValues(earlier.id(), id);
       tries.forEach(step -> tables.add(id, step));
+      tables
+          .steps(earlier.id(), orphans)
+          .forEach(undo -> tables.add(id, UndoOwner.ORPHAN.mark(undo)));
+      tables.loosen(id, orphans);
       // The retry fills the gap before it asks for the steps behind it.
       tables.loosen(
           id, from.outline().stream().dropWhile(from::isFinal).map(StepRecord::name).toList());

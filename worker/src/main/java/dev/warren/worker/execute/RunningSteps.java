@@ -499,14 +499,16 @@ final class RunningSteps implements Steps {
   public void undoWith(String name, TaskCall<?> call) {
     Inside step = INSIDE.get();
     if (step == null) {
-      if (pass(() -> journal.begin(name, Kind.UNDO)).recorded() == null) {
-        journal.record(List.of(undo(name, call)));
+      Begun begun = pass(() -> journal.begin(name, Kind.UNDO));
+      if (begun.recorded() == null) {
+        journal.record(List.of(undo(begun.name(), call)));
       }
       return;
     }
     UndoOwner owner = UndoOwner.of(step.name, journal.scope());
-    if (journal.beginUndoInside(name, owner, step.isOnce)) {
-      journal.record(List.of(owner.mark(undo(name, call))));
+    String recordedAs = journal.beginUndoInside(name, owner, step.isOnce);
+    if (recordedAs != null) {
+      journal.record(List.of(owner.mark(undo(recordedAs, call))));
     }
   }
 

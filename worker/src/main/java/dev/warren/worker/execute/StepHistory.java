@@ -158,6 +158,11 @@ final class StepHistory {
     return loose.contains(name);
   }
 
+  boolean isOrphan(String undo) {
+    StepRecord step = known.get(undo);
+    return step != null && UndoOwner.ORPHAN.equals(UndoOwner.of(step));
+  }
+
   /**
    * Returns whether a recorded undo call is neither from this task's tries of a step, nor from
    * another step. A retry can inherit it, with the idempotency key of the earlier task.

@@ -161,7 +161,8 @@ final class StepJournal {
   private final CaughtChildren caughtChildren = new CaughtChildren();
   private final List<Failure> unrecorded = new ArrayList<>();
   private final IdentityHashMap<Throwable, Failure> failures = new IdentityHashMap<>();
-  private final Set<String> loose = new HashSet<>(); // not yet sent, as is the next
+  private final Set<String> loose = new HashSet<>(); // each of their records needs the mark
+  private final Set<String> handlers = new HashSet<>(); // loose, and not yet sent, as is the next
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<String, FailedTries> failedTries = new LinkedHashMap<>(); // not yet sent
   private String queue = "";
@@ -524,7 +525,7 @@ final class StepJournal {
               .formatted(given, given));
     }
     ChildTry its = history.names(given).contains(name) ? new ChildTry(name, 1) : ChildTry.of(name);
-    StepRecord step = history.get(name);
+    StepRecord step = kind == Kind.UNDO && history.isOrphan(name) ? null : history.get(name);
     if (step != null && step.kind() != Kind.ATTEMPT) {
       if (step.kind() != kind) {
         throw hold(
@@ -636,18 +637,19 @@ final class StepJournal {
    * Asks for an undo in the code of a step. Later runs skip that code, and each try repeats it.
    *
    * @param replaces whether this try's call counts, because earlier tries were rolled back
-   * @return whether the call is to be recorded
+   * @return the name under which the call is to be recorded; null if the recorded one stays
    */
-  synchronized boolean beginUndoInside(String name, UndoOwner owner, boolean replaces) {
+  synchronized @Nullable String beginUndoInside(String given, UndoOwner owner, boolean replaces) {
     requireOwned();
-    StepRecord step = history.get(StepRecord.requireName("step", name));
+    String name = history.recordedAs(StepRecord.requireName("step", given), Kind.UNDO);
+    StepRecord step = history.get(name);
     if (step != null && step.kind() != Kind.UNDO) {
       throw refusal("two steps are named '%s'; give each its own name".formatted(name));
     }
     boolean isFirstCall = history.ask(name);
     loose.add(name);
     path.begin(name);
-    return step == null || replaces || (isFirstCall && history.isStale(step, owner));
+    return step == null || replaces || (isFirstCall && history.isStale(step, owner)) ? name : null;
   }
 
   /** J3. */
@@ -1178,7 +1180,8 @@ final class StepJournal {
       warnOfHandler(out.get(0), "which a resume or a retry may run again");
     }
     // What has handled the failure is not asked for once the step succeeds.
-    loose.addAll(history.askedSince(place));
+    handlers.addAll(history.askedSince(place));
+    loose.addAll(handlers);
     record(List.copyOf(again.values()));
     if (!isCancelled
         && !again.isEmpty()
@@ -1253,13 +1256,12 @@ final class StepJournal {
   private StepAnswer ask(
       Verb verb, List<String> names, List<StepRecord> steps, @Nullable Condition condition) {
     requireOwned();
-    // A name that is not recorded yet keeps its mark until it is.
     Set<String> sent = steps.stream().map(StepRecord::name).collect(Collectors.toSet());
     List<String> marked =
         steps.isEmpty()
             ? List.of()
-            : loose.stream()
-                .filter(name -> sent.contains(name) || history.get(name) != null)
+            : Stream.concat(sent.stream().filter(loose::contains), handlers.stream())
+                .distinct()
                 .toList();
     List<FailedTries> tries =
         failedTries.values().stream().filter(one -> sent.contains(one.step())).toList();
@@ -1302,13 +1304,7 @@ final class StepJournal {
     warnings.clear();
     failedTries.keySet().removeAll(sent);
     sentProgress = news == null ? sentProgress : news;
-    // A failed step is replaced by its next try, which needs the mark again.
-    Set<String> failed =
-        steps.stream()
-            .filter(step -> step.error() != null)
-            .map(StepRecord::name)
-            .collect(Collectors.toSet());
-    marked.stream().filter(name -> !failed.contains(name)).forEach(loose::remove);
+    marked.forEach(handlers::remove);
     return answer;
   }
 }
