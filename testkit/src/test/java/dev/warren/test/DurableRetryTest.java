@@ -457,6 +457,26 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @Test
+  void aRetryFromAStepThatHasSucceededDoesNotUndoTheEarlierEffect() {
+    TaskId<Object> id =
+        start(
+            c ->
+                c.step(
+                    "charge",
+                    () -> {
+                      if (!broken.isEmpty()) {
+                        throw new DoNotRetry("declined");
+                      }
+                      c.undoWith("refund", BOOK.with("refund"));
+                    }));
+    broken = List.of("the card");
+
+    assertThat(stored(retryFrom(stored(id), "charge")).state()).isEqualTo(TaskState.FAILED);
+
+    assertThat(ledger).isEmpty();
+  }
+
+  @Test
   void aRenamedInnerUndoRunsOnce() {
     TaskId<Object> id =
         start(
@@ -542,16 +562,19 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @Test
-  void aRetryFromTheUndoIsRefused() {
+  void theUndoIsNoStepThatARetryBeginsAtOrWarnsOf() {
     TaskId<Object> id =
         start(
             c -> {
+              book(c, "charge");
               c.undoWith("refund", BOOK.with("refund"));
+              book(c, "ship");
               throw new DoNotRetry("declined");
             });
 
     assertThatThrownBy(() -> retryFrom(stored(id), "warren.undo"))
-        .hasMessageContaining("it has [refund]");
+        .hasMessageContaining("it has [charge, refund, ship]");
+    assertThat(warnings(retryFrom(stored(id), "ship"))).isEmpty();
   }
 
   private void worksOrFallsBack(TaskContext c) {

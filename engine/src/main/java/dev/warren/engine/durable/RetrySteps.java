@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -156,7 +155,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
    */
   List<String> cleanUpWarnings() {
     String kept = lastSuccess(leading());
-    String later = lastSuccess(outline.subList(before + 1, outline.size()));
+    String later = lastSuccess(outline.subList(before + 1, countOwn(outline)));
     return kept == null || later == null
         ? List.of()
         : List.of(
@@ -204,13 +203,18 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
       return List.of();
     }
     StepOrder order = earlier.steps().durable().story().codeOrder();
-    return Stream.concat(
-            leading().stream(),
-            outline.stream()
-                .skip(before)
-                .filter(
-                    step -> !order.isReached(step) || UndoOwner.ORPHAN.equals(UndoOwner.of(step))))
+    Set<Long> succeeded =
+        outline.stream()
+            .filter(StepRecord::hasSucceeded)
+            .map(step -> UndoOwner.hash(step.name()))
+            .collect(Collectors.toSet());
+    return outline.stream()
         .filter(step -> step.kind() == Kind.UNDO && !kept.contains(step.name()))
+        .filter(
+            undo -> {
+              UndoOwner owner = UndoOwner.of(undo);
+              return !order.isReached(undo) || (owner != null && !succeeded.contains(owner.step()));
+            })
         .map(StepRecord::name)
         .toList();
   }

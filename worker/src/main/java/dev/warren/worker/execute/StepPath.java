@@ -131,13 +131,14 @@ final class StepPath {
         replaced.add(old);
       }
       Integer index = begunAt.get(step.name());
-      boolean staysInPlace = index == null && old != null;
-      Place place =
-          staysInPlace
-              ? new Place(old.index, old.rank, old.move, number)
-              : new Place(index == null ? firstUnreached() : index, number, 0, number);
-      places.put(step.name(), place);
-      mayDiffer |= staysInPlace || place.index != storedUnreachedFrom;
+      if (old != null && index == null) { // it has not run
+        places.put(step.name(), new Place(old.index, old.rank, old.move, number));
+        mayDiffer = true;
+      } else {
+        int at = index == null ? firstUnreached() : index;
+        places.put(step.name(), new Place(at, number, 0, number));
+        mayDiffer |= at != storedUnreachedFrom;
+      }
     }
   }
 
