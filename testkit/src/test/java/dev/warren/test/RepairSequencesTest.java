@@ -40,8 +40,9 @@ class RepairSequencesTest extends UndoFixture {
   private int lastName = 100;
 
   static IntStream seeds() {
-    // These reach a kept failure that runs again, and one that is recorded behind replayed steps.
-    IntStream rare = IntStream.of(23, 302, 56, 102, 313, 392);
+    // These reach a kept failure that runs again, one that is recorded behind replayed steps, and a
+    // handler's child with two tries.
+    IntStream rare = IntStream.of(23, 302, 56, 102, 313, 392, 479);
     return IntStream.concat(
         rare, IntStream.range(0, Integer.getInteger("warren.repair.seeds", 15)));
   }

@@ -2,6 +2,8 @@ package dev.warren.wire.step;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,6 +28,11 @@ public record ChildTry(String step, int number) {
   /** The name under which it is recorded. */
   public String name() {
     return number == 1 ? step : step + " (try " + number + ")";
+  }
+
+  /** Returns the names of all tries up to this one. */
+  public Stream<String> namesSoFar() {
+    return IntStream.rangeClosed(1, number).mapToObj(one -> new ChildTry(step, one).name());
   }
 
   public ChildTry next() {

@@ -1180,7 +1180,11 @@ final class StepJournal {
       warnOfHandler(out.get(0), "which a resume or a retry may run again");
     }
     // What has handled the failure is not asked for once the step succeeds.
-    handlers.addAll(history.askedSince(place));
+    for (String name : history.askedSince(place)) {
+      StepRecord step = history.get(name);
+      boolean isChild = step != null && step.kind() == Kind.CHILD;
+      (isChild ? ChildTry.of(name).namesSoFar() : Stream.of(name)).forEach(handlers::add);
+    }
     loose.addAll(handlers);
     record(List.copyOf(again.values()));
     if (!isCancelled

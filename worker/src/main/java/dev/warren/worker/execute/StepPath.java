@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -74,11 +73,7 @@ final class StepPath {
     if (isSequential) {
       sequential.add(step.name());
     }
-    List<String> tries =
-        IntStream.rangeClosed(1, step.number())
-            .mapToObj(number -> new ChildTry(step.step(), number).name())
-            .filter(places::containsKey)
-            .toList();
+    List<String> tries = step.namesSoFar().filter(places::containsKey).toList();
     reached.addAll(tries);
     Place first = tries.isEmpty() ? null : places.get(tries.get(0));
     if (first == null || first.rank != LOADED) {
