@@ -62,8 +62,7 @@ public record StepAnswer(
    * @param scope stands for the task in what is derived from its id; null if the id itself does
    * @param build of the latest run; null if it is unknown
    * @param buildSince steps up to this time may be from other builds; null if none is
-   * @param lastStepAtResume the highest step number at the latest resume; null if there was none
-   * @param order the text of the {@link StepOrder}; null if the steps are in that of their numbers
+   * @param repair null if it equals {@link Repair#NONE}
    */
   public record Grant(
       String queue,
@@ -74,8 +73,17 @@ public record StepAnswer(
       @Nullable UUID scope,
       @Nullable String build,
       @Nullable Instant buildSince,
-      @Nullable Integer lastStepAtResume,
-      @Nullable String order) {}
+      @Nullable Repair repair) {}
+
+  /**
+   * What resumes and retries have left for a run.
+   *
+   * @param lastStepAtResume the highest step number at the latest resume; 0 if there was none
+   * @param order the text of the {@link StepOrder}
+   */
+  public record Repair(int lastStepAtResume, String order) {
+    public static final Repair NONE = new Repair(0, "");
+  }
 
   public static StepAnswer of(Verdict verdict) {
     return new StepAnswer(verdict, null, List.of(), false, null);

@@ -160,6 +160,9 @@ final class RunClaims {
   static StepAnswer.Grant grant(StoredTask task) {
     DurableState.StepOrigin origin = task.steps().durable().stepOrigin();
     TaskStory story = task.steps().durable().story();
+    var repair =
+        new StepAnswer.Repair(
+            Objects.requireNonNullElse(story.lastStepAtResume(), 0), story.order());
     return new StepAnswer.Grant(
         task.queue(),
         task.attempts(),
@@ -169,8 +172,7 @@ final class RunClaims {
         task.scope().equals(task.id()) ? null : task.scope(),
         origin.build(),
         origin.buildSince(),
-        story.lastStepAtResume(),
-        story.order().isEmpty() ? null : story.order());
+        repair.equals(StepAnswer.Repair.NONE) ? null : repair);
   }
 
   private StepTables.StepPage page(StoredTask task, String after) {

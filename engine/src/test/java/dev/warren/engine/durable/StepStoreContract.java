@@ -560,7 +560,7 @@ public abstract class StepStoreContract {
     assertThat(steps.timeline(stored, 4, 2, true).steps())
         .extracting(StepRecord::number)
         .containsExactly(5, 2);
-    assertThat(claim(0, 1).grant().order()).isEqualTo("4-5<2");
+    assertThat(claim(0, 1).grant().repair().order()).isEqualTo("4-5<2");
   }
 
   private long life(UUID id) {

@@ -207,7 +207,8 @@ final class StepJournal {
         line instanceof RehearsalLine rehearsal && !rehearsal.build().equals(grant.build())
             ? Instant.MAX
             : grant.buildSince();
-    lastStepAtResume = Objects.requireNonNullElse(grant.lastStepAtResume(), 0);
+    StepAnswer.Repair repair = Objects.requireNonNullElse(grant.repair(), StepAnswer.Repair.NONE);
+    lastStepAtResume = repair.lastStepAtResume();
     hasHistory = !page.steps().isEmpty();
     isUndoReplay = isCancelled;
     while (true) {
@@ -220,7 +221,7 @@ final class StepJournal {
                 .formatted(MOST_LOADED_BYTES));
       }
       if (!page.hasMore()) {
-        path.load(Objects.requireNonNullElse(grant.order(), ""));
+        path.load(repair.order());
         return;
       }
       page =
