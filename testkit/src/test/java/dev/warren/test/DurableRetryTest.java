@@ -434,6 +434,35 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @ParameterizedTest
+  @CsvSource({"true, ''", "false, refund"})
+  void anUndoAheadOfANeedlessFallbackRunsOnceDespiteARetryFromThatFallback(
+      boolean isUndone, String left) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.step("work", Retry.times(1), () -> workOrThrow(new IllegalStateException()));
+              } catch (IllegalStateException e) {
+                c.undoWith("refund", BOOK.with("refund"));
+                book(c, "fallback");
+                throw e;
+              }
+              throw new IllegalStateException("a bug");
+            });
+    resume(id);
+    probe.advance(Duration.ofDays(1)); // the task uses up its retries
+    tasks.fail(id, isUndone);
+    probe.drain();
+    ledger.clear();
+
+    id = retryFrom(stored(id), "fallback");
+    probe.advance(Duration.ofDays(1));
+    giveUp(id);
+
+    assertThat(String.join(" ", ledger)).isEqualTo(left);
+  }
+
+  @ParameterizedTest
   @CsvSource({"false, refund 1", "true, refund 2"})
   void theInnerUndoOfAFailedStepStaysInARetryUntilTheStepCallsItAgain(
       boolean callsAgain, String refund) {

@@ -179,11 +179,17 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
 
   /**
    * Returns the steps that do not run again. An undo call inside a step goes with that step, which
-   * has another idempotency key if it runs again.
+   * has another idempotency key if it runs again. Any other that has run, and that the code no
+   * longer reaches, may belong to a step that the retry never begins.
    */
   List<StepRecord> kept() {
+    StepOrder order = earlier.steps().durable().story().codeOrder();
     Set<String> names =
-        leading().stream().filter(this::isFinal).map(StepRecord::name).collect(Collectors.toSet());
+        leading().stream()
+            .filter(step -> step.kind() != Kind.UNDO || !isUndone() || order.isReached(step))
+            .filter(this::isFinal)
+            .map(StepRecord::name)
+            .collect(Collectors.toSet());
     Set<Long> owners = names.stream().map(UndoOwner::hash).collect(Collectors.toSet());
     return outline.stream()
         .filter(
@@ -199,7 +205,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
    * repeat them: those of a failed try, or of a fallback that the code no longer reaches.
    */
   List<String> orphans(Set<String> kept) {
-    if (earlier.state() != TaskState.SUCCEEDED && !earlier.steps().durable().skipsUndo()) {
+    if (isUndone()) {
       return List.of();
     }
     StepOrder order = earlier.steps().durable().story().codeOrder();
@@ -217,6 +223,10 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
             })
         .map(StepRecord::name)
         .toList();
+  }
+
+  private boolean isUndone() {
+    return earlier.state() != TaskState.SUCCEEDED && !earlier.steps().durable().skipsUndo();
   }
 
   /** Returns the text of the {@link StepOrder} for the steps that the retry has got. */
