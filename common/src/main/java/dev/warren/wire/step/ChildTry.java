@@ -1,5 +1,9 @@
 package dev.warren.wire.step;
 
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -15,14 +19,33 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ChildTry(String step, int number) {
-  private static final Pattern LATER = Pattern.compile("(?s)(.*) \\(try ([0-9]{1,9})\\)");
+  private static final Pattern LATER =
+      Pattern.compile("(?s)(.*) \\(try ([2-9]|[1-9][0-9]{1,8})\\)");
+  private static final String FIRST = " (try 1)";
 
-  /** Reads the name of a recorded step. */
+  /** Reads a name whose suffix is not the code's own. If it may be, see {@link #among}. */
   public static ChildTry of(String recorded) {
     Matcher later = LATER.matcher(recorded);
     return later.matches()
         ? new ChildTry(later.group(1), Integer.parseInt(later.group(2)))
         : new ChildTry(recorded, 1);
+  }
+
+  /**
+   * Returns a reader for the names of one task's steps, for use without its code. Warren numbers
+   * only children, and never the first try. So any other numbering is the code's own.
+   */
+  public static Function<String, ChildTry> among(Collection<StepRecord> steps) {
+    Set<String> own = new HashSet<>();
+    for (StepRecord step : steps) {
+      String name = of(step.name()).step;
+      if (name.endsWith(FIRST)) {
+        own.add(name.substring(0, name.length() - FIRST.length()));
+      } else if (step.kind() != StepRecord.Kind.CHILD && step.kind() != StepRecord.Kind.ATTEMPT) {
+        own.add(name);
+      }
+    }
+    return name -> own.contains(of(name).step) ? new ChildTry(name, 1) : of(name);
   }
 
   /** The name under which it is recorded. */

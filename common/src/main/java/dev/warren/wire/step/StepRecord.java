@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  *     the call. For a SIGNAL that still waits, the places of the secrets in its value, if it has
  *     any. For a failure, a {@link FailedStep}. Null for a sleep, a time-out, and other steps that
  *     have not ended. In an answer, empty if it needs {@link StepRequest.Verb#SLICE}
- * @param child the id of a CHILD's task. See also {@link #withOnceMarker} and {@link UndoOwner}
+ * @param child the id of a CHILD's task. See also {@link #withMarker}
  * @param endedAt null while a wait lasts or a child runs
  */
 public record StepRecord(
@@ -101,14 +101,9 @@ public record StepRecord(
     return new StepRecord(name, number, kind, result, failure, child, startedAt, now);
   }
 
-  /** Returns the name under which the next try of this child is recorded. */
-  public String nextTryName() {
-    return ChildTry.of(name).next().name();
-  }
-
   /** Returns the place at which the next run starts this failed child again. */
-  public StepRecord nextTry(int number, Instant now) {
-    return new StepRecord(nextTryName(), number, Kind.ATTEMPT, null, error, null, now, now);
+  public StepRecord nextTry(String nextName, int number, Instant now) {
+    return new StepRecord(nextName, number, Kind.ATTEMPT, null, error, null, now, now);
   }
 
   /** Returns this step with another value. */
@@ -117,10 +112,10 @@ public record StepRecord(
   }
 
   /**
-   * Returns this STEP with the marker of a renamed {@code stepOnce} in the place of a child. An
-   * erasure cannot derive that marker from the name, so the store keeps it.
+   * Returns this step with a marker in the place of a child. An UNDO has its {@link UndoOwner}. A
+   * STEP has that of a renamed {@code stepOnce}, which an erasure cannot derive from the name.
    */
-  public StepRecord withOnceMarker(@Nullable UUID marker) {
+  public StepRecord withMarker(@Nullable UUID marker) {
     return new StepRecord(name, number, kind, value, error, marker, startedAt, endedAt);
   }
 

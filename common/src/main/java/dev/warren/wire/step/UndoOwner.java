@@ -35,14 +35,6 @@ public record UndoOwner(long step, long scope) {
 
   /** Returns an undo call with this owner. */
   public StepRecord mark(StepRecord undo) {
-    return new StepRecord(
-        undo.name(),
-        undo.number(),
-        undo.kind(),
-        undo.value(),
-        null,
-        new UUID(step, scope),
-        undo.startedAt(),
-        undo.endedAt());
+    return undo.withMarker(new UUID(step, scope));
   }
 }

@@ -42,11 +42,12 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
     for (StepRecord call : children) {
       StepRecord step = known.get(call.name());
       if (step == null || step.kind() == Kind.ATTEMPT) {
-        UUID previous =
-            step != null && step.child() != null
-                ? step.child() // the failed child that a retry has inherited
-                : retries.previousTry(parent.id(), call.name());
-        if (step != null) {
+        UUID previous = null;
+        if (step != null) { // a later try has its place before it begins
+          previous =
+              step.child() != null
+                  ? step.child() // the failed child that a retry has inherited
+                  : retries.previousTry(parent.id(), call.name());
           tables.remove(parent.id(), call.name());
         }
         step = start(parent, call, previous);
@@ -65,15 +66,19 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
 
   /** Says why the next tries of children must not begin yet; null if they may. */
   @Nullable String openUndo(StoredTask parent, List<StepRecord> children) {
-    List<String> failed =
+    List<String> later =
         children.stream()
-            .map(call -> ChildTry.of(call.name()))
-            .filter(child -> child.number() > 1)
-            .map(child -> child.previous().name())
+            .map(StepRecord::name)
+            .filter(name -> ChildTry.of(name).number() > 1)
             .toList();
-    return failed.isEmpty() || !parent.steps().durable().holdsFailures()
-        ? null
-        : new OpenUndos(tables).describeChildren(tables.steps(parent.id(), failed), true);
+    if (later.isEmpty() || !parent.steps().durable().holdsFailures()) {
+      return null;
+    }
+    List<String> failed =
+        tables.steps(parent.id(), later).stream() // one without a place is a first try
+            .map(place -> ChildTry.of(place.name()).previous().name())
+            .toList();
+    return new OpenUndos(tables).describeChildren(tables.steps(parent.id(), failed), true);
   }
 
   /** Starts a child, unless a retry of the one that has failed in its place can stand for it. */

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -55,10 +56,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
         && own.stream()
             .skip(before + 1L)
             .noneMatch(step -> step.number() == failures.firstHandler())) {
-      Set<String> children = childrenToKeep(outline, failures.doubtful(), own.get(before));
-      outline.stream()
-          .filter(step -> children.contains(childName(step)))
-          .forEach(step -> caught.set(step.number()));
+      caught.or(childrenToKeep(outline, failures.doubtful(), own.get(before)));
     }
     StepOrder order = earlier.steps().durable().story().codeOrder();
     int lastEffect = own.size() - 1;
@@ -83,22 +81,27 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     return (int) outline.stream().filter(step -> step.number() < StepEnds.NUMBER_OF_UNDO).count();
   }
 
-  /** Names the doubtful children, except the chosen one and those whose later try has succeeded. */
-  private static Set<String> childrenToKeep(
+  /** Returns all tries of the doubtful children, except the chosen one and those that succeeded. */
+  private static BitSet childrenToKeep(
       List<StepRecord> outline, BitSet doubtful, StepRecord chosen) {
+    Function<StepRecord, String> childName = childNames(outline);
     Set<String> names = new HashSet<>();
     outline.stream()
         .filter(step -> doubtful.get(step.number()))
-        .forEach(step -> names.add(childName(step)));
+        .forEach(step -> names.add(childName.apply(step)));
     outline.stream()
         .filter(step -> step.equals(chosen) || step.hasSucceeded())
-        .forEach(step -> names.remove(childName(step)));
-    return names;
+        .forEach(step -> names.remove(childName.apply(step)));
+    BitSet numbers = new BitSet();
+    outline.stream()
+        .filter(step -> names.contains(childName.apply(step)))
+        .forEach(step -> numbers.set(step.number()));
+    return numbers;
   }
 
-  /** Returns the name that all tries of a child share. */
-  private static String childName(StepRecord step) {
-    return ChildTry.of(step.name()).step();
+  /** Gives the name that all tries of a child share, and to any other step its own. */
+  private static Function<StepRecord, String> childNames(List<StepRecord> outline) {
+    return ChildTry.among(outline).compose(StepRecord::name).andThen(ChildTry::step);
   }
 
   /** Returns the steps of a plain retry. */
@@ -118,20 +121,16 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
   static RetrySteps from(StoredTask earlier, List<StepRecord> byNumber, String name) {
     List<StepRecord> outline = inCodeOrder(earlier, byNumber);
     List<StepRecord> own = outline.subList(0, countOwn(outline));
-    Optional<StepRecord> named =
+    Function<StepRecord, String> childName = childNames(own);
+    // All tries of a child stand for the earliest one that the task has.
+    String wanted =
         own.stream()
             .filter(step -> step.name().equals(name) || step.name().startsWith(name + "["))
-            .findFirst();
-    // All tries of a child stand for the earliest one that the task has.
-    String child = named.isEmpty() ? name : childName(named.get());
+            .findFirst()
+            .map(childName)
+            .orElse(name);
     Optional<StepRecord> chosen =
-        named
-            .filter(step -> !isTryOfChild(step))
-            .or(
-                () ->
-                    own.stream()
-                        .filter(step -> isTryOfChild(step) && childName(step).equals(child))
-                        .findFirst());
+        own.stream().filter(step -> childName.apply(step).equals(wanted)).findFirst();
     if (chosen.isPresent()) {
       return new RetrySteps(earlier, outline, outline.indexOf(chosen.get()));
     }
@@ -142,11 +141,6 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
                 ShortText.of(name, MAX_QUOTED_LENGTH),
                 own.stream().limit(MAX_LISTED_STEPS).map(StepRecord::name).toList(),
                 more > 0 ? " and " + more + " more" : ""));
-  }
-
-  /** The next try of a child is an attempt without a value until it begins. */
-  private static boolean isTryOfChild(StepRecord step) {
-    return step.kind() == Kind.CHILD || (step.kind() == Kind.ATTEMPT && step.value() == null);
   }
 
   /**
@@ -292,7 +286,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     if (kept.isEmpty() || !hasDurableCode()) {
       return List.of();
     }
-    Set<String> children = childNames();
+    Predicate<StepRecord> hasNextTry = hasNextTry();
     List<StepRecord> tries = new ArrayList<>();
     int adjacent = 0;
     for (StepRecord step : outline.subList(0, outline.indexOf(kept.get(kept.size() - 1)))) {
@@ -300,7 +294,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
           step.error() != null
               && !isFinal(step)
               && !adopted.contains(step.name())
-              && !children.contains(step.nextTryName());
+              && !hasNextTry.test(step);
       if (step.kind() != Kind.CHILD) {
         adjacent = 0;
       } else if (needsTry && ++adjacent > 2) {
@@ -315,14 +309,14 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
 
   /** Returns the last tries of the failed children that can have another, by their ids. */
   private Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
-    Set<String> children = childNames();
+    Predicate<StepRecord> hasNextTry = hasNextTry();
     Map<UUID, StepRecord> failed = new HashMap<>();
     for (StepRecord step : leading()) {
       if (step.child() != null
           && step.error() != null
           && !isFinal(step)
           && !adopted.contains(step.name())
-          && !children.contains(step.nextTryName())) {
+          && !hasNextTry.test(step)) {
         failed.put(step.child(), step);
       }
     }
@@ -333,11 +327,14 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     return earlier.steps().durable().holdsFailures() && !PlanFormat.is(earlier.task());
   }
 
-  private Set<String> childNames() {
-    return outline.stream()
-        .filter(step -> step.kind() == Kind.CHILD)
-        .map(StepRecord::name)
-        .collect(Collectors.toSet());
+  private Predicate<StepRecord> hasNextTry() {
+    Function<String, ChildTry> tries = ChildTry.among(outline);
+    Set<ChildTry> begun =
+        outline.stream()
+            .filter(step -> step.kind() == Kind.CHILD)
+            .map(step -> tries.apply(step.name()))
+            .collect(Collectors.toSet());
+    return step -> begun.contains(tries.apply(step.name()).next());
   }
 
   static StepRecord failedTry(StepRecord step, @Nullable String value, @Nullable UUID child) {

@@ -206,8 +206,10 @@ public final class StepStore implements Relatives {
     return database.read(
         () -> {
           StepTables rows = rows(Instant.EPOCH);
+          List<StepRecord> outline = rows.outline(task.id());
+          Function<String, ChildTry> tries = ChildTry.among(outline);
           List<StepRecord> all =
-              order.sort(rows.outline(task.id())).stream()
+              order.sort(outline).stream()
                   .filter(step -> order.compare(step.number(), after) > 0)
                   .toList();
           List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
@@ -228,7 +230,7 @@ public final class StepStore implements Relatives {
             rows.outline(undo.child()).forEach(step -> undone.put(step.name(), step));
           }
           return new Timeline(
-              steps.stream().map(StepStore::displayed).toList(),
+              steps.stream().map(step -> displayed(step, tries.apply(step.name()))).toList(),
               children,
               undone,
               undo,
@@ -237,9 +239,8 @@ public final class StepStore implements Relatives {
   }
 
   /** The next try of a child is stored as a failed attempt, although it has not begun. */
-  private static StepRecord displayed(StepRecord step) {
-    return step.kind() == StepRecord.Kind.ATTEMPT
-            && (step.child() != null || ChildTry.of(step.name()).number() > 1)
+  private static StepRecord displayed(StepRecord step, ChildTry its) {
+    return step.kind() == StepRecord.Kind.ATTEMPT && (step.child() != null || its.number() > 1)
         ? new StepRecord(
             step.name(),
             step.number(),

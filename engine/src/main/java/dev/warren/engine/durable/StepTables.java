@@ -558,7 +558,7 @@ public final class StepTables {
         kind,
         row.getString("step_value"),
         error == null ? null : new TaskError(error, TaskRows.text(row, "error_message"), null),
-        // See StepRecord.withOnceMarker.
+        // See StepRecord.withMarker.
         kind == StepRecord.Kind.STEP ? null : row.getObject("child_id", UUID.class),
         TaskRows.instant(row, "started_at"),
         TaskRows.timestamp(row, "ended_at"));

@@ -96,7 +96,8 @@ final class KeyTakeovers {
       ParentStep parent = ancestors.stepOf(one);
       all.add(new Ancestor(one, List.copyOf(path), parent));
       if (parent != null) {
-        path.add(ChildTry.of(parent.step()).step());
+        // The code's own name for a child may end as that of a later try does.
+        path.add(ChildTry.of(ChildTry.of(parent.step()).step()).step());
       }
     }
     return all;

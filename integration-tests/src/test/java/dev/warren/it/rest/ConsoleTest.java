@@ -159,6 +159,28 @@ class ConsoleTest extends ConsolePages {
   }
 
   @Test
+  void theTriesOfAChildAreOneRowButNotStepsThatTheCodeNumbers() {
+    browser.open("tasks");
+
+    browser.inject(
+        """
+        Promise.all([import("./parts/step-rows.js"), import("./parts/steps.js")]).then(([rows, parts]) => {
+          const of = (kind) => (name) => ({ name, kind, state: "SUCCEEDED", child: kind === "child" ? {} : null });
+          const steps = [
+            ...["card", "card (try 2)", "poll (try 1)", "poll (try 2)"].map(of("child")),
+            ...["ask", "ask (try 2)"].map(of("step"))];
+          document.body.append(
+            `Rows: ${rows.rowsOf({}, steps).map((row) => row.label).join(", ")}. `,
+            parts.willRepeat({ steps, retryKeeps: ["card (try 2)", "poll (try 1)", "ask"] }));
+        })
+        """);
+
+    browser.awaitText("Rows: card, poll (try 1), poll (try 2), ask, ask (try 2).");
+    browser.awaitText("keeps card, poll (try 1), ask, and repeats poll (try 2), ask (try 2).");
+    browser.reload();
+  }
+
+  @Test
   void manyChildrenAreOneRowWithTheFailedOneBelowItAndTheListLeavesThemOut() {
     List<?> calls =
         IntStream.rangeClosed(118, 137)

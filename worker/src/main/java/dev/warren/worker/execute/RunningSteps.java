@@ -16,7 +16,6 @@ import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
@@ -323,7 +322,7 @@ final class RunningSteps implements Steps {
       try {
         step = run(begun, retry, isOnce, code);
         UUID key = isOnce && names.size() > 1 ? UUID.fromString(idempotencyKey()) : null;
-        journal.record(List.of(step.withOnceMarker(key)));
+        journal.record(List.of(step.withMarker(key)));
       } finally {
         INSIDE.remove();
         journal.leave();
@@ -640,7 +639,7 @@ final class RunningSteps implements Steps {
       }
     }
     return race.children().stream()
-        .filter(child -> isTryOf(child, won.path("child").asString("")))
+        .filter(child -> journal.isTryOf(recordedAs(child), won.path("child").asString("")))
         .findFirst()
         .map(child -> new First(null, null, child.name()))
         .orElseThrow(
@@ -796,10 +795,6 @@ final class RunningSteps implements Steps {
     return children.stream().map(child -> journal.known(recordedAs(child)));
   }
 
-  private static boolean isTryOf(Subtask<?> child, String step) {
-    return ChildTry.of(step).step().equals(ChildTry.of(recordedAs(child)).step());
-  }
-
   private static String recordedAs(Subtask<?> child) {
     return child instanceof StartedChild<?> started ? started.recordedAs : child.name();
   }
@@ -821,7 +816,7 @@ final class RunningSteps implements Steps {
     }
     String winner = read(choice, wire.mapper().constructType(String.class));
     return children.stream()
-        .filter(child -> isTryOf(child, winner))
+        .filter(child -> journal.isTryOf(recordedAs(child), winner))
         .findFirst()
         .orElseThrow(
             () ->

@@ -28,6 +28,7 @@ final class StepHistory {
   private final Map<String, StepRecord> unasked = new HashMap<>();
 
   private final Map<String, Integer> childTries = new HashMap<>();
+  private final Map<String, ChildTry> laterTries = new HashMap<>(); // that this run has looked up
   private final Map<String, String> formerNames = new LinkedHashMap<>();
   private int lastNumber;
   private int reached;
@@ -125,11 +126,17 @@ final class StepHistory {
             .filter(one -> known.containsKey(one) || childTries.containsKey(one))
             .findFirst()
             .orElse(name);
-    int tries = kind == Kind.CHILD ? childTries.getOrDefault(its, 1) : 1;
-    for (int i = 1; i < tries; i++) {
-      unasked.remove(new ChildTry(its, i).name());
+    ChildTry last = new ChildTry(its, kind == Kind.CHILD ? childTries.getOrDefault(its, 1) : 1);
+    if (last.number() > 1) {
+      last.previous().namesSoFar().forEach(unasked::remove);
+      laterTries.put(last.name(), last);
     }
-    return new ChildTry(its, tries).name();
+    return last.name();
+  }
+
+  /** Reads a name from {@link #recordedAs}. If the code gives it a suffix, that is no try. */
+  ChildTry tryOf(String name) {
+    return laterTries.getOrDefault(name, new ChildTry(name, 1));
   }
 
   /** Notes that the run asks for a step. Returns false if it has done so before. */
@@ -172,7 +179,8 @@ final class StepHistory {
     if (owner == null || owner.step() == caller.step()) {
       return !caller.equals(owner);
     }
-    return known.keySet().stream().noneMatch(name -> UndoOwner.hash(name) == owner.step());
+    return owner.equals(UndoOwner.ORPHAN)
+        || known.keySet().stream().noneMatch(name -> UndoOwner.hash(name) == owner.step());
   }
 
   /** Notes a step that this run begins in another thread. */
@@ -252,8 +260,7 @@ final class StepHistory {
                 .filter(step -> step.endedAt() == null && step.number() > first.number())
                 .map(StepRecord::name)
                 .anyMatch(
-                    name ->
-                        isAsked(name) && !loose.contains(name) && ChildTry.of(name).number() == 1)
+                    name -> isAsked(name) && !loose.contains(name) && tryOf(name).number() == 1)
         ? first
         : null;
   }

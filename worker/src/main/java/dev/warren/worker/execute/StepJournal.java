@@ -257,6 +257,12 @@ final class StepJournal {
     return Objects.requireNonNull(child);
   }
 
+  /** Returns whether a step is any try of a child that this run has started. */
+  synchronized boolean isTryOf(String child, String step) {
+    String first = history.tryOf(child).step();
+    return step.equals(first) || ChildTry.of(step).step().equals(first);
+  }
+
   /** What is known of the failed tries of a step. */
   synchronized FailedStep tried(String name) {
     return FailedStep.of(history.get(name));
@@ -520,12 +526,15 @@ final class StepJournal {
       requireLive();
     }
     String name = history.recordedAs(StepRecord.requireName("step", given), kind);
+    ChildTry its = history.tryOf(name);
     if (!history.ask(name)) {
       throw refusal(
-          "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
-              .formatted(given, given));
+          its.number() > 1 && given.equals(name)
+              ? "'%s' is the name of a later try of child '%s'; give that step another name"
+                  .formatted(name, its.step())
+              : "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
+                  .formatted(given, given));
     }
-    ChildTry its = history.names(given).contains(name) ? new ChildTry(name, 1) : ChildTry.of(name);
     StepRecord step = kind == Kind.UNDO && history.isOrphan(name) ? null : history.get(name);
     if (step != null && step.kind() != Kind.ATTEMPT) {
       if (step.kind() != kind) {
@@ -1168,7 +1177,7 @@ final class StepJournal {
         again.put(failure.step.name(), attempt(failure.step, 0));
       } else if (rules.isStrict()
           && note == EndNote.HELD
-          && !again.containsKey(failure.step.nextTryName())) {
+          && !again.containsKey(nextTryName(failure.step))) {
         failedBeside(failure.step).forEach(child -> again.put(child.name(), child));
       }
     }
@@ -1182,9 +1191,7 @@ final class StepJournal {
     }
     // What has handled the failure is not asked for once the step succeeds.
     for (String name : history.askedSince(place)) {
-      StepRecord step = history.get(name);
-      boolean isChild = step != null && step.kind() == Kind.CHILD;
-      (isChild ? ChildTry.of(name).namesSoFar() : Stream.of(name)).forEach(handlers::add);
+      history.tryOf(name).namesSoFar().forEach(handlers::add);
     }
     loose.addAll(handlers);
     record(List.copyOf(again.values()));
@@ -1242,9 +1249,15 @@ final class StepJournal {
                 step.error() != null
                     && !step.error().type().equals(StepRecord.TOO_LARGE)
                     && !rules.isFinal(step))
-        .filter(step -> StepRecord.isName(step.nextTryName()))
-        .map(step -> step.nextTry(history.nextNumber(), line.wire().clock().now()))
+        .filter(step -> StepRecord.isName(nextTryName(step)))
+        .map(
+            step ->
+                step.nextTry(nextTryName(step), history.nextNumber(), line.wire().clock().now()))
         .toList();
+  }
+
+  private String nextTryName(StepRecord child) {
+    return history.tryOf(child.name()).next().name();
   }
 
   /**

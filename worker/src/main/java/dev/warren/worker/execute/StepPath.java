@@ -149,12 +149,16 @@ final class StepPath {
   }
 
   boolean hasUnsent() {
-    return (mayDiffer || passed > storedUnreachedFrom) && !text().equals(stored);
+    return mayHaveChanged() && !text().equals(stored);
+  }
+
+  private boolean mayHaveChanged() {
+    return mayDiffer || passed > storedUnreachedFrom;
   }
 
   /** Returns the text of the order if the store has another; otherwise null. */
   @Nullable String takeUnsent() {
-    if (!mayDiffer && passed <= storedUnreachedFrom) {
+    if (!mayHaveChanged()) {
       return null;
     }
     String before = stored;

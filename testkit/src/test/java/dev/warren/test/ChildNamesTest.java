@@ -1,0 +1,164 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.TaskId;
+import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.engine.task.TaskState;
+import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Retry;
+import dev.warren.worker.Subtask;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Code that numbers its children and steps as Warren numbers the later tries of a child. */
+class ChildNamesTest extends UndoFixture {
+  @ParameterizedTest
+  @CsvSource({"'', 2, 2 3", "'', 3, 3", "1, 2, 2 3", "2, 3, 3", "2, 2, 2 3", "2, 1, 1 2 3"})
+  void aRetryFromSuchAChildRepeatsNoEarlierOne(String caught, int from, String repeated) {
+    broken = List.of(caught);
+    TaskId<Object> id =
+        start(
+            c -> {
+              for (int i = 1; i <= 3; i++) {
+                try {
+                  poll(c, i).get();
+                } catch (TaskFailedException e) {
+                  c.sleep("pause " + i, Duration.ZERO);
+                }
+              }
+            });
+    broken = List.of();
+    ledger.clear();
+
+    acceptRetryFrom(stored(id), name(from));
+    probe.drain();
+
+    assertThat(String.join(" ", ledger)).isEqualTo(repeated);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, resume, 1 2 3", "2, resume, 2 3", "3, resume, 3", "2, retry, 2 3"})
+  void aRepairStartsTheFailedOneAgain(String failed, String repair, String effects) {
+    broken = List.of(failed);
+    TaskId<Object> id = start(this::pollsThrice);
+    broken = List.of();
+    ledger.clear();
+
+    if (repair.equals("resume")) {
+      tasks.resume(id);
+    } else {
+      tasks.fail(id, true);
+      id = tasks.retry(id);
+    }
+    probe.drain();
+
+    assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
+    assertThat(String.join(" ", ledger)).isEqualTo(effects);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"poll (try 1) (try 2), 1 2 3", "poll (try 1), 1 2 3", "poll (try 3), 3"})
+  void aRetryThatHasOnlyTheLaterTryOfTheFirstStillTellsThemApart(String from, String repeated) {
+    broken = List.of("1");
+    TaskId<Object> id = start(this::pollsThrice);
+    broken = List.of("3");
+    tasks.resume(id);
+    probe.drain();
+    tasks.fail(id, true);
+    broken = List.of();
+    id = tasks.retry(id);
+    probe.drain();
+    ledger.clear();
+
+    acceptRetryFrom(stored(id), from);
+    probe.drain();
+
+    assertThat(String.join(" ", ledger)).isEqualTo(repeated);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void awaitAnyReturnsTheOneThatHasEnded(int first) {
+    start(
+        c -> {
+          Subtask<Object> slow =
+              c.start(name(first), BOOK.with("slow").countdown(Duration.ofDays(1)));
+          ledger.add(c.awaitAny("either", List.of(slow, poll(c, first + 1))).name());
+        });
+
+    assertThat(ledger).containsExactly(String.valueOf(first + 1), name(first + 1));
+  }
+
+  @Test
+  void aDurableOneDoesNotContinueTheOneBeforeIt() {
+    innerCode =
+        c -> {
+          c.step("book", () -> ledger.add("booked"));
+          throw new DoNotRetry("declined");
+        };
+
+    start(
+        c -> {
+          for (int i = 1; i <= 3; i++) {
+            try {
+              c.apply(name(i), INNER.with());
+            } catch (TaskFailedException e) {
+              c.sleep("pause " + i, Duration.ZERO);
+            }
+          }
+        });
+
+    assertThat(ledger).containsExactly("booked", "booked", "booked");
+  }
+
+  @Test
+  void aFailedStepIsNotListedAsAWaitingChild() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step(name(1), () -> {});
+              c.step(
+                  name(2),
+                  Retry.times(1),
+                  () -> {
+                    throw new IllegalStateException("a bug");
+                  });
+            });
+
+    assertThat(tasks.steps(id)).map(step -> step.kind()).containsExactly("step", "step");
+  }
+
+  @Test
+  void theNameOfAnotherChildsLaterTryIsRefusedWithItsRemedy() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.apply("poll", BOOK.with("1"));
+              poll(c, 2).get();
+            });
+
+    assertThat(stored(id).isHeld()).isTrue();
+    assertThat(stored(id).error().message())
+        .contains("'poll (try 2)' is the name of a later try of child 'poll'");
+  }
+
+  private void pollsThrice(TaskContext c) {
+    for (int i = 1; i <= 3; i++) {
+      poll(c, i).get();
+    }
+  }
+
+  private static Subtask<Object> poll(TaskContext c, int number) {
+    return c.start(name(number), BOOK.with(String.valueOf(number)));
+  }
+
+  private static String name(int number) {
+    return "poll (try " + number + ")";
+  }
+}
