@@ -15,7 +15,7 @@
   <description>Starts a stack, and drives a producer's REST API from a shell.</description>
 
   <dependencies>
-    <dependency><!-- only for the grammar of durations -->
+    <dependency><!-- only for constants, and the classes that the shade plugin includes -->
       <groupId>dev.warren</groupId>
       <artifactId>warren-common</artifactId>
       <version>${project.version}</version>
@@ -66,6 +66,7 @@
                   <artifact>dev.warren:warren-common</artifact>
                   <includes>
                     <include>dev/warren/schedule/DurationText.class</include>
+                    <include>dev/warren/wire/step/UntakenSignal.class</include>
                   </includes>
                 </filter>
                 <filter>
