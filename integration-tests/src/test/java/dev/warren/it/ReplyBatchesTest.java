@@ -240,7 +240,6 @@ class ReplyBatchesTest {
     assertThat(unreadable.status()).isEqualTo(TaskStatus.FAILURE);
     assertThat(unreadable.error()).isNotNull();
     assertThat(unreadable.error().type()).isEqualTo("UnreadableReply");
-    assertThat(batches.dropped()).isEqualTo(1);
     batches.stop();
     assertThat(amqp.count(queue)).as("all are acked").isZero();
   }

@@ -28,7 +28,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -74,9 +73,8 @@ public final class BatchConsumer<T> {
   private final ConsumerLifecycle lifecycle;
   private final String queue;
   private final BrokerLink.Opener declaration;
-  private final Function<WireMessage, Read<T>> reader;
+  private final Function<WireMessage, List<T>> reader;
   private final UnaryOperator<List<T>> handler;
-  private final AtomicLong dropped;
 
   private final BlockingQueue<Arrived<T>> arrived = new LinkedBlockingQueue<>();
   private final AtomicInteger unhandled = new AtomicInteger();
@@ -90,24 +88,16 @@ public final class BatchConsumer<T> {
    *
    * @param from the channel; null wakes the thread because it is to stop
    * @param replies the replies in the message that can be read
-   * @param dropped the number of its other replies
    * @param bytes the message's size; negative when the channel is to be closed
    */
   private record Arrived<T>(
-      BatchConsumer<T>.@Nullable Source from, long tag, List<T> replies, int dropped, int bytes) {
+      BatchConsumer<T>.@Nullable Source from, long tag, List<T> replies, int bytes) {
 
     /** A signal without a message. */
     static <T> Arrived<T> sign(BatchConsumer<T>.@Nullable Source from, int bytes) {
-      return new Arrived<>(from, 0, List.of(), 0, bytes);
+      return new Arrived<>(from, 0, List.of(), bytes);
     }
   }
-
-  /**
-   * The items of a message.
-   *
-   * @param unreadable the number of its other items
-   */
-  public record Read<T>(List<T> items, int unreadable) {}
 
   /**
    * Creates a consumer that is not started.
@@ -115,21 +105,18 @@ public final class BatchConsumer<T> {
    * @param declaration declares the queue, on each connection
    * @param reader never throws
    * @param handler returns the items that it wants again shortly. If it throws, it gets all again
-   * @param dropped counts the items that are acknowledged without a handler
    */
   public BatchConsumer(
       BrokerLink link,
       String queue,
       BrokerLink.Opener declaration,
-      Function<WireMessage, Read<T>> reader,
-      UnaryOperator<List<T>> handler,
-      AtomicLong dropped) {
+      Function<WireMessage, List<T>> reader,
+      UnaryOperator<List<T>> handler) {
     this.lifecycle = new ConsumerLifecycle(link, queue, this::open);
     this.queue = queue;
     this.declaration = declaration;
     this.reader = reader;
     this.handler = handler;
-    this.dropped = dropped;
   }
 
   /**
@@ -230,7 +217,6 @@ public final class BatchConsumer<T> {
       List<T> replies = batch.stream().flatMap(one -> one.replies().stream()).toList();
       List<T> postponed = new ArrayList<>();
       if (source.isOpen() && (replies.isEmpty() || isHandled(source, replies, postponed))) {
-        dropped.addAndGet(batch.stream().mapToInt(Arrived::dropped).sum());
         if (postponed.isEmpty() && source.postponed.isEmpty()) {
           source.ack(batch.get(batch.size() - 1).tag(), true);
         } else {
@@ -253,7 +239,7 @@ public final class BatchConsumer<T> {
       source.postponed.add(message.tag());
       unhandled.incrementAndGet();
       CompletableFuture.delayedExecutor(POSTPONED_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(() -> add(new Arrived<>(source, message.tag(), rest, 0, message.bytes())));
+          .execute(() -> add(new Arrived<>(source, message.tag(), rest, message.bytes())));
     }
   }
 
@@ -330,10 +316,8 @@ public final class BatchConsumer<T> {
     public void handleDelivery(
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
       unhandled.incrementAndGet();
-      Read<T> read = reader.apply(AmqpMessages.read(properties, body));
-      add(
-          new Arrived<>(
-              this, envelope.getDeliveryTag(), read.items(), read.unreadable(), body.length));
+      List<T> items = reader.apply(AmqpMessages.read(properties, body));
+      add(new Arrived<>(this, envelope.getDeliveryTag(), items, body.length));
     }
 
     /** The queue was deleted. The replies that arrived before are handled first. */

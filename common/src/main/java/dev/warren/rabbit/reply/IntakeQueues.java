@@ -14,7 +14,6 @@ import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -81,11 +80,10 @@ public final class IntakeQueues {
           IntakeTopology.declare(connection, intake, type);
           IntakeTopology.claim(connection, intake, store, false);
         },
-        message -> new BatchConsumer.Read<>(reader.apply(message), 0),
+        reader,
         items -> {
           handler.accept(items);
           return List.of();
-        },
-        new AtomicLong());
+        });
   }
 }

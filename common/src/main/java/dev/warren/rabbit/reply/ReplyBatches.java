@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +82,6 @@ public final class ReplyBatches implements AutoCloseable {
   private final QueueType type;
   private final boolean isDefaultType;
   private final Handler handler;
-  private final AtomicLong dropped = new AtomicLong();
   private final Object handing = new Object();
   private @Nullable BatchConsumer<ReplyMessage> intake; // guarded by this; null while stopped
 
@@ -132,8 +130,7 @@ public final class ReplyBatches implements AutoCloseable {
             queue,
             connection -> Topology.declareSharedReplyQueue(connection, queue, type, isDefaultType),
             reader::replies,
-            this::handOver,
-            dropped);
+            this::handOver);
     CompletableFuture<Void> opened = fresh.start();
     intake = fresh;
     if (!link.isUp()) {
@@ -158,7 +155,7 @@ public final class ReplyBatches implements AutoCloseable {
   /** Hands over messages that have not passed the broker. Blocks and throws as the handler does. */
   public void handle(List<WireMessage> messages) {
     List<ReplyMessage> replies =
-        messages.stream().flatMap(message -> reader.replies(message).items().stream()).toList();
+        messages.stream().flatMap(message -> reader.replies(message).stream()).toList();
     synchronized (handing) {
       handler.onReplies(replies);
     }
@@ -186,13 +183,6 @@ public final class ReplyBatches implements AutoCloseable {
     if (running != null) {
       running.stop();
     }
-  }
-
-  /**
-   * The number of messages that were acknowledged unhandled, because they do not name their task.
-   */
-  public long dropped() {
-    return dropped.get();
   }
 
   /**

@@ -48,11 +48,11 @@ final class ReplyReader {
   }
 
   /** All replies in a message, which may have several. Drops what it cannot read. */
-  BatchConsumer.Read<ReplyMessage> replies(WireMessage message) {
-    List<WireMessage> messages = CoalescedReplies.parts(message);
-    List<ReplyMessage> replies =
-        messages.stream().map(this::replyOrNull).filter(Objects::nonNull).toList();
-    return new BatchConsumer.Read<>(replies, Math.max(1, messages.size()) - replies.size());
+  List<ReplyMessage> replies(WireMessage message) {
+    return CoalescedReplies.parts(message).stream()
+        .map(this::replyOrNull)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private @Nullable ReplyMessage replyOrNull(WireMessage message) {

@@ -32,7 +32,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +41,6 @@ class BatchConsumerTest {
   private static final long PATIENCE_MILLIS = PATIENCE_SECONDS * 1_000;
 
   private final WireFormat wire = new WireFormat(10_000);
-  private final AtomicLong dropped = new AtomicLong();
   private final BlockingQueue<List<String>> handled = new LinkedBlockingQueue<>();
 
   /** How many batches the handler may finish. */
@@ -100,13 +98,12 @@ class BatchConsumerTest {
   }
 
   @Test
-  void aMessageThatIsNoReplyIsDroppedAndCounted() throws Exception {
+  void aMessageThatIsNoReplyIsDropped() throws Exception {
     FakeChannel channel = consume();
 
     channel.deliver(1, new BasicProperties(), new byte[] {1, 2, 3});
 
     verify(channel.mock, timeout(PATIENCE_MILLIS)).basicAck(1, true);
-    assertThat(dropped).hasValue(1);
     assertThat(handled).isEmpty();
   }
 
@@ -190,7 +187,6 @@ class BatchConsumerTest {
         replies -> {
           handler.onReplies(replies);
           return List.of();
-        },
-        dropped);
+        });
   }
 }
