@@ -153,7 +153,7 @@ public final class FrameGuard implements InvocationHandler {
   }
 
   /** Calls the broker and waits for its answer, in the middle of {@link #cork}. */
-  public static void uncork(Call call) throws IOException {
+  public static <E extends Exception> void uncork(Call<E> call) throws E {
     Connection before = WRITTEN_TOGETHER.get();
     WRITTEN_TOGETHER.remove();
     try {
@@ -169,8 +169,8 @@ public final class FrameGuard implements InvocationHandler {
   }
 
   /** A call to the broker. */
-  public interface Call {
-    void run() throws IOException;
+  public interface Call<E extends Exception> {
+    void run() throws E;
   }
 
   @Override

@@ -147,12 +147,8 @@ final class ConfirmChannel implements ConfirmListener {
 
   private void abort(String why) {
     abandon(why);
-    try {
-      // It waits for an answer, so its frame must be flushed.
-      FrameGuard.uncork(() -> Channels.abortQuietly(channel));
-    } catch (IOException e) {
-      log.debug("Failed to abort a channel: {}", ErrorText.of(e));
-    }
+    // It waits for an answer, so its frame must be flushed.
+    FrameGuard.uncork(() -> Channels.abortQuietly(channel));
     whenLost.run();
   }
 

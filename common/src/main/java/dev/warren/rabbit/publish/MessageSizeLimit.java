@@ -55,29 +55,25 @@ final class MessageSizeLimit {
     fits = size; // also without an answer: a stuck broker must not cost a trial for each message
     try {
       FrameGuard.uncork(() -> trial(size));
-    } catch (IOException | RuntimeException e) {
+    } catch (Exception e) {
       int named = ChannelErrors.limitIn(e, REFUSAL);
       limit = named > 0 ? named : limit;
       log.debug("The broker has not accepted a trial of {} bytes: {}", size, ErrorText.of(e));
     }
   }
 
-  private void trial(int size) throws IOException {
-    try {
-      Channels.abortQuietly(
-          Channels.open(
-              connection,
-              channel -> {
-                channel.confirmSelect();
-                channel.basicPublish("", ConfirmedPublisher.NOWHERE, null, new byte[size]);
-                try {
-                  channel.waitForConfirms(TRIAL_MILLIS);
-                } catch (InterruptedException e) {
-                  Thread.currentThread().interrupt();
-                }
-              }));
-    } catch (TimeoutException e) {
-      throw new IOException(e);
-    }
+  private void trial(int size) throws IOException, TimeoutException {
+    Channels.abortQuietly(
+        Channels.open(
+            connection,
+            channel -> {
+              channel.confirmSelect();
+              channel.basicPublish("", ConfirmedPublisher.NOWHERE, null, new byte[size]);
+              try {
+                channel.waitForConfirms(TRIAL_MILLIS);
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+            }));
   }
 }

@@ -22,11 +22,7 @@ class CorkedConnectionTest {
         connection,
         () -> {
           cork[0] = FrameGuard.isCorked(connection);
-          try {
-            FrameGuard.uncork(() -> cork[1] = FrameGuard.isCorked(connection));
-          } catch (java.io.IOException e) {
-            throw new java.io.UncheckedIOException(e);
-          }
+          FrameGuard.uncork(() -> cork[1] = FrameGuard.isCorked(connection));
           cork[2] = FrameGuard.isCorked(connection);
         });
 
