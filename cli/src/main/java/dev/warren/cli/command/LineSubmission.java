@@ -55,7 +55,7 @@ final class LineSubmission {
   /** Returns the highest exit code. With {@code wait}, prints results instead of tasks. */
   int submit(TextInput lines, @Nullable Duration wait) {
     if (wait == null) {
-      try (Output.Series tasks = command.output().series("id")) {
+      try (Output.Series tasks = command.output().series()) {
         send(lines, task -> tasks.add(task.json(), task.text()));
       }
       return exitCode;

@@ -22,7 +22,7 @@ final class TaskResult {
     Output output = command.output();
     int exitCode = ExitCode.DONE;
     Awaiter awaiter = new Awaiter(command, limit);
-    try (Output.Series tasks = output.series("id")) {
+    try (Output.Series tasks = output.series()) {
       for (String id : ids) {
         Answer task = awaiter.forTask(id);
         int outcome = Awaiter.exitCode(task.json());

@@ -25,7 +25,7 @@ final class TaskTail extends IdCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (Output.Series views = output().series("id")) {
+    try (Output.Series views = output().series()) {
       return follow(views);
     }
   }

@@ -34,7 +34,7 @@ final class TaskWait extends ApiCommand {
     Map<Future<Answer>, String> pending = new HashMap<>();
     int exitCode = ExitCode.DONE;
     Awaiter awaiter = new Awaiter(this, limit.duration);
-    try (Output.Series tasks = output().series("id")) {
+    try (Output.Series tasks = output().series()) {
       for (String id : all) {
         pending.put(
             finished.submit(

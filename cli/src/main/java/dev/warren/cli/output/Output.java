@@ -54,19 +54,14 @@ public final class Output {
 
   /** Writes objects one by one. CSV has one header for all, so it is written at the end. */
   public final class Series implements AutoCloseable {
-    private final String id;
     private final List<JsonNode> rows = new ArrayList<>();
-
-    private Series(String id) {
-      this.id = id;
-    }
 
     /** Writes an object, or keeps it for the end. */
     public void add(JsonNode object, String json) {
       if (format == Format.CSV) {
         rows.add(object);
       } else {
-        object(object, json, id);
+        object(object, json, "id");
       }
     }
 
@@ -78,14 +73,14 @@ public final class Output {
                 .flatMap(row -> row.propertyNames().stream())
                 .distinct()
                 .toArray(String[]::new);
-        list(rows, null, Column.of(fields), id);
+        list(rows, null, Column.of(fields), "id");
       }
     }
   }
 
-  /** Begins a series of objects; {@code id} is the field that the format {@code id} shows. */
-  public Series series(String id) {
-    return new Series(id);
+  /** Begins a series of objects; the format {@code id} shows their field {@code id}. */
+  public Series series() {
+    return new Series();
   }
 
   /** Whether the user has chosen one of these formats. */
