@@ -1,11 +1,9 @@
 package dev.warren.worker.slot;
 
-import dev.warren.Progress;
 import dev.warren.rabbit.connection.DeferredInterrupts;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.execute.TaskExecutor;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -130,18 +128,8 @@ public final class Revocations {
   /**
    * Runs a task in the calling thread, unless it is revoked. Never throws.
    *
-   * @param reports receives the task's progress
-   * @param stuck receives the outcome of a task that ignores its interrupt
+   * @param execution is told whether an interrupt came from a revocation
    */
-  Outcome run(
-      TaskExecutor executor,
-      TaskMessage task,
-      Consumer<Progress> reports,
-      Consumer<Outcome> stuck) {
-    return run(task, revoked -> executor.run(task, revoked, reports, stuck));
-  }
-
-  /** As above, for a run that is told whether an interrupt came from a revocation. */
   Outcome run(TaskMessage task, Function<BooleanSupplier, Outcome> execution) {
     Run run = new Run(task);
     running.add(run);

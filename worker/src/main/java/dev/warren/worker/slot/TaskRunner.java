@@ -373,9 +373,12 @@ public final class TaskRunner {
       return around.apply(
           task,
           () ->
-              batches.gathers(task)
-                  ? revocations.run(task, revoked -> batches.join(delivery, task))
-                  : revocations.run(executor, task, progress, stuck));
+              revocations.run(
+                  task,
+                  revoked ->
+                      batches.gathers(task)
+                          ? batches.join(delivery, task)
+                          : executor.run(task, revoked, progress, stuck)));
     } finally {
       progress.close();
       running.remove(Thread.currentThread());

@@ -142,11 +142,7 @@ class RevocationsTest {
     try {
       for (int i = 0; i < 20_000; i++) {
         String id = "unwanted" + i;
-        revocations.run(
-            executor,
-            TaskMessage.of(id, "unwanted", List.of(mapper.valueToTree(id)), Map.of()),
-            progress -> {},
-            outcome -> {});
+        run(TaskMessage.of(id, "unwanted", List.of(mapper.valueToTree(id)), Map.of()));
         Outcome next = run("next" + i, "quick");
         assertThat(next.kind()).isEqualTo(Kind.SUCCEEDED);
         assertThat(next.value()).isEqualTo(false);
@@ -188,7 +184,10 @@ class RevocationsTest {
 
   private Outcome run(String id, String task) {
     List<JsonNode> none = List.of();
-    return revocations.run(
-        executor, TaskMessage.of(id, task, none, Map.of()), progress -> {}, outcome -> {});
+    return run(TaskMessage.of(id, task, none, Map.of()));
+  }
+
+  private Outcome run(TaskMessage task) {
+    return revocations.run(task, revoked -> executor.run(task, revoked, progress -> {}));
   }
 }
