@@ -133,25 +133,18 @@ public final class Chords {
             chord.queue(),
             chord.parts(),
             broker.settings().maxMessageBytes());
-    switch (found.state()) {
-      case GONE -> {
-        return gone(delivery, task, chord);
-      }
-      case TOO_LARGE -> {
-        return fail(
-            delivery,
-            task,
-            chord,
-            "its results have together more bytes than warren.max-message-bytes allows (%d)"
-                .formatted(broker.settings().maxMessageBytes()));
-      }
-      case TAKEN, WAITING -> {
-        return await(delivery, task, chord, found);
-      }
-      default -> {
-        return call(delivery, task, chord, found);
-      }
-    }
+    return switch (found.state()) {
+      case GONE -> gone(delivery, task, chord);
+      case TOO_LARGE ->
+          fail(
+              delivery,
+              task,
+              chord,
+              "its results have together more bytes than warren.max-message-bytes allows (%d)"
+                  .formatted(broker.settings().maxMessageBytes()));
+      case TAKEN, WAITING -> await(delivery, task, chord, found);
+      default -> call(delivery, task, chord, found);
+    };
   }
 
   /**
