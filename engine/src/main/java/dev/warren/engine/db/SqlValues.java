@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.SqlArrayValue;
 
@@ -47,5 +48,26 @@ public final class SqlValues {
       slices.add(all.subList(from, Math.min(all.size(), from + size)));
     }
     return slices;
+  }
+
+  /** Returns a view of the first values whose sizes fit into {@code max}; at least one, if any. */
+  public static <T> List<T> fitting(List<T> all, ToLongFunction<T> size, long max) {
+    long sum = 0;
+    for (int i = 0; i < all.size(); i++) {
+      sum += size.applyAsLong(all.get(i));
+      if (sum > max) {
+        return all.subList(0, Math.max(1, i));
+      }
+    }
+    return all;
+  }
+
+  /** Returns a view of the first values whose sizes reach {@code min}; all, if they stay below. */
+  public static <T> List<T> reaching(List<T> all, ToLongFunction<T> size, long min) {
+    int count = 0;
+    for (long sum = 0; count < all.size() && sum < min; count++) {
+      sum += size.applyAsLong(all.get(count));
+    }
+    return all.subList(0, count);
   }
 }

@@ -19,7 +19,6 @@ import dev.warren.engine.task.TaskStateMachine;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -139,7 +138,7 @@ public final class OutboxClaims {
                       .param("limit", limit)
                       .query(OutboxClaims::due)
                       .list();
-              List<Due> fitting = fitting(due);
+              List<Due> fitting = SqlValues.fitting(due, Due::bytes, MOST_CLAIMED_BYTES);
               boolean isAll = due.size() < limit && fitting.size() == due.size();
               return new Claimed(
                   leased(fitting, until),
@@ -160,20 +159,6 @@ public final class OutboxClaims {
   private static Due due(ResultSet row, int index) throws SQLException {
     return new Due(
         TaskRows.uuid(row, "id"), TaskRows.instant(row, "publish_at"), row.getLong("bytes"));
-  }
-
-  /** The first tasks whose arguments fit into memory; at least one. */
-  private static List<Due> fitting(List<Due> due) {
-    List<Due> fitting = new ArrayList<>();
-    long size = 0;
-    for (Due one : due) {
-      size += one.bytes();
-      if (size > MOST_CLAIMED_BYTES && !fitting.isEmpty()) {
-        break;
-      }
-      fitting.add(one);
-    }
-    return fitting;
   }
 
   /** Extends leases, and returns those that were still held, with their new end. */

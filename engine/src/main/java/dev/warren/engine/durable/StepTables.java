@@ -482,15 +482,12 @@ public final class StepTables {
                     new Size(
                         TaskRows.text(row, "name"), row.getInt("bytes"), row.getBoolean("loose")))
             .list();
-    int fitting = 0;
-    long bytes = 0;
-    for (Size size : sizes) {
-      bytes += size.bytes + 2L * StepRecord.bytes(size.name) + BYTES_AROUND_A_STEP;
-      if (bytes > PAGE_BYTES && fitting > 0) {
-        break;
-      }
-      fitting++;
-    }
+    int fitting =
+        SqlValues.fitting(
+                sizes,
+                size -> size.bytes + 2L * StepRecord.bytes(size.name) + BYTES_AROUND_A_STEP,
+                PAGE_BYTES)
+            .size();
     if (fitting == 0) {
       return new StepPage(List.of(), false);
     }

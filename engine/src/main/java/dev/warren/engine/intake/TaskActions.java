@@ -10,6 +10,7 @@ import dev.warren.engine.api.StepsView;
 import dev.warren.engine.api.TaskView;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.bulk.BulkOperation;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskStateMachine;
@@ -110,11 +111,8 @@ record TaskActions(
   }
 
   private static <T> List<T> fitting(List<T> items) {
-    int count = 0;
-    for (long bytes = 0; count < items.size() && bytes < MOST_BYTES; count++) {
-      bytes += JsonMapper.shared().writeValueAsBytes(items.get(count)).length;
-    }
-    return items.subList(0, count);
+    return SqlValues.reaching(
+        items, item -> JsonMapper.shared().writeValueAsBytes(item).length, MOST_BYTES);
   }
 
   Object count(Recipient from, JsonNode request) {

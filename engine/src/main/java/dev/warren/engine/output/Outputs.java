@@ -1,6 +1,7 @@
 package dev.warren.engine.output;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.step.OutputPage;
@@ -151,13 +152,7 @@ public final class Outputs {
             .params(state.task, name, after)
             .query((row, index) -> new Size(row.getLong(1), row.getInt(2)))
             .list();
-    int fitting = 0;
-    for (long room = maxBytes; fitting < sizes.size(); fitting++) {
-      room -= sizes.get(fitting).bytes;
-      if (room < 0 && fitting > 0) {
-        break;
-      }
-    }
+    int fitting = SqlValues.fitting(sizes, Size::bytes, maxBytes).size();
     long next = fitting == 0 ? after : sizes.get(fitting - 1).offset;
     List<OutputPage.Entry> entries =
         fitting == 0

@@ -12,7 +12,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -111,15 +110,9 @@ final class CensusWalk {
   }
 
   private void countPlannedCalls() {
-    List<UUID> batch = new ArrayList<>();
-    long bytes = 0;
-    for (Caller caller : callers) {
-      batch.add(caller.id);
-      bytes += caller.bytes;
-      if (batch.size() == MAX_BATCH_CALLERS || bytes >= MAX_BATCH_BYTES) {
-        break;
-      }
-    }
+    List<Caller> next = callers.stream().limit(MAX_BATCH_CALLERS).toList();
+    List<UUID> batch =
+        SqlValues.reaching(next, Caller::bytes, MAX_BATCH_BYTES).stream().map(Caller::id).toList();
     for (PlannedCalls.Call call : database.read(() -> PlannedCalls.of(database, batch))) {
       counts.merge(
           bounded(new Kind(call.task(), call.queue(), null, null)),

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -173,21 +174,14 @@ public final class Retention {
               oldest.put(TaskRows.uuid(row, "id"), row.getLong("bytes"));
             });
     emptyBefore = ends.isEmpty() ? emptyBefore : ends.get(0);
-    List<UUID> ids = new ArrayList<>();
-    long removed = 0;
-    for (Map.Entry<UUID, Long> task : oldest.entrySet()) {
-      if (removed < bytes) {
-        ids.add(task.getKey());
-        removed += task.getValue();
-      }
-    }
+    ToLongFunction<UUID> size = id -> oldest.getOrDefault(id, 0L);
+    List<UUID> ids = SqlValues.reaching(List.copyOf(oldest.keySet()), size, bytes);
     List<UUID> some = nextSlice(ids);
     if (some.isEmpty() && !ids.isEmpty()) {
       return null;
     }
     removeContentsOf(some);
-    return new Removed(
-        some.size(), some.stream().mapToLong(id -> oldest.getOrDefault(id, 0L)).sum());
+    return new Removed(some.size(), some.stream().mapToLong(size).sum());
   }
 
   /**
@@ -285,12 +279,10 @@ public final class Retention {
     if (next.isEmpty()) {
       return null;
     }
-    List<UUID> ids = new ArrayList<>();
-    for (long parts = 0; ids.size() < next.size() && parts < PARTS_LOOKED_AT; ) {
-      OldGroup group = next.get(ids.size());
-      ids.add(group.place().id());
-      parts += group.parts();
-    }
+    List<UUID> ids =
+        SqlValues.reaching(next, OldGroup::parts, PARTS_LOOKED_AT).stream()
+            .map(group -> group.place().id())
+            .toList();
     List<UUID> old =
         database
             .sql(
