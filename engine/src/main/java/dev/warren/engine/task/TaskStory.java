@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,17 +52,7 @@ public record TaskStory(
 
   /** A run begins after one that began at this time, if that is not null. */
   public TaskStory after(@Nullable Instant run) {
-    return firstStartedAt == null
-        ? new TaskStory(
-            run,
-            tries,
-            stages,
-            passedChildren,
-            caughtChildren,
-            order,
-            cancelledAt,
-            lastStepAtResume)
-        : this;
+    return firstStartedAt == null ? with(draft -> draft.firstStartedAt = run) : this;
   }
 
   /** More tries have failed. */
@@ -72,15 +63,8 @@ public record TaskStory(
       FailedTries known = byStep.remove(later.step());
       byStep.put(later.step(), known == null ? later : known.and(later));
     }
-    return new TaskStory(
-        firstStartedAt,
-        byStep.values().stream().skip(Math.max(0, byStep.size() - MOST_STEPS)).toList(),
-        stages,
-        passedChildren,
-        caughtChildren,
-        order,
-        cancelledAt,
-        lastStepAtResume);
+    int dropped = Math.max(0, byStep.size() - MOST_STEPS);
+    return with(draft -> draft.tries = byStep.values().stream().skip(dropped).toList());
   }
 
   /** Returns the failed tries of a step; null if none are known. */
@@ -89,43 +73,17 @@ public record TaskStory(
   }
 
   public TaskStory planned(List<String> calls) {
-    return new TaskStory(
-        firstStartedAt,
-        tries,
-        calls,
-        passedChildren,
-        caughtChildren,
-        order,
-        cancelledAt,
-        lastStepAtResume);
+    return with(draft -> draft.stages = calls);
   }
 
   /** The task is cancelled. The time of the first cancel stays. */
   public TaskStory cancelled(Instant now) {
-    return cancelledAt == null
-        ? new TaskStory(
-            firstStartedAt,
-            tries,
-            stages,
-            passedChildren,
-            caughtChildren,
-            order,
-            now,
-            lastStepAtResume)
-        : this;
+    return cancelledAt == null ? with(draft -> draft.cancelledAt = now) : this;
   }
 
   /** Notes a resume of a task whose highest step number is {@code lastStep}. */
   public TaskStory resumed(int lastStep) {
-    return new TaskStory(
-        firstStartedAt,
-        tries,
-        stages,
-        passedChildren,
-        caughtChildren,
-        order,
-        cancelledAt,
-        lastStep);
+    return with(draft -> draft.lastStepAtResume = lastStep);
   }
 
   /** Returns the step numbers of the children that the code has gone on from. */
@@ -137,41 +95,17 @@ public record TaskStory(
   public TaskStory passed(String children) {
     BitSet all = passedChildNumbers();
     all.or(StepRequest.Condition.numbers(children));
-    return new TaskStory(
-        firstStartedAt,
-        tries,
-        stages,
-        StepRequest.Condition.text(all),
-        caughtChildren,
-        order,
-        cancelledAt,
-        lastStepAtResume);
+    return with(draft -> draft.passedChildren = StepRequest.Condition.text(all));
   }
 
   /** Replaces the children whose failures the code has caught. */
   public TaskStory caught(String children) {
-    return new TaskStory(
-        firstStartedAt,
-        tries,
-        stages,
-        passedChildren,
-        children,
-        order,
-        cancelledAt,
-        lastStepAtResume);
+    return with(draft -> draft.caughtChildren = children);
   }
 
   /** Replaces the text of the {@link StepOrder}. */
   public TaskStory reordered(String text) {
-    return new TaskStory(
-        firstStartedAt,
-        tries,
-        stages,
-        passedChildren,
-        caughtChildren,
-        text,
-        cancelledAt,
-        lastStepAtResume);
+    return with(draft -> draft.order = text);
   }
 
   /** Returns the order in which the task's code reaches its steps. */
@@ -182,5 +116,31 @@ public record TaskStory(
   /** The steps of the next round have the same names. */
   TaskStory continued() {
     return new TaskStory(firstStartedAt, List.of(), stages, "", "", "", cancelledAt, null);
+  }
+
+  private TaskStory with(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
+    return new TaskStory(
+        draft.firstStartedAt,
+        draft.tries,
+        draft.stages,
+        draft.passedChildren,
+        draft.caughtChildren,
+        draft.order,
+        draft.cancelledAt,
+        draft.lastStepAtResume);
+  }
+
+  /** A mutable copy of the story. */
+  private final class Draft {
+    @Nullable Instant firstStartedAt = TaskStory.this.firstStartedAt;
+    List<FailedTries> tries = TaskStory.this.tries;
+    List<String> stages = TaskStory.this.stages;
+    String passedChildren = TaskStory.this.passedChildren;
+    String caughtChildren = TaskStory.this.caughtChildren;
+    String order = TaskStory.this.order;
+    @Nullable Instant cancelledAt = TaskStory.this.cancelledAt;
+    @Nullable Integer lastStepAtResume = TaskStory.this.lastStepAtResume;
   }
 }
