@@ -134,18 +134,6 @@ final class TurnChanges {
     lanes.load(of.map(turn -> turn.place().lane()).toList());
   }
 
-  private Map<UUID, Whereabouts> whereabouts(Collection<UUID> ids) {
-    if (ids.isEmpty()) {
-      return new HashMap<>();
-    }
-    return database
-        .sql(
-            "select id, state, heard_at, %s as parked from task where id = any(:ids)"
-                .formatted(TaskRows.PARKED))
-        .param("ids", SqlValues.ids(ids))
-        .query(TaskRows.mapBy("id", UUID.class, (row, index) -> whereabouts(row)));
-  }
-
   private Whereabouts whereabouts(ResultSet row) throws SQLException {
     Instant heardAt = TaskRows.timestamp(row, "heard_at");
     return new Whereabouts(
@@ -429,8 +417,7 @@ final class TurnChanges {
   /** Lets the key of a failed task go on. Returns whether that task had stopped it. */
   boolean skip(UUID failed) {
     boolean hasFailed =
-        whereabouts(List.of(failed)).getOrDefault(failed, Whereabouts.DELETED).state
-            == TaskState.FAILED;
+        database.exists("select 1 from task where id = ? and state = 'FAILED'", failed);
     List<TurnOf> stopping =
         rows.of(List.of(failed)).stream()
             .filter(turn -> hasFailed || turn.stage() != Stage.WAITING)
