@@ -216,7 +216,7 @@ public record OptionsBody(
     return Duration.ofNanos(seconds.movePointRight(9).longValue());
   }
 
-  private static @Nullable Instant timestamp(JsonNode text) {
+  static @Nullable Instant timestamp(JsonNode text) {
     try {
       return text.isString() ? OffsetDateTime.parse(text.asString()).toInstant() : null;
     } catch (DateTimeException e) {

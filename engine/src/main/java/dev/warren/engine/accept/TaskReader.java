@@ -25,9 +25,7 @@ import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.PlanFormat;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -200,16 +198,8 @@ public final class TaskReader implements Destinations {
 
   /** A task that has expired on its way was in order when it was sent. It ends as expired. */
   private static Instant asOf(JsonNode body, Instant now) {
-    JsonNode given = body.path("options").path("expires");
-    if (!given.isString()) {
-      return now;
-    }
-    try {
-      Instant expires = OffsetDateTime.parse(given.asString()).toInstant();
-      return expires.isAfter(now) ? now : expires.minusMillis(1);
-    } catch (DateTimeException e) {
-      return now;
-    }
+    Instant expires = OptionsBody.timestamp(body.path("options").path("expires"));
+    return expires == null || expires.isAfter(now) ? now : expires.minusMillis(1);
   }
 
   private NewTask read(JsonNode body, Instant asOf, ArrivalCipher cipher, FieldErrors errors) {
