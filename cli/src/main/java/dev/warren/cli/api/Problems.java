@@ -9,25 +9,27 @@ import tools.jackson.databind.JsonNode;
 /** Turns the producer's problem documents into one line and an exit code. */
 final class Problems {
 
-  private static final String PATH_HINT = " In an application, the URL ends in /warren by default";
-
   private Problems() {}
 
   static CliException of(int status, String body) {
     try {
       JsonNode problem = JsonText.parse(body);
-      return new CliException(
-          exitCode(status),
-          SafeText.line(explanation(status, problem)),
-          problem.path("type").asString(""));
+      if (status != 404 || problem.has("title")) {
+        return new CliException(
+            exitCode(status),
+            SafeText.line(explanation(status, problem)),
+            problem.path("type").asString(""));
+      }
     } catch (JacksonException e) {
-      return new CliException(
-          exitCode(status),
-          "the server answered with HTTP status "
-              + status
-              + "; is --url a Warren producer?"
-              + (status == 404 ? PATH_HINT : ""));
+      // another server has answered
     }
+    return status == 404
+        ? new CliException(
+            ExitCode.UNAVAILABLE,
+            "the server answered with HTTP status 404; does an engine with its console run at --url? In an application, the URL ends in /warren by default")
+        : new CliException(
+            exitCode(status),
+            "the server answered with HTTP status " + status + "; is --url a Warren producer?");
   }
 
   private static int exitCode(int status) {
@@ -41,10 +43,6 @@ final class Problems {
   }
 
   private static String explanation(int status, JsonNode problem) {
-    if (status == 404 && !problem.has("title")) {
-      return "the server answered with HTTP status 404; does an engine with its console run at --url?"
-          + PATH_HINT;
-    }
     String title = problem.path("title").asString("HTTP status " + status);
     String detail =
         problem

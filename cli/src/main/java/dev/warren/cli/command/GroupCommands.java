@@ -77,6 +77,8 @@ public final class GroupCommands {
         throw CliException.failure(
             "cannot keep a copy of the group in the temporary folder: " + e.getMessage());
       }
+      TaskProgress.unknownNameWarning(api(), group.json().path("task").asString(""))
+          .ifPresent(this::note);
       if (wait != null) {
         return await(this, group.json().path("id").asString(), wait);
       }

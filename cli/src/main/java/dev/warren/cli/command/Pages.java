@@ -5,7 +5,6 @@ import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
-import dev.warren.cli.output.Output;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +25,9 @@ final class Pages {
   @Option(names = "--all", description = "Show all items")
   private boolean all;
 
+  /** The items of a list, and one answer that has them all. */
+  record Items(List<JsonNode> rows, String json) {}
+
   /**
    * Reads and writes a list.
    *
@@ -34,8 +36,13 @@ final class Pages {
    */
   int show(
       ApiCommand command, String path, List<String> query, String field, List<Column> columns) {
-    Api api = command.api();
-    Output output = command.output();
+    Items items = read(command.api(), path, query, field);
+    command.output().list(items.rows, items.json, columns, "id");
+    return ExitCode.DONE;
+  }
+
+  /** Reads a list, with the parameters of {@link #show}. */
+  Items read(Api api, String path, List<String> query, String field) {
     CliException.refuseIf(all && most != null, "give either --all or --limit");
     int limit = most == null ? 50 : most;
     List<JsonNode> rows = new ArrayList<>();
@@ -51,8 +58,7 @@ final class Pages {
       cursor = page.json().path("next").asString("");
     } while (!cursor.isEmpty() && (all || rows.size() < limit));
     boolean onePage = page.json().path(field).size() == rows.size();
-    output.list(rows, onePage ? page.text() : "{\"" + field + "\":" + rows + "}", columns, "id");
-    return ExitCode.DONE;
+    return new Items(rows, onePage ? page.text() : "{\"" + field + "\":" + rows + "}");
   }
 
   /** Adds a parameter to a query, unless its value is null. */

@@ -239,7 +239,9 @@ public final class ScheduleCommands {
 
     @Override
     public Integer call() {
-      return pages.show(this, path("/runs"), List.of(), "runs", RUNS);
+      Pages.Items runs = pages.read(api(), path("/runs"), List.of(), "runs");
+      output().list(runs.rows(), runs.json(), RUNS, "task");
+      return ExitCode.DONE;
     }
   }
 

@@ -10,8 +10,10 @@ import dev.warren.cli.output.Terminal;
 import dev.warren.wire.step.UntakenSignal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -99,17 +101,54 @@ public final class TaskCommands {
       Pages.add(query, "task", task);
       Pages.add(query, "queue", queue);
       Pages.add(query, "group", group);
-      Pages.add(query, "q", search == null ? null : ShortId.inSearch(api(), search));
       Pages.add(query, "source", source == null ? null : source.toLowerCase(Locale.ROOT));
+      Pages.add(query, "args", arguments ? "true" : null);
+      String terms = search == null ? null : ShortId.inSearch(api(), search);
+      Pages.Items tasks = read(query, terms);
       List<Column> columns = new ArrayList<>(COLUMNS);
-      if (output().isForPeople() && query.contains("state=FAILED")) {
-        columns.addAll(Column.of("error"));
+      if (output().isForPeople()) {
+        addNotes(tasks.rows(), query, terms);
+        if (tasks.rows().stream().anyMatch(row -> row.has("note"))) {
+          columns.addAll(Column.of("note"));
+        }
+        if (query.contains("state=FAILED") || tasks.rows().stream().anyMatch(ListTasks::isHeld)) {
+          columns.addAll(Column.of("error"));
+        }
       }
       if (arguments) {
-        Pages.add(query, "args", "true");
         columns.addAll(Column.of("argsBrief"));
       }
-      return pages.show(this, "tasks", query, "tasks", columns);
+      output().list(tasks.rows(), tasks.json(), columns, "id");
+      return ExitCode.DONE;
+    }
+
+    private Pages.Items read(List<String> filters, @Nullable String terms) {
+      List<String> query = new ArrayList<>(filters);
+      Pages.add(query, "q", terms);
+      return pages.read(api(), "tasks", query, "tasks");
+    }
+
+    /** A state tells neither a held task from a waiting one, nor a repaired from a failed one. */
+    private void addNotes(List<JsonNode> rows, List<String> filters, @Nullable String terms) {
+      Set<JsonNode> retried = new HashSet<>();
+      if (rows.stream().anyMatch(row -> row.path("state").asString("").equals("FAILED"))) {
+        try {
+          read(filters, Objects.requireNonNullElse(terms, "") + " is:retried")
+              .rows()
+              .forEach(row -> retried.add(row.path("id")));
+        } catch (CliException e) { // earlier producers lack that term
+          note("failed to see which of these tasks have run again: " + e.getMessage());
+        }
+      }
+      for (JsonNode row : rows) {
+        if (isHeld(row) || retried.contains(row.path("id"))) {
+          ((ObjectNode) row).put("note", isHeld(row) ? "held" : "ran again");
+        }
+      }
+    }
+
+    private static boolean isHeld(JsonNode task) {
+      return task.at("/waitingFor/reason").asString("").equals("repair");
     }
   }
 

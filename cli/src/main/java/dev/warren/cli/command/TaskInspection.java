@@ -6,10 +6,10 @@ import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Format;
 import dev.warren.cli.output.SafeText;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -73,13 +73,13 @@ final class TaskInspection {
       if (output().isForPeople()) {
         warnings(api(), path).forEach(warning -> note("warning: " + warning));
       }
-      Optional<String> openUndo = Optional.empty();
+      List<String> againstRetry = new ArrayList<>();
       if (output().isForPeople() && task.json().has("finishedAt")) {
-        EarlierRetry.of(api(), path).ifPresent(this::note);
-        openUndo = EarlierRetry.openUndo(api(), path);
-        openUndo.ifPresent(this::note);
+        EarlierRetry.of(api(), path).ifPresent(againstRetry::add);
+        EarlierRetry.openUndo(api(), path).ifPresent(againstRetry::add);
+        againstRetry.forEach(this::note);
       }
-      List<String> next = nextSteps(task.json(), openUndo.isEmpty());
+      List<String> next = nextSteps(task.json(), againstRetry.isEmpty());
       if (output().isForPeople() && !next.isEmpty()) {
         spec.commandLine().getErr().println("\nNext:\n" + String.join("\n", next));
       }

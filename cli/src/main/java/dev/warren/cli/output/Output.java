@@ -33,7 +33,7 @@ public final class Output {
   public void object(JsonNode object, String json, String id) {
     switch (orDefault(Format.JSON)) {
       case TABLE -> fields(object);
-      case ID -> out.println(SafeText.line(object.path(id).asString()));
+      case ID -> id(object.path(id));
       case CSV -> csv(List.of(object), Column.of(object.propertyNames().toArray(String[]::new)));
       case JSON, NDJSON -> out.println(SafeText.json(json));
     }
@@ -44,7 +44,7 @@ public final class Output {
   public void list(List<JsonNode> rows, @Nullable String json, List<Column> columns, String id) {
     switch (orDefault(Format.NDJSON)) {
       case TABLE -> table(rows, columns);
-      case ID -> rows.forEach(row -> out.println(SafeText.line(row.path(id).asString())));
+      case ID -> rows.forEach(row -> id(row.path(id)));
       case CSV -> csv(rows, columns);
       case JSON -> out.println(SafeText.json(json == null ? rows.toString() : json));
       case NDJSON -> rows.forEach(row -> out.println(SafeText.json(row.toString())));
@@ -114,6 +114,12 @@ public final class Output {
       return format;
     }
     return terminal.interactive() ? Format.TABLE : elsewhere;
+  }
+
+  private void id(JsonNode id) {
+    if (!id.isMissingNode() && !id.isNull()) {
+      out.println(SafeText.line(id.asString()));
+    }
   }
 
   private void fields(JsonNode object) {

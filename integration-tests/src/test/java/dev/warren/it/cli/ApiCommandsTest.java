@@ -158,6 +158,30 @@ class ApiCommandsTest {
   }
 
   @Test
+  void aTableOfTasksMarksThoseThatAreHeldOrHaveRunAgain() {
+    String repaired = run("task", "submit", "demo.fail", "once").json().path("id").asString();
+    run("task", "wait", repaired);
+    String open = run("task", "retry", repaired).json().path("id").asString();
+    run("task", "wait", open);
+    String held = run("task", "submit", "demo.checkout", "many").json().path("id").asString();
+    Deadline.await(
+        "it is held", Deadline.TASK, () -> run("task", "get", held).json().has("waitingFor"));
+
+    String ids = String.join(",", repaired, open, held);
+    Result table = run("task", "list", "--search", "id:" + ids, "-o", "table");
+
+    assertThat(table.out().lines().skip(1))
+        .satisfiesExactly(
+            row -> assertThat(row).startsWith(held).contains(" held ", "many"),
+            row -> assertThat(row).startsWith(open).doesNotContain("ran again"),
+            row -> assertThat(row).startsWith(repaired).contains("ran again"));
+    assertThat(run("task", "list", "--search", "id:" + ids).out()).doesNotContain("ran again");
+    assertThat(run("task", "get", repaired, "-o", "table").err()).doesNotContain("task retry");
+    assertThat(run("task", "get", open, "-o", "table").err()).contains("task retry");
+    run("task", "cancel", held);
+  }
+
+  @Test
   void aSignalThatTheTaskDoesNotAwaitIsNoted() {
     String id = run("task", "submit", "demo.approval").json().path("id").asString();
     Deadline.await(

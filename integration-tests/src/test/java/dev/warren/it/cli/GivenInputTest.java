@@ -292,6 +292,24 @@ class GivenInputTest {
   }
 
   @Test
+  void aGroupWithAMistypedTaskIsStoredWithAWarning() {
+    Result mistyped = piped("{\"task\":\"text.word_cuont\",\"items\":[\"a\"]}", "group submit -");
+
+    assertThat(mistyped.err()).contains("Did you mean text.word_count?");
+    assertThat(run("group cancel " + mistyped.id()).exitCode()).isZero();
+  }
+
+  @Test
+  void theIdsOfASchedulesRunsAreThoseOfItsTasks() {
+    piped(TASK.replace("{", "{\"when\":[{\"every\":\"300d\"}],"), "schedule put ids -");
+    run("schedule run ids");
+
+    assertThat(run("schedule runs ids -o id").out())
+        .isNotBlank()
+        .isEqualTo(run("task list --search schedule:ids -o id").out());
+  }
+
+  @Test
   void whatScheduleGetPrintsCanBePut() {
     piped(
         "{\"when\":[{\"cron\":\"0 2 1 1 *\"}],\"zone\":\"Asia/Tokyo\",\"task\":\"a\",\"args\":[1.50]}",
