@@ -171,6 +171,11 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     return outline.subList(0, before);
   }
 
+  /** As {@link #leading}, but without the tries of a child that another try follows. */
+  List<StepRecord> lastTries() {
+    return leading().stream().filter(hasNextTry(leading()).negate()).toList();
+  }
+
   /**
    * Returns the steps that do not run again. An undo call inside a step goes with that step, which
    * has another idempotency key if it runs again. Any other that has run, and that the code no
@@ -286,7 +291,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     if (kept.isEmpty() || !hasDurableCode()) {
       return List.of();
     }
-    Predicate<StepRecord> hasNextTry = hasNextTry();
+    Predicate<StepRecord> hasNextTry = hasNextTry(outline);
     List<StepRecord> tries = new ArrayList<>();
     int adjacent = 0;
     for (StepRecord step : outline.subList(0, outline.indexOf(kept.get(kept.size() - 1)))) {
@@ -309,7 +314,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
 
   /** Returns the last tries of the failed children that can have another, by their ids. */
   private Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
-    Predicate<StepRecord> hasNextTry = hasNextTry();
+    Predicate<StepRecord> hasNextTry = hasNextTry(outline);
     Map<UUID, StepRecord> failed = new HashMap<>();
     for (StepRecord step : leading()) {
       if (step.child() != null
@@ -327,10 +332,10 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     return earlier.steps().durable().holdsFailures() && !PlanFormat.is(earlier.task());
   }
 
-  private Predicate<StepRecord> hasNextTry() {
+  private Predicate<StepRecord> hasNextTry(List<StepRecord> among) {
     Function<String, ChildTry> tries = ChildTry.among(outline);
     Set<ChildTry> begun =
-        outline.stream()
+        among.stream()
             .filter(step -> step.kind() == Kind.CHILD)
             .map(step -> tries.apply(step.name()))
             .collect(Collectors.toSet());

@@ -463,7 +463,7 @@ public final class StepEnds {
   private Set<String> adoptRetriedChildren(UUID task, RetrySteps from) {
     ChildRetries retries = new ChildRetries(tables, now);
     Set<String> names = new HashSet<>();
-    for (StepRecord step : from.leading()) {
+    for (StepRecord step : from.lastTries()) {
       StepRecord adopted =
           from.isFinal(step) ? null : retries.adopt(task, step, retries.latest(step.child()));
       if (adopted != null) {
