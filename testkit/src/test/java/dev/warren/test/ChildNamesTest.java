@@ -123,29 +123,133 @@ class ChildNamesTest extends UndoFixture {
         start(
             c -> {
               c.step(name(1), () -> {});
-              c.step(
-                  name(2),
-                  Retry.times(1),
-                  () -> {
-                    throw new IllegalStateException("a bug");
-                  });
+              fails(c, name(2));
             });
 
     assertThat(tasks.steps(id)).map(step -> step.kind()).containsExactly("step", "step");
   }
 
   @Test
-  void theNameOfAnotherChildsLaterTryIsRefusedWithItsRemedy() {
+  void aResumeGivesAStepBehindSuchChildrenItsTriesOnce() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              poll(c, 1).get();
+              poll(c, 2).get();
+              fails(c, name(3));
+            });
+    ledger.clear();
+
+    tasks.resume(id);
+    probe.advance(Duration.ofSeconds(1));
+
+    assertThat(ledger).containsExactly(name(3));
+    assertThat(stored(id).isHeld()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFallbackThatIsNamedAsTheNextTryOfItsChildIsNoTryOfIt(boolean failsFirst) {
+    broken = failsFirst ? List.of("1", "2") : List.of("1");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("poll", BOOK.with("1"));
+              } catch (TaskFailedException e) {
+                poll(c, 2).get();
+                c.undoWith("reverse", BOOK.with("reversed"));
+              }
+              fails(c, "end");
+            });
+    if (failsFirst) {
+      broken = List.of();
+      tasks.resume(id);
+      probe.drain();
+    }
+
+    tasks.fail(id, true);
+    probe.drain();
+
+    assertThat(String.join(" ", ledger))
+        .isEqualTo(failsFirst ? "1 2 2 end reversed" : "1 2 end reversed");
+  }
+
+  @Test
+  void aFailedStepThatIsNamedAsTheNextTryOfAChildDoesNotRepeatIt() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.apply("poll", BOOK.with("1"));
+              fails(c, name(2));
+            });
+
+    tasks.resume(id);
+    probe.advance(Duration.ofSeconds(1));
+
+    assertThat(ledger).containsExactly("1", name(2), name(2));
+  }
+
+  @Test
+  void aChildThatIsNamedAsAFailedTryOfAnotherDoesNotGetItsFailure() {
+    broken = List.of("1");
     TaskId<Object> id =
         start(
             c -> {
               c.apply("poll", BOOK.with("1"));
               poll(c, 2).get();
             });
+    for (List<String> faults : List.of(broken, List.<String>of())) {
+      broken = faults;
+      tasks.resume(id);
+      probe.advance(Duration.ofMinutes(1));
+    }
 
-    assertThat(stored(id).isHeld()).isTrue();
+    assertThat(ledger).containsExactly("1", "1", "1", "2");
+  }
+
+  @Test
+  void aChildWhoseLaterTryWouldHaveATakenNameIsHeldWithThatReason() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              poll(c, 2).get();
+              c.apply("poll", BOOK.with("1"));
+            });
+
     assertThat(stored(id).error().message())
-        .contains("'poll (try 2)' is the name of a later try of child 'poll'");
+        .contains("A later try of child 'poll' is named 'poll (try 2)'");
+  }
+
+  @Test
+  void aRetryListsOnlyTheTryOfAChildThatHasSucceeded() {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.apply("card", BOOK.with("card"));
+              fails(c, "end");
+            });
+    broken = List.of();
+    tasks.resume(id);
+    probe.drain();
+    tasks.fail(id, false);
+
+    id = tasks.retry(id);
+    probe.drain();
+
+    assertThat(tasks.steps(id)).map(step -> step.name()).containsExactly("card (try 2)", "end");
+    assertThat(ledger).containsExactly("card", "card", "end", "end");
+  }
+
+  private void fails(TaskContext c, String step) {
+    c.step(
+        step,
+        Retry.times(1),
+        () -> {
+          ledger.add(step);
+          throw new IllegalStateException("a bug");
+        });
   }
 
   private void pollsThrice(TaskContext c) {

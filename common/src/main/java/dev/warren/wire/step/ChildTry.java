@@ -21,7 +21,9 @@ import org.jspecify.annotations.NullMarked;
 public record ChildTry(String step, int number) {
   private static final Pattern LATER =
       Pattern.compile("(?s)(.*) \\(try ([2-9]|[1-9][0-9]{1,8})\\)");
-  private static final String FIRST = " (try 1)";
+
+  /** A first try has no suffix, so this one marks a name whose numbering is the code's own. */
+  public static final String FIRST = " (try 1)";
 
   /** Reads a name whose suffix is not the code's own. If it may be, see {@link #among}. */
   public static ChildTry of(String recorded) {
@@ -33,7 +35,7 @@ public record ChildTry(String step, int number) {
 
   /**
    * Returns a reader for the names of one task's steps, for use without its code. Warren numbers
-   * only children, and never the first try. So any other numbering is the code's own.
+   * only children, from their second try. So any other numbering is the code's own.
    */
   public static Function<String, ChildTry> among(Collection<StepRecord> steps) {
     Set<String> own = new HashSet<>();

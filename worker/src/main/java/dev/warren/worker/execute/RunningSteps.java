@@ -22,7 +22,6 @@ import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepValues;
-import dev.warren.wire.step.UndoOwner;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Race;
 import dev.warren.worker.Retry;
@@ -52,6 +51,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +89,7 @@ final class RunningSteps implements Steps {
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
   private final StepValues values;
+  private final UndoCalls undoCalls;
   private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
   private final Supplier<OnceTransactions.OfTask> once;
   private final Set<String> onceMarkers =
@@ -107,6 +108,7 @@ final class RunningSteps implements Steps {
     this.wire = line.wire();
     this.telemetry = line.telemetry();
     this.values = new StepValues(wire);
+    this.undoCalls = new UndoCalls(journal, wire.clock()::now);
     this.once = once;
   }
 
@@ -497,22 +499,12 @@ final class RunningSteps implements Steps {
   @Override
   public void undoWith(String name, TaskCall<?> call) {
     Inside step = INSIDE.get();
+    UnaryOperator<String> entry = recordedAs -> entry(recordedAs, call, null);
     if (step == null) {
-      Begun begun = pass(() -> journal.begin(name, Kind.UNDO));
-      if (begun.recorded() == null) {
-        journal.record(List.of(undo(begun.name(), call)));
-      }
-      return;
+      undoCalls.outside(pass(() -> journal.begin(name, Kind.UNDO)), entry);
+    } else {
+      undoCalls.inside(name, step.name, step.isOnce, entry);
     }
-    UndoOwner owner = UndoOwner.of(step.name, journal.scope());
-    String recordedAs = journal.beginUndoInside(name, owner, step.isOnce);
-    if (recordedAs != null) {
-      journal.record(List.of(owner.mark(undo(recordedAs, call))));
-    }
-  }
-
-  private StepRecord undo(String name, TaskCall<?> call) {
-    return journal.next(name, Kind.UNDO, entry(name, call, null), wire.clock().now());
   }
 
   /**

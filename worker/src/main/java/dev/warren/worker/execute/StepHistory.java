@@ -28,7 +28,8 @@ final class StepHistory {
   private final Map<String, StepRecord> unasked = new HashMap<>();
 
   private final Map<String, Integer> childTries = new HashMap<>();
-  private final Map<String, ChildTry> laterTries = new HashMap<>(); // that this run has looked up
+  private final Set<String> children = new HashSet<>(); // that this run has looked up, as the next
+  private final Map<String, ChildTry> laterTries = new HashMap<>();
   private final Map<String, String> formerNames = new LinkedHashMap<>();
   private int lastNumber;
   private int reached;
@@ -42,7 +43,7 @@ final class StepHistory {
       know(step);
       unasked.put(step.name(), step);
       ChildTry child = ChildTry.of(step.name());
-      if (child.number() > 1) {
+      if (child.number() > 1 && (step.kind() == Kind.CHILD || step.kind() == Kind.ATTEMPT)) {
         childTries.merge(child.step(), child.number(), Math::max);
       }
     }
@@ -100,7 +101,7 @@ final class StepHistory {
       return null;
     }
     String rest = name.substring(start.length());
-    return pattern.endsWith("*") || rest.matches("(\\[[0-9]+])?( \\(try [0-9]+\\))?") ? rest : null;
+    return pattern.endsWith("*") || rest.matches("(\\[[0-9]+])?( \\(try [0-9]+\\))*") ? rest : null;
   }
 
   /** A name, and then those that the step had in earlier versions. */
@@ -116,16 +117,34 @@ final class StepHistory {
             }
           });
     }
+    names.replaceAll(this::escaped);
     return names;
+  }
+
+  /** A name that a later try of a child may need gets the suffix of a first try as well. */
+  private String escaped(String name) {
+    ChildTry alike = ChildTry.of(name);
+    if (alike.number() == 1 || !children.contains(alike.step())) {
+      return name;
+    }
+    String first = name + ChildTry.FIRST;
+    // Earlier releases have recorded it without, and then no further try.
+    boolean mayBeOwn =
+        known.containsKey(name) && childTries.getOrDefault(alike.step(), 1) <= alike.number();
+    return mayBeOwn && !isRecorded(first) ? name : first;
+  }
+
+  private boolean isRecorded(String name) {
+    return known.containsKey(name) || childTries.containsKey(name);
   }
 
   /** The name under which a step is recorded, or will be. */
   String recordedAs(String name, Kind kind) {
-    String its =
-        names(name).stream()
-            .filter(one -> known.containsKey(one) || childTries.containsKey(one))
-            .findFirst()
-            .orElse(name);
+    List<String> names = names(name);
+    String its = names.stream().filter(this::isRecorded).findFirst().orElse(names.get(0));
+    if (kind == Kind.CHILD) {
+      children.addAll(names);
+    }
     ChildTry last = new ChildTry(its, kind == Kind.CHILD ? childTries.getOrDefault(its, 1) : 1);
     if (last.number() > 1) {
       last.previous().namesSoFar().forEach(unasked::remove);
@@ -203,6 +222,18 @@ final class StepHistory {
         .map(known::get)
         .filter(step -> step != null && step.mayHaveEffect())
         .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Returns the last step or child below a number, if it has succeeded and the run has skipped it.
+   */
+  @Nullable String unaskedSuccessBefore(int number) {
+    return known.values().stream()
+        .filter(step -> step.number() < number && step.mayHaveEffect())
+        .max(Comparator.comparingInt(StepRecord::number))
+        .filter(step -> step.hasSucceeded() && !isAsked(step.name()))
+        .map(StepRecord::name)
         .orElse(null);
   }
 

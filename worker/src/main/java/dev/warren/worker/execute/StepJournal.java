@@ -166,6 +166,7 @@ final class StepJournal {
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<String, FailedTries> failedTries = new LinkedHashMap<>(); // not yet sent
   private String queue = "";
+  private @Nullable String lastEffect; // the last step or child of the task's own thread
   private UUID scope;
   private @Nullable Instant buildSince; // null if this build has recorded all steps
   private int lastStepAtResume; // J9
@@ -529,11 +530,14 @@ final class StepJournal {
     ChildTry its = history.tryOf(name);
     if (!history.ask(name)) {
       throw refusal(
-          its.number() > 1 && given.equals(name)
-              ? "'%s' is the name of a later try of child '%s'; give that step another name"
+          "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
                   .formatted(name, its.step())
-              : "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
-                  .formatted(given, given));
+              + (its.number() > 1
+                  ? ". A later try of child '%s' is named '%s'".formatted(its.step(), name)
+                  : ""));
+    }
+    if (kind != Kind.UNDO && kind != Kind.SLEEP && own.equals(Thread.currentThread())) {
+      lastEffect = name;
     }
     StepRecord step = kind == Kind.UNDO && history.isOrphan(name) ? null : history.get(name);
     if (step != null && step.kind() != Kind.ATTEMPT) {
@@ -660,6 +664,43 @@ final class StepJournal {
     loose.add(name);
     path.begin(name);
     return step == null || replaces || (isFirstCall && history.isStale(step, owner)) ? name : null;
+  }
+
+  /** Returns the undo call of this name, unless it is the caller's or the caller may replace it. */
+  synchronized @Nullable StepRecord undoOfAnotherStep(String given, UndoOwner caller) {
+    StepRecord undo = history.get(history.recordedAs(given, Kind.UNDO));
+    if (undo == null || undo.kind() != Kind.UNDO) {
+      return null;
+    }
+    UndoOwner owner = UndoOwner.of(undo);
+    return (owner == null || owner.step() != caller.step())
+            && (history.isAsked(undo.name()) || !history.isStale(undo, caller))
+        ? undo
+        : null;
+  }
+
+  /**
+   * Returns the step that a kept undo call was made behind, if a repair has run another in its
+   * place; otherwise null.
+   */
+  synchronized @Nullable String bypassedStepOf(StepRecord undo) {
+    StepRecord last = lastEffect == null ? null : history.get(lastEffect);
+    return last == null
+            || last.number() < undo.number()
+            || !history.isLoose(undo.name())
+            || line instanceof RehearsalLine
+            || !own.equals(Thread.currentThread())
+        ? null
+        : history.unaskedSuccessBefore(undo.number());
+  }
+
+  synchronized boolean isRecorded(String name) {
+    return history.get(name) != null;
+  }
+
+  /** Frees later runs from asking for a step that is about to be recorded. */
+  synchronized void loosen(String name) {
+    loose.add(name);
   }
 
   /** J3. */
@@ -1198,9 +1239,12 @@ final class StepJournal {
     if (!isCancelled
         && !again.isEmpty()
         && !history.hasAskedBehind(lastStepAtResume, place) // a handler, such as a refund
-        && again.keySet().stream()
+        && again.values().stream()
             .allMatch(
-                name -> isCoveredByResume(history.get(ChildTry.of(name).previous().name())))) {
+                next ->
+                    next.value() == null // else it is a step's attempt
+                        && isCoveredByResume(
+                            history.get(ChildTry.of(next.name()).previous().name())))) {
       note = null;
       requestNextRun();
     }

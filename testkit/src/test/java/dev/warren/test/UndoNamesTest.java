@@ -1,0 +1,165 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.TaskId;
+import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.worker.Retry;
+import dev.warren.worker.TaskContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two effects that stand, whose undo calls have one name. */
+class UndoNamesTest extends UndoFixture {
+  @ParameterizedTest
+  @CsvSource({
+    "resume, refund %s, refund card; refund invoice",
+    "retry, refund %s, refund card; refund invoice",
+    "resume retry, refund %s, refund card; refund invoice",
+    "resume resume, refund %s, refund card; refund invoice",
+    "resume, refund all, refund all"
+  })
+  void aRepairThatBypassesAFallbackUndoesBothUnlessTheCallsAreEqual(
+      String repairs, String call, String undone) {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              TaskFailedException declined = null;
+              try {
+                c.apply("card", BOOK.with("card"));
+              } catch (TaskFailedException e) {
+                declined = e;
+                c.step("invoice", () -> {});
+              }
+              c.undoWith(
+                  "refund", BOOK.with(call.formatted(declined == null ? "card" : "invoice")));
+              if (declined != null) {
+                throw repairs.startsWith("retry") ? new IllegalStateException("a bug") : declined;
+              }
+              c.sleep("pause", Duration.ofSeconds(1));
+              hold(c);
+            });
+    probe.advance(Duration.ofDays(1)); // the task uses up its retries
+    broken = List.of();
+    for (String repair : repairs.split(" ")) {
+      if (repair.equals("resume")) {
+        tasks.resume(id);
+      } else {
+        tasks.fail(id, false);
+        id = tasks.retry(id);
+      }
+      probe.advance(Duration.ofMinutes(1));
+    }
+    assertThat(ledger).containsExactly("card", "card");
+
+    assertThat(String.join("; ", undo(id))).isEqualTo(undone);
+  }
+
+  @Test
+  void anUndoBehindAKeptStepStaysTheOnlyOneWhateverItsArguments() {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("card", BOOK.with("card"));
+              } catch (TaskFailedException e) {
+                c.step("invoice", () -> {});
+                ships(c);
+                throw e;
+              }
+              ships(c);
+              hold(c);
+            });
+    broken = List.of();
+    tasks.resume(id);
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(undo(id)).singleElement().asString().startsWith("recall in run");
+  }
+
+  private void ships(TaskContext c) {
+    c.step("ship", () -> {});
+    c.undoWith("recall", BOOK.with("recall in run " + runs.get()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "free %s, 1, free 3; free 2; free 1",
+    "free %s, 190, free 3; free 2; free 1",
+    "free all, 1, free all"
+  })
+  void eachStepKeepsItsInnerUndoUnlessTheCallsAreEqual(String call, int length, String undone) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              for (int i = 1; i <= 3; i++) {
+                books(c, "b".repeat(length) + i, call.formatted(i));
+                c.sleep("pause " + i, i == 2 ? Duration.ofSeconds(1) : Duration.ZERO);
+              }
+              hold(c);
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(String.join("; ", undo(id))).isEqualTo(undone);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "end"})
+  void aRetryFromAStepHasOneInnerUndoForEachStep(String from) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free a");
+              books(c, "b", "free b");
+              hold(c);
+            });
+    tasks.fail(id, false);
+    id = acceptRetryFrom(stored(id), from);
+    probe.drain();
+
+    assertThat(undo(id)).containsExactly("free b", "free a");
+  }
+
+  @Test
+  void parallelStepsKeepTheirInnerUndos() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              Stream.of("a", "b", "c")
+                  .map(name -> CompletableFuture.runAsync(() -> books(c, name, "free " + name)))
+                  .toList()
+                  .forEach(CompletableFuture::join);
+              hold(c);
+            });
+
+    assertThat(undo(id)).containsExactlyInAnyOrder("free a", "free b", "free c");
+  }
+
+  private static void books(TaskContext c, String step, String call) {
+    c.step(step, () -> c.undoWith("free", BOOK.with(call)));
+  }
+
+  private static void hold(TaskContext c) {
+    c.step(
+        "end",
+        Retry.times(1),
+        () -> {
+          throw new IllegalStateException("a bug");
+        });
+  }
+
+  private List<String> undo(TaskId<Object> id) {
+    ledger.clear();
+    tasks.fail(id, true);
+    probe.drain();
+    return ledger;
+  }
+}

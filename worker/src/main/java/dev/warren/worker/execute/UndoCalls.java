@@ -1,0 +1,93 @@
+package dev.warren.worker.execute;
+
+import dev.warren.schedule.Hash;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRecord.Kind;
+import dev.warren.wire.step.UndoOwner;
+import dev.warren.worker.execute.StepJournal.Begun;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Records the undo calls of a run. If two steps have different calls under one name, both effects
+ * stand, so one call is recorded with the name of its step too. Thread-safe; blocks for the store.
+ */
+@NullMarked
+final class UndoCalls {
+  private final StepJournal journal;
+  private final Supplier<Instant> clock;
+
+  UndoCalls(StepJournal journal, Supplier<Instant> clock) {
+    this.journal = journal;
+    this.clock = clock;
+  }
+
+  /**
+   * Records a call outside the code of a step, unless it is recorded already.
+   *
+   * @param entry writes the call for the name under which it is recorded
+   */
+  void outside(Begun begun, UnaryOperator<String> entry) {
+    String name = begun.name();
+    StepRecord kept = begun.recorded();
+    if (kept == null) {
+      journal.record(List.of(next(name, entry.apply(name))));
+      return;
+    }
+    String bypassed = journal.bypassedStepOf(kept);
+    if (bypassed == null) {
+      return;
+    }
+    String call = entry.apply(name);
+    if (!isSameCall(kept, call)) {
+      StepRecord earlier = next(nameFor(name, bypassed), String.valueOf(kept.value()));
+      journal.loosen(earlier.name());
+      journal.record(
+          List.of(UndoOwner.of(bypassed, journal.scope()).mark(earlier), next(name, call)));
+    }
+  }
+
+  /**
+   * Records a call in the code of a step. Parallel steps take turns, since they may share a name.
+   *
+   * @param replaces see {@link StepJournal#beginUndoInside}
+   */
+  synchronized void inside(
+      String given, String step, boolean replaces, UnaryOperator<String> entry) {
+    UndoOwner owner = UndoOwner.of(step, journal.scope());
+    String own = nameFor(StepRecord.requireName("step", given), step);
+    boolean hasOwn = journal.isRecorded(own);
+    StepRecord other = hasOwn ? null : journal.undoOfAnotherStep(given, owner);
+    String call = other == null ? null : entry.apply(own);
+    if (other != null && call != null && isSameCall(other, call)) {
+      return;
+    }
+    String name = journal.beginUndoInside(hasOwn || other != null ? own : given, owner, replaces);
+    if (name != null) {
+      journal.record(List.of(owner.mark(next(name, call == null ? entry.apply(name) : call))));
+    }
+  }
+
+  private StepRecord next(String name, String call) {
+    return journal.next(name, Kind.UNDO, call, clock.get());
+  }
+
+  private static String nameFor(String undo, String step) {
+    String name = undo + " of '" + step + "'";
+    return StepRecord.isName(name) ? name : "undo " + Hash.uuid(name);
+  }
+
+  /** Arguments that a codec has encrypted or moved away never count as the same. */
+  private static boolean isSameCall(StepRecord recorded, String call) {
+    JsonNode one = Json.forTrees().readTree(String.valueOf(recorded.value()));
+    JsonNode other = Json.forTrees().readTree(call);
+    return Stream.of("task", "args", "kwargs")
+        .allMatch(member -> one.path(member).equals(other.path(member)));
+  }
+}
