@@ -48,7 +48,7 @@ class UndoNamesTest extends UndoFixture {
             });
     probe.advance(Duration.ofDays(1)); // the task uses up its retries
     broken = List.of();
-    for (String repair : repairs.split(" ")) {
+    for (String repair : repairs.split(" ", -1)) {
       if (repair.equals("resume")) {
         tasks.resume(id);
       } else {
