@@ -122,11 +122,11 @@ class ChildNamesTest extends UndoFixture {
     TaskId<Object> id =
         start(
             c -> {
-              c.step(name(1), () -> {});
-              fails(c, name(2));
+              poll(c, 2).get();
+              fails(c, name(3));
             });
 
-    assertThat(tasks.steps(id)).map(step -> step.kind()).containsExactly("step", "step");
+    assertThat(tasks.steps(id)).map(step -> step.kind()).containsExactly("child", "step");
   }
 
   @Test
@@ -208,14 +208,42 @@ class ChildNamesTest extends UndoFixture {
     assertThat(ledger).containsExactly("1", "1", "1", "2");
   }
 
-  @Test
-  void aChildWhoseLaterTryWouldHaveATakenNameIsHeldWithThatReason() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aChildBehindAStepWithTheNameOfItsNextTryIsResumed(boolean isChild) {
+    broken = List.of("1");
     TaskId<Object> id =
         start(
             c -> {
-              poll(c, 2).get();
+              if (isChild) {
+                poll(c, 2).get();
+              } else {
+                c.step(name(2), () -> ledger.add("2"));
+              }
               c.apply("poll", BOOK.with("1"));
             });
+    broken = List.of();
+
+    tasks.resume(id);
+    probe.advance(Duration.ofSeconds(1));
+
+    assertThat(ledger).containsExactly("2", "1", "1");
+    assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
+  void aStepWithTheNameOfAChildsLatestTryIsHeldWithThatReason() {
+    broken = List.of("1");
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.apply("poll", BOOK.with("1"));
+              poll(c, 2).get();
+            });
+    broken = List.of();
+
+    tasks.resume(id);
+    probe.advance(Duration.ofSeconds(1));
 
     assertThat(stored(id).error().message())
         .contains("A later try of child 'poll' is named 'poll (try 2)'");

@@ -143,6 +143,82 @@ class UndoNamesTest extends UndoFixture {
     assertThat(undo(id)).containsExactlyInAnyOrder("free a", "free b", "free c");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, free b, free b; free a", "1, free b, free b; free a", "1, free a, free a"})
+  void anUndoBehindAStepIsNotTheOneInsideAnother(int seconds, String call, String undone) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free a");
+              c.sleep("pause", Duration.ofSeconds(seconds));
+              c.step("b", () -> {});
+              c.undoWith("free", BOOK.with(call));
+              c.sleep("rest", Duration.ofSeconds(1));
+              hold(c);
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(String.join("; ", undo(id))).isEqualTo(undone);
+  }
+
+  @Test
+  void anUndoThatANewBuildHasMovedOutOfItsStepRunsOnce() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free a");
+              if (runs.get() > 1) {
+                c.undoWith("free", BOOK.with("free a, at once"));
+              }
+              c.sleep("pause", Duration.ofSeconds(1));
+              hold(c);
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(undo(id)).containsExactly("free a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"card", "invoice"})
+  void aStepAndItsFallbackAreUndoneIfOnlyOneHasItsCallInside(String inner) {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                pays(c, "card", inner);
+              } catch (IllegalStateException e) {
+                pays(c, "invoice", inner);
+                throw e;
+              }
+              c.sleep("pause", Duration.ofSeconds(1));
+              hold(c);
+            });
+    broken = List.of();
+    tasks.resume(id);
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(undo(id)).containsExactly("refund card", "refund invoice");
+  }
+
+  private void pays(TaskContext c, String step, String inner) {
+    Runnable refund = () -> c.undoWith("refund", BOOK.with("refund " + step));
+    c.step(
+        step,
+        Retry.times(1),
+        () -> {
+          if (broken.contains(step)) {
+            throw new IllegalStateException("a bug");
+          }
+          if (step.equals(inner)) {
+            refund.run();
+          }
+        });
+    if (!step.equals(inner)) {
+      refund.run();
+    }
+  }
+
   private static void books(TaskContext c, String step, String call) {
     c.step(step, () -> c.undoWith("free", BOOK.with(call)));
   }

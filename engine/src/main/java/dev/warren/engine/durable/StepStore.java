@@ -206,10 +206,8 @@ public final class StepStore implements Relatives {
     return database.read(
         () -> {
           StepTables rows = rows(Instant.EPOCH);
-          List<StepRecord> outline = rows.outline(task.id());
-          Function<String, ChildTry> tries = ChildTry.among(outline);
           List<StepRecord> all =
-              order.sort(outline).stream()
+              order.sort(rows.outline(task.id())).stream()
                   .filter(step -> order.compare(step.number(), after) > 0)
                   .toList();
           List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
@@ -230,7 +228,7 @@ public final class StepStore implements Relatives {
             rows.outline(undo.child()).forEach(step -> undone.put(step.name(), step));
           }
           return new Timeline(
-              steps.stream().map(step -> displayed(step, tries.apply(step.name()))).toList(),
+              steps.stream().map(StepStore::displayed).toList(),
               children,
               undone,
               undo,
@@ -239,8 +237,10 @@ public final class StepStore implements Relatives {
   }
 
   /** The next try of a child is stored as a failed attempt, although it has not begun. */
-  private static StepRecord displayed(StepRecord step, ChildTry its) {
-    return step.kind() == StepRecord.Kind.ATTEMPT && (step.child() != null || its.number() > 1)
+  private static StepRecord displayed(StepRecord step) {
+    return step.kind() == StepRecord.Kind.ATTEMPT
+            && (step.child() != null
+                || (step.value() == null && ChildTry.of(step.name()).number() > 1))
         ? new StepRecord(
             step.name(),
             step.number(),

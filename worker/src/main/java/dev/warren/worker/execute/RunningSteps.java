@@ -501,7 +501,7 @@ final class RunningSteps implements Steps {
     Inside step = INSIDE.get();
     UnaryOperator<String> entry = recordedAs -> entry(recordedAs, call, null);
     if (step == null) {
-      undoCalls.outside(pass(() -> journal.begin(name, Kind.UNDO)), entry);
+      undoCalls.outside(name, its -> pass(() -> journal.begin(its, Kind.UNDO)), entry);
     } else {
       undoCalls.inside(name, step.name, step.isOnce, entry);
     }

@@ -16,10 +16,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The recorded steps of a task, and which of them this run has asked for. Not thread-safe. */
 final class StepHistory {
+  private static final String CHILD = " (child)";
+
   private final Map<String, StepRecord> known = new HashMap<>();
   private final Set<String> loose = new HashSet<>();
   private final Set<String> asked = new LinkedHashSet<>();
@@ -28,8 +31,12 @@ final class StepHistory {
   private final Map<String, StepRecord> unasked = new HashMap<>();
 
   private final Map<String, Integer> childTries = new HashMap<>();
-  private final Set<String> children = new HashSet<>(); // that this run has looked up, as the next
+
+  // of the names that this run has looked up
+  private final Set<String> children = new HashSet<>();
+  private final Set<String> numbered = new HashSet<>(); // without their suffixes
   private final Map<String, ChildTry> laterTries = new HashMap<>();
+
   private final Map<String, String> formerNames = new LinkedHashMap<>();
   private int lastNumber;
   private int reached;
@@ -144,6 +151,10 @@ final class StepHistory {
     String its = names.stream().filter(this::isRecorded).findFirst().orElse(names.get(0));
     if (kind == Kind.CHILD) {
       children.addAll(names);
+      its = numbered.contains(name) ? childBehindItsTry(names) : its;
+    }
+    if (ChildTry.of(its).number() > 1) {
+      names.forEach(one -> numbered.add(ChildTry.of(one).step()));
     }
     ChildTry last = new ChildTry(its, kind == Kind.CHILD ? childTries.getOrDefault(its, 1) : 1);
     if (last.number() > 1) {
@@ -151,6 +162,15 @@ final class StepHistory {
       laterTries.put(last.name(), last);
     }
     return last.name();
+  }
+
+  /** Names a child whose later tries would have a name that the code has used already. */
+  private String childBehindItsTry(List<String> names) {
+    return names.stream()
+        .flatMap(one -> Stream.of(one + CHILD, one))
+        .filter(one -> known.containsKey(one) || (one.endsWith(CHILD) && isRecorded(one)))
+        .findFirst()
+        .orElse(names.get(0) + CHILD);
   }
 
   /** Reads a name from {@link #recordedAs}. If the code gives it a suffix, that is no try. */

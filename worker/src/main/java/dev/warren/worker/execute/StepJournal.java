@@ -673,10 +673,28 @@ final class StepJournal {
       return null;
     }
     UndoOwner owner = UndoOwner.of(undo);
-    return (owner == null || owner.step() != caller.step())
-            && (history.isAsked(undo.name()) || !history.isStale(undo, caller))
+    if (owner != null && owner.step() == caller.step()) {
+      return null;
+    }
+    boolean isOfFallback =
+        owner == null
+            && own.equals(Thread.currentThread())
+            && history.unaskedSuccessBefore(undo.number()) != null;
+    return isOfFallback || history.isAsked(undo.name()) || !history.isStale(undo, caller)
         ? undo
         : null;
+  }
+
+  /** Returns the undo call of this name if it is from inside a step, other than the last one. */
+  synchronized @Nullable StepRecord innerUndo(String given) {
+    StepRecord undo = history.get(history.recordedAs(given, Kind.UNDO));
+    UndoOwner owner = undo == null ? null : UndoOwner.of(undo);
+    return owner == null
+            || owner.equals(UndoOwner.ORPHAN)
+            || line instanceof RehearsalLine // the call's codec might write
+            || (lastEffect != null && owner.step() == UndoOwner.hash(lastEffect))
+        ? null
+        : undo;
   }
 
   /**
@@ -1293,7 +1311,7 @@ final class StepJournal {
                 step.error() != null
                     && !step.error().type().equals(StepRecord.TOO_LARGE)
                     && !rules.isFinal(step))
-        .filter(step -> StepRecord.isName(nextTryName(step)))
+        .filter(step -> StepRecord.isName(nextTryName(step)) && !history.isAsked(nextTryName(step)))
         .map(
             step ->
                 step.nextTry(nextTryName(step), history.nextNumber(), line.wire().clock().now()))

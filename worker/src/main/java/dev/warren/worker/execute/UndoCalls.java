@@ -8,6 +8,7 @@ import dev.warren.wire.step.UndoOwner;
 import dev.warren.worker.execute.StepJournal.Begun;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -31,15 +32,27 @@ final class UndoCalls {
   /**
    * Records a call outside the code of a step, unless it is recorded already.
    *
+   * @param begin asks for an undo call by its name
    * @param entry writes the call for the name under which it is recorded
    */
-  void outside(Begun begun, UnaryOperator<String> entry) {
-    String name = begun.name();
+  void outside(String given, Function<String, Begun> begin, UnaryOperator<String> entry) {
+    String own = shortened(StepRecord.requireName("step", given) + " of the task");
+    boolean hasOwn = journal.isRecorded(own);
+    StepRecord inner = hasOwn ? null : journal.innerUndo(given);
+    String call = inner == null ? null : entry.apply(own);
+    boolean differs = inner != null && call != null && !isSameCall(inner, call);
+    Begun begun = begin.apply(hasOwn || differs ? own : given);
     StepRecord kept = begun.recorded();
     if (kept == null) {
-      journal.record(List.of(next(name, entry.apply(name))));
-      return;
+      journal.record(List.of(next(begun.name(), call == null ? entry.apply(begun.name()) : call)));
+    } else {
+      recordBehindRepair(kept, entry);
     }
+  }
+
+  /** Records the call anew if it follows another step now. The kept call stays with its step. */
+  private void recordBehindRepair(StepRecord kept, UnaryOperator<String> entry) {
+    String name = kept.name();
     String bypassed = journal.bypassedStepOf(kept);
     if (bypassed == null) {
       return;
@@ -79,7 +92,10 @@ final class UndoCalls {
   }
 
   private static String nameFor(String undo, String step) {
-    String name = undo + " of '" + step + "'";
+    return shortened(undo + " of '" + step + "'");
+  }
+
+  private static String shortened(String name) {
     return StepRecord.isName(name) ? name : "undo " + Hash.uuid(name);
   }
 
