@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.worker.Retry;
+import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
@@ -162,20 +163,41 @@ class UndoNamesTest extends UndoFixture {
   }
 
   @Test
-  void anUndoThatANewBuildHasMovedOutOfItsStepRunsOnce() {
+  void theUndoOfAChildIsNotTheOneInsideAStepThatRanMeanwhile() {
     TaskId<Object> id =
         start(
             c -> {
+              Subtask<Object> child = c.start("b", BOOK.with("b"));
               books(c, "a", "free a");
-              if (runs.get() > 1) {
-                c.undoWith("free", BOOK.with("free a, at once"));
-              }
-              c.sleep("pause", Duration.ofSeconds(1));
+              child.get();
+              c.undoWith("free", BOOK.with("free b"));
               hold(c);
             });
+
+    assertThat(undo(id)).containsExactly("free b", "free a");
+  }
+
+  @Test
+  void aParallelStepDoesNotReplaceTheUndoOfABypassedFallback() {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("card", BOOK.with("card"));
+              } catch (TaskFailedException e) {
+                c.step("invoice", () -> {});
+                c.undoWith("free", BOOK.with("free invoice"));
+                throw e;
+              }
+              CompletableFuture.runAsync(() -> books(c, "a", "free a")).join();
+              hold(c);
+            });
+    broken = List.of();
+    tasks.resume(id);
     probe.advance(Duration.ofMinutes(1));
 
-    assertThat(undo(id)).containsExactly("free a");
+    assertThat(undo(id)).containsExactly("free a", "free invoice");
   }
 
   @ParameterizedTest

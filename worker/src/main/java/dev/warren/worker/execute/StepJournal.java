@@ -676,25 +676,17 @@ final class StepJournal {
     if (owner != null && owner.step() == caller.step()) {
       return null;
     }
-    boolean isOfFallback =
-        owner == null
-            && own.equals(Thread.currentThread())
-            && history.unaskedSuccessBefore(undo.number()) != null;
+    boolean isOfFallback = owner == null && history.unaskedSuccessBefore(undo.number()) != null;
     return isOfFallback || history.isAsked(undo.name()) || !history.isStale(undo, caller)
         ? undo
         : null;
   }
 
-  /** Returns the undo call of this name if it is from inside a step, other than the last one. */
+  /** Returns the undo call of this name if it is from inside a step. */
   synchronized @Nullable StepRecord innerUndo(String given) {
     StepRecord undo = history.get(history.recordedAs(given, Kind.UNDO));
     UndoOwner owner = undo == null ? null : UndoOwner.of(undo);
-    return owner == null
-            || owner.equals(UndoOwner.ORPHAN)
-            || line instanceof RehearsalLine // the call's codec might write
-            || (lastEffect != null && owner.step() == UndoOwner.hash(lastEffect))
-        ? null
-        : undo;
+    return owner == null || owner.equals(UndoOwner.ORPHAN) ? null : undo;
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.schedule.Hash;
+import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
@@ -39,8 +40,9 @@ final class UndoCalls {
     String own = shortened(StepRecord.requireName("step", given) + " of the task");
     boolean hasOwn = journal.isRecorded(own);
     StepRecord inner = hasOwn ? null : journal.innerUndo(given);
-    String call = inner == null ? null : entry.apply(own);
-    boolean differs = inner != null && call != null && !isSameCall(inner, call);
+    // A rehearsal gets here too, and must not make a codec write.
+    String call = inner == null || isEncoded(inner) ? null : entry.apply(own);
+    boolean differs = inner != null && (call == null || !isSameCall(inner, call));
     Begun begun = begin.apply(hasOwn || differs ? own : given);
     StepRecord kept = begun.recorded();
     if (kept == null) {
@@ -99,7 +101,11 @@ final class UndoCalls {
     return StepRecord.isName(name) ? name : "undo " + Hash.uuid(name);
   }
 
-  /** Arguments that a codec has encrypted or moved away never count as the same. */
+  private static boolean isEncoded(StepRecord recorded) {
+    return String.valueOf(recorded.value()).contains(Envelope.MARK);
+  }
+
+  /** Arguments that a codec has encrypted or moved away differ each time. */
   private static boolean isSameCall(StepRecord recorded, String call) {
     JsonNode one = Json.forTrees().readTree(String.valueOf(recorded.value()));
     JsonNode other = Json.forTrees().readTree(call);
