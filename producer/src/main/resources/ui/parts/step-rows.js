@@ -25,7 +25,7 @@ import { tone, waitOf, word } from "./format.js";
 
 export const UNDO = "warren.undo";
 const FEWEST_FOLDED = 6;
-const LATER_TRY = / \(try ([2-9]|[1-9]\d+)\)$/;
+const LATER_TRY = / \(try (?!1\))\d+\)$/;
 const INDEX = /\[(\d+)\]$/;
 const UNNAMED = /^\d+(\[\d+\])?$/;
 const URGENCY = ["bad", "warn", "busy", "", "good"];
@@ -34,24 +34,10 @@ const URGENCY = ["bad", "warn", "busy", "", "good"];
 export const byUrgency = (one, other) => URGENCY.indexOf(one.tone) - URGENCY.indexOf(other.tone);
 
 /**
- * Gives all tries of a child the name that the code has for it. Warren numbers only children, and never the first try.
- * @param {Step[]} steps all of a task
- * @returns {(step: Step) => string}
- */
-export function codeNames(steps) {
-  const firsts = new Set(steps.map(({ name }) => name.replace(LATER_TRY, "")));
-  return ({ name, kind }) => {
-    const first = name.replace(LATER_TRY, "");
-    return kind === "child" && !firsts.has(`${first} (try 1)`) ? first : name;
-  };
-}
-
-/**
  * The stages of a workflow have only numbers, so their tasks name them.
  * @param {Step} step
- * @param {string} name in the code
  */
-export function labelOf({ child }, name) {
+export function labelOf({ name, child }) {
   if (!UNNAMED.test(name)) return name === UNDO ? "undo" : name;
   const index = INDEX.exec(name)?.[1];
   return `${child?.task?.replace(/^warren\./, "") ?? `stage ${parseInt(name)}`}${index ? ` #${Number(index) + 1}` : ""}`;
@@ -73,29 +59,25 @@ function look(task, { kind, state, error, child }) {
 /**
  * @param {Task} task
  * @param {Step} step
- * @param {string} codeName
  * @returns {Row}
  */
-function row(task, step, codeName) {
+function row(task, step) {
   const { name, kind, state, child, failedTries } = step;
   const [tone, word] = look(task, step);
   const last = Date.parse(step.startedAt);
   const end = step.endedAt ?? (state === "WAITING" ? null : task.finishedAt);
   return {
-    name, kind, tone, word, step, last, label: labelOf(step, codeName), to: end ? Date.parse(end) : Math.max(last, Date.now()),
+    name, kind, tone, word, step, last, label: labelOf(step), to: end ? Date.parse(end) : Math.max(last, Date.now()),
     from: failedTries ? Math.min(last, Date.parse(failedTries.since)) : last,
     tries: failedTries ? failedTries.count + Number(state === "SUCCEEDED") : child?.attempts ?? 1,
   };
 }
 
 /**
- * What the steps of one loop or group have in common.
+ * What the steps of a loop or group share.
  * @param {Row} row
  */
-function stem({ name, step }) {
-  const first = name.replace(LATER_TRY, "");
-  return INDEX.test(first) ? first.replace(INDEX, "") : step?.child?.task ?? name.replace(/\d+/g, "*");
-}
+const stem = ({ name, step }) => (INDEX.test(name) ? name.replace(INDEX, "") : step?.child?.task ?? name.replace(/\d+/g, "*"));
 
 /**
  * @param {Row[]} all
@@ -117,11 +99,11 @@ function folded(all) {
 export function rowsOf(task, steps) {
   /** @type {Map<string, Row>} */
   const latest = new Map();
-  const nameOf = codeNames(steps);
   for (const step of steps) {
-    // A child that has been started again stands in the place of its failed try.
-    const name = nameOf(step);
-    const [before, one] = [latest.get(name), row(task, step, name)];
+    // A child's next try replaces its last. Only code says (try 1).
+    const first = step.name.replace(LATER_TRY, "");
+    const name = step.kind === "child" && !latest.has(`${first} (try 1)`) ? first : step.name;
+    const [before, one] = [latest.get(name), row(task, { ...step, name })];
     if (!before) latest.set(name, one);
     else if (step.child) latest.set(name, { ...one, from: before.from, tries: before.tries + one.tries });
   }

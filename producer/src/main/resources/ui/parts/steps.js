@@ -4,7 +4,7 @@ import { post } from "../api.js";
 import { ask, attempt } from "./dialogs.js";
 import { card, json, tone, waitOf, word } from "./format.js";
 import { example } from "./parameters.js";
-import { byUrgency, codeNames, labelOf, rowsOf, tallies, UNDO } from "./step-rows.js";
+import { byUrgency, labelOf, rowsOf, tallies, UNDO } from "./step-rows.js";
 import { retry } from "./turns.js";
 
 /**
@@ -62,12 +62,9 @@ export function willUndo(answer) {
 export function willRepeat(answer) {
   const kept = answer?.retryKeeps;
   if (!kept) return "";
-  const nameOf = codeNames(answer.steps);
-  const same = new Set(answer.steps.filter((step) => kept.includes(step.name)).map(nameOf));
-  const all = [...new Map(answer.steps.map((step) => [nameOf(step), step]))]; // a child once, whatever its tries
-  const again = all.filter(([name, { kind }]) => ["step", "child"].includes(kind) && name !== UNDO && !same.has(name));
-  const labels = (/** @type {typeof all} */ some) => listed(some.map(([name, step]) => labelOf(step, name)));
-  return `With the same arguments it keeps ${labels(all.filter(([name]) => same.has(name))) || "no step"}, and repeats ${labels(again) || "none"}.`;
+  const again = answer.steps.filter((step) => ["step", "child"].includes(step.kind) && step.name !== UNDO && !kept.includes(step.name));
+  const same = answer.steps.filter((step) => kept.includes(step.name));
+  return `With the same arguments it keeps ${listed(same.map(labelOf)) || "no step"}, and repeats ${listed(again.map(labelOf)) || "none"}.`;
 }
 
 /**

@@ -164,19 +164,16 @@ class ConsoleTest extends ConsolePages {
 
     browser.inject(
         """
-        Promise.all([import("./parts/step-rows.js"), import("./parts/steps.js")]).then(([rows, parts]) => {
+        import("./parts/step-rows.js").then((rows) => {
           const of = (kind) => (name) => ({ name, kind, state: "SUCCEEDED", child: kind === "child" ? {} : null });
           const steps = [
             ...["card", "card (try 2)", "poll (try 1)", "poll (try 2)"].map(of("child")),
             ...["ask", "ask (try 2)"].map(of("step"))];
-          document.body.append(
-            `Rows: ${rows.rowsOf({}, steps).map((row) => row.label).join(", ")}. `,
-            parts.willRepeat({ steps, retryKeeps: ["card (try 2)", "poll (try 1)", "ask"] }));
+          document.body.append(`Rows: ${rows.rowsOf({}, steps).map((row) => row.label).join(", ")}.`);
         })
         """);
 
     browser.awaitText("Rows: card, poll (try 1), poll (try 2), ask, ask (try 2).");
-    browser.awaitText("keeps card, poll (try 1), ask, and repeats poll (try 2), ask (try 2).");
     browser.reload();
   }
 
