@@ -130,6 +130,22 @@ class ChildNamesTest extends UndoFixture {
   }
 
   @Test
+  void aRetryFromAFailedStepDoesNotRepeatAChildThatIsNumberedAlike() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              poll(c, 2).get();
+              fails(c, name(3));
+            });
+    tasks.fail(id, false);
+
+    acceptRetryFrom(stored(id), name(3));
+    probe.drain();
+
+    assertThat(ledger).containsExactly("2", name(3), name(3));
+  }
+
+  @Test
   void aResumeGivesAStepBehindSuchChildrenItsTriesOnce() {
     TaskId<Object> id =
         start(

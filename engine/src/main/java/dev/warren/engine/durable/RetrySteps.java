@@ -130,7 +130,13 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
             .map(childName)
             .orElse(name);
     Optional<StepRecord> chosen =
-        own.stream().filter(step -> childName.apply(step).equals(wanted)).findFirst();
+        own.stream() // a step's attempt has a value, and is no try of a child whatever its name
+            .filter(step -> step.kind() == Kind.ATTEMPT && step.value() != null)
+            .filter(step -> step.name().equals(name))
+            .findFirst()
+            .or(
+                () ->
+                    own.stream().filter(step -> childName.apply(step).equals(wanted)).findFirst());
     if (chosen.isPresent()) {
       return new RetrySteps(earlier, outline, outline.indexOf(chosen.get()));
     }
