@@ -203,8 +203,8 @@ public final class BrokerLink implements AutoCloseable {
   }
 
   /**
-   * When the broker last closed this link, as a stopping node does, or could not be reached again.
-   * In epoch milliseconds; 0 if never.
+   * When the broker last closed this link, as a stopping node does, or could not be reached again,
+   * or connections broke in a row. In epoch milliseconds; 0 if never.
    */
   public long lastOutageMillis() {
     return lastOutageMillis;
@@ -289,10 +289,13 @@ public final class BrokerLink implements AutoCloseable {
   }
 
   /** Connects at once after a loss, unless two connections in a row were lost early (L5). */
-  private void reconnect() {
+  private void reconnect(ShutdownSignalException cause) {
     boolean again = lostEarly && !proven.hasPassed();
     lostEarly = !proven.hasPassed();
     if (again) {
+      if (cause.getReason() == null) { // the broker may have crashed, and be back within the pause
+        lastOutageMillis = System.currentTimeMillis();
+      }
       connectsLater = true;
       later(this::connect, backoff.next());
     } else {
@@ -404,7 +407,7 @@ public final class BrokerLink implements AutoCloseable {
       return;
     }
     log.warn("{}: connection lost: {}", name, ErrorText.of(cause));
-    run(this::reconnect);
+    run(() -> reconnect(cause));
   }
 
   private void blocked(String reason) {
