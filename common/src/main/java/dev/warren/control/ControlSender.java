@@ -110,7 +110,10 @@ public final class ControlSender implements AutoCloseable {
     // The stream first, for workers that are not connected now. A worker that connects meanwhile
     // listens for commands before it reads the stream, so it finds the ids in one of the two.
     CompletableFuture<Void> kept =
-        broker.settings().streams() ? keep(batch) : CompletableFuture.completedFuture(null);
+        broker.settings().streams()
+                && !broker.consuming().leaderless().contains(Topology.REVOCATIONS)
+            ? keep(batch)
+            : CompletableFuture.completedFuture(null);
     CompletableFuture<Void> told =
         publisher.publish(
             Topology.CONTROL_EXCHANGE, "", () -> wire.writeControl(revocation(filled(batch))));

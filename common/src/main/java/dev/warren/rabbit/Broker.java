@@ -105,7 +105,7 @@ public final class Broker implements AutoCloseable {
     this.known = new KnownQueues(settings);
     this.connectionProperties = ConnectionProperties.of(factory, addresses);
     this.publishing = new BrokerLink(name + ".publish", prepared, addresses);
-    this.consuming = new BrokerLink(name + ".consume", prepared, addresses);
+    this.consuming = new BrokerLink(name + ".consume", publishing);
     this.publisher =
         new ConfirmedPublisher(publishing, settings.confirmTimeout(), consuming.leaderless());
     publisher.onOutcome(new SilentNode(publishing, consuming, settings.confirmTimeout())::note);

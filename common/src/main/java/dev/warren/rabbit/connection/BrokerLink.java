@@ -97,19 +97,37 @@ public final class BrokerLink implements AutoCloseable {
       ConnectionFactory factory,
       List<Address> addresses,
       @Nullable Connector connector) {
+    this(name, factory, addresses, connector, null);
+  }
+
+  /** A second link to the same broker, which avoids the same queues. */
+  public BrokerLink(String name, BrokerLink first) {
+    this(
+        name,
+        first.factory,
+        first.addresses,
+        first.factory instanceof Connector own ? own : null,
+        first.leaderless);
+  }
+
+  private BrokerLink(
+      String name,
+      ConnectionFactory factory,
+      List<Address> addresses,
+      @Nullable Connector connector,
+      @Nullable LeaderlessQueues shared) {
     this.name = name;
     this.factory = factory;
     this.addresses = List.copyOf(addresses);
     this.connector =
         connector == null ? one -> FrameGuard.connect(factory, this.addresses, one) : connector;
-    this.leaderless =
-        new LeaderlessQueues(
-            connector != null
-                ? List.of(connector)
-                : addresses.stream()
-                    .<Connector>map(node -> one -> FrameGuard.connect(factory, List.of(node), one))
-                    .toList(),
-            () -> closed);
+    List<Connector> nodes =
+        connector != null
+            ? List.of(connector)
+            : addresses.stream()
+                .<Connector>map(node -> one -> FrameGuard.connect(factory, List.of(node), one))
+                .toList();
+    this.leaderless = shared != null ? shared : new LeaderlessQueues(nodes, () -> closed);
     this.supervisor = Threads.scheduler("warren-" + name);
     supervisor.scheduleWithFixedDelay(
         this::connectIfForgotten,
@@ -380,10 +398,10 @@ public final class BrokerLink implements AutoCloseable {
       entry.first.completeExceptionally(
           e instanceof WarrenException ? e : ConnectionFailures.explain(factory, addresses, e));
       String what = String.valueOf(e instanceof WarrenException ? e.getMessage() : ErrorText.of(e));
-      if (!what.equals(entry.loggedFailure)) {
+      if (kept.stream().noneMatch(one -> what.equals(one.loggedFailure))) {
         log.warn("{}: {}; trying again", name, what);
-        entry.loggedFailure = what;
       }
+      entry.loggedFailure = what;
       later(() -> open(entry), entry.backoff.next());
     }
   }

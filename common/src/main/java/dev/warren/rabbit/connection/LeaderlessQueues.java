@@ -22,13 +22,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a process away from quorum queues that have no leader. RabbitMQ closes the whole connection
  * of their consumer, and blocks the channel of their publisher, with the messages of all other
- * queues. So such a queue is probed on a connection of its own, until it has a leader or is
- * deleted. Thread-safe; never blocks.
+ * queues. It also closes the connection that uses a half-created stream. So such a queue is probed
+ * on a connection of its own, until it has a leader or is deleted. Thread-safe; never blocks.
  */
 @NullMarked
 public final class LeaderlessQueues {
   private static final Pattern NO_LEADER =
-      Pattern.compile("(?:timed out|failed) consuming from quorum queue '(.+?)' in vhost");
+      Pattern.compile(
+          "(?:(?:timed out|failed) consuming from quorum|Stream not found for) queue '(.+?)' in vhost");
+  private static final Set<String> STREAMS = Set.of(Topology.REVOCATIONS, WorkerTopology.PAUSES);
 
   private static final int MAX_SUSPECTS = 8;
   private static final int ABORT_MILLIS = 2_000;
@@ -95,7 +97,10 @@ public final class LeaderlessQueues {
   }
 
   public static String describe(String queue) {
-    return "quorum queue '" + queue + "' is not used: " + REMEDY;
+    return (STREAMS.contains(queue) ? "stream '" : "quorum queue '")
+        + queue
+        + "' is not used: "
+        + REMEDY;
   }
 
   private void awaitLeader(String queue) {
@@ -104,7 +109,7 @@ public final class LeaderlessQueues {
       do {
         Thread.sleep(pauses.next().toMillis());
       } while (!isClosed.getAsBoolean() && lacksLeader(queue));
-      log.info("Trying quorum queue '{}' again", queue);
+      log.info("Trying queue '{}' again", queue);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -125,6 +130,12 @@ public final class LeaderlessQueues {
     try {
       Connection connection = node.connect("warren-leader-probe");
       try {
+        if (STREAMS.contains(queue)) { // only a publisher is told why; readers skip this message
+          Channel channel = connection.createChannel();
+          channel.basicPublish("", queue, null, new byte[0]);
+          channel.basicQos(1); // a round trip, which fails with the connection
+          return false;
+        }
         return QueueInspection.counts(connection, List.of(queue))
                 .contains(new QueueInspection.Count(0, 0))
             && ignoresConsumer(connection.createChannel(), queue);

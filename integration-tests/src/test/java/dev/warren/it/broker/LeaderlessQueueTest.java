@@ -2,6 +2,7 @@ package dev.warren.it.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -11,16 +12,18 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A crash of RabbitMQ can leave a quorum queue declared, but without any member. */
+/** A crash of RabbitMQ can leave a quorum queue or a stream declared, but without any member. */
 @Tag(Ci.SLOW)
 class LeaderlessQueueTest {
   private static final TaskRef<Integer> COUNT = TaskRef.of("text.word_count", Integer.class);
@@ -76,6 +79,51 @@ class LeaderlessQueueTest {
         awaitSuccess(producer, waiting, second);
       }
     }
+  }
+
+  @Test
+  void tasksRunWithoutTheStreamsThatACrashHasLeftHalfCreatedUntilTheyAreDeleted() throws Exception {
+    List<String> streams = List.of("warren.revoked", "warren.paused");
+    WorkerProcess.on(broker.uri()).startEmbedded().close();
+    streams.forEach(this::removeWriter);
+
+    try (EmbeddedWorker worker = WorkerProcess.on(broker.uri()).startEmbedded();
+        EmbeddedProducer producer = ProducerProcess.on(broker.uri()).startEmbedded();
+        Warren warren = Warren.connect(broker.uri());
+        PlainAmqp amqp = PlainAmqp.to(broker.uri());
+        LogLines client = new LogLines("dev.warren.rabbit")) {
+      for (int i = 0; i < 3; i++) {
+        AsyncResult<Integer> cancelled =
+            warren.pool().applyAsync(COUNT.with("one").countdown(Duration.ofMinutes(5)));
+        cancelled.acceptance().join();
+        cancelled.cancel();
+        assertThat(warren.pool().applyAsync(COUNT, "two words").get(Deadline.TASK)).isEqualTo(2);
+      }
+      for (String stream : streams) {
+        Deadline.await(
+            stream + " is listed",
+            Deadline.HEALED,
+            () -> producer.rest().get("/api/v1/overview").json().toString().contains(stream));
+      }
+
+      for (String stream : streams) {
+        broker.ctl("delete_queue", stream);
+        Deadline.await(stream + " is back", Deadline.HEALED, () -> amqp.exists(stream));
+      }
+      assertThat(worker.log().lines().filter(line -> line.contains("connection lost")))
+          .hasSize(streams.size())
+          .allMatch(line -> line.contains(".publish"));
+      assertThat(client.all).filteredOn(line -> line.contains("connection lost")).hasSize(1);
+    }
+  }
+
+  private void removeWriter(String stream) {
+    broker.eval(
+        """
+        {ok, Queue} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"/">>, queue, <<"%s">>)),
+        Id = maps:get(name, amqqueue:get_type_state(Queue)),
+        {ok, ok, _} = rabbit_stream_coordinator:process_command({delete_stream, Id, #{}})"""
+            .formatted(stream));
   }
 
   private static void awaitSuccess(EmbeddedProducer producer, TaskId<?> id, EmbeddedWorker worker) {

@@ -10,6 +10,7 @@ import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
 import java.io.IOException;
@@ -90,6 +91,7 @@ public final class CommandLog {
   }
 
   private void read(Connection connection) throws IOException, TimeoutException {
+    broker.consuming().leaderless().requireLeader(stream);
     Date begin = new Date(System.currentTimeMillis() - OVERLAP.toMillis());
     try {
       declaration.open(connection);
@@ -132,13 +134,17 @@ public final class CommandLog {
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     String marker = UUID.randomUUID().toString();
     CountDownLatch isRead = new CountDownLatch(1);
-    broker
-        .publisher()
-        .publish(
-            stream,
-            new BasicProperties.Builder().headers(Map.of(MARKER, marker)).build(),
-            new byte[0])
-        .get(LONGEST.toMillis(), TimeUnit.MILLISECONDS);
+    PublishOutcome outcome =
+        broker
+            .publisher()
+            .publish(
+                stream,
+                new BasicProperties.Builder().headers(Map.of(MARKER, marker)).build(),
+                new byte[0])
+            .get(LONGEST.toMillis(), TimeUnit.MILLISECONDS);
+    if (outcome != PublishOutcome.ACCEPTED) { // a broken stream would close this connection too
+      throw new IOException("the broker has not confirmed a message to the stream");
+    }
     channel.basicConsume(
         stream,
         false,
