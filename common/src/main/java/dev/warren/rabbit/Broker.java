@@ -149,6 +149,17 @@ public final class Broker implements AutoCloseable {
     }
   }
 
+  /**
+   * Call it before consuming messages that need a publish to be settled. A limit of connections may
+   * leave a process only the consuming one, where they would be stuck. Never blocks.
+   */
+  public void requirePublishing() {
+    if (!publishing.isUp()) {
+      throw new BrokerUnavailableException(
+          "this worker takes no messages until its publishing connection is open", null);
+    }
+  }
+
   /** The broker, if it is in this process; null if it is RabbitMQ. */
   public @Nullable InProcessBroker inProcess() {
     return inProcess;

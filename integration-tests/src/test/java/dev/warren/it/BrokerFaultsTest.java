@@ -27,13 +27,16 @@ import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.plain.Worker;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -232,6 +235,39 @@ class BrokerFaultsTest {
           assertThat(client.stored().result(id).get(Deadline.TASK)).isEqualTo("done");
         }
       }
+    }
+  }
+
+  /** As when a limit of connections leaves a worker only one of its two. */
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void aWorkerThatCannotPublishTakesNoMessagesUntilItCan() throws Exception {
+    String uri = broker.newVirtualHost();
+    List<String> queues = List.of("tasks", "warren.delay.1s", "warren.replies.retry");
+    try (AmqpProxy proxy = new AmqpProxy(broker);
+        PlainAmqp amqp = PlainAmqp.to(uri);
+        Worker worker = workerOf(new Held(), proxy.before(uri));
+        LogLines log = new LogLines("dev.warren.rabbit")) {
+      IntSupplier consumed = () -> (int) queues.stream().filter(q -> amqp.consumers(q) > 0).count();
+      Deadline.await("it consumes", Deadline.TASK, () -> queues.stream().allMatch(amqp::exists));
+      proxy.toBroker(
+          (frame, onward) -> {
+            if (frame.text().contains("warren-worker.publish")) {
+              throw new IOException("too many connections");
+            }
+            onward.send(frame);
+          });
+
+      proxy.disconnect();
+
+      Deadline.await("its consumers are gone", Deadline.TASK, () -> consumed.getAsInt() == 0);
+      Deadline.await(
+          "it has tried to consume",
+          Deadline.HEALED,
+          () -> consumed.getAsInt() > 0 || has(log, "takes no messages"));
+      assertThat(consumed.getAsInt()).isZero();
+      proxy.toBroker(AmqpProxy.UNCHANGED);
+      Deadline.await("it consumes again", Deadline.HEALED, () -> consumed.getAsInt() == 3);
     }
   }
 

@@ -251,6 +251,7 @@ public final class DelayMover implements AutoCloseable {
     channels = List.of();
     closeChannels(before);
     leftOut.clear();
+    broker.requirePublishing();
     try {
       DelayQueues.declareLevels(connection);
       channels = consume(connection);

@@ -172,6 +172,9 @@ public final class AmqpProxy implements AutoCloseable {
       Socket client = server.accept();
       Socket broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort);
       sockets.add(client);
+      if (server.isClosed()) { // a socket that is being closed still accepts a connection
+        client.close();
+      }
       beside(() -> pump(client, broker, true));
       beside(() -> pump(broker, client, false));
     }

@@ -258,6 +258,7 @@ final class SlotConsumer {
     if (open != null) {
       consume(open);
     } else if (hasChannel) {
+      broker.requirePublishing();
       Channels.open(connection, this::setUp);
     }
     for (String source : prefetches.keySet()) {

@@ -170,6 +170,7 @@ final class DeferredReplies {
     if (before != null && before.isOpen()) {
       return before; // only the queues were missing
     }
+    broker.requirePublishing();
     return Channels.open(
         connection,
         fresh -> {
