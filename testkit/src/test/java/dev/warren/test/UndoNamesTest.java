@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.engine.db.Database;
 import dev.warren.worker.Retry;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
@@ -160,6 +161,78 @@ class UndoNamesTest extends UndoFixture {
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(String.join("; ", undo(id))).isEqualTo(undone);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, free b, free b; free a",
+    "false, free b, free b; free a",
+    "true, free a, free a",
+    "false, free a, free a"
+  })
+  void anInnerUndoOfAnEarlierReleaseStaysWithItsStep(boolean isInner, String call, String undone) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free a");
+              c.sleep("upgrade", Duration.ofSeconds(1));
+              if (isInner) {
+                books(c, "b", call);
+              } else {
+                c.step("b", () -> {});
+                c.undoWith("free", BOOK.with(call));
+              }
+              c.sleep("rest", Duration.ofSeconds(1));
+              hold(c);
+            });
+    removeOwners();
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(String.join("; ", undo(id))).isEqualTo(undone);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStepThatAnEarlierReleaseHasTriedKeepsOneUndo(boolean isInner) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              Runnable free = () -> c.undoWith("free", BOOK.with("free in run " + runs.get()));
+              try {
+                c.step(
+                    "a",
+                    Retry.times(1),
+                    () -> {
+                      if (isInner) {
+                        free.run();
+                      }
+                      if (runs.get() == 1) {
+                        throw new IllegalStateException("a bug");
+                      }
+                    });
+              } catch (IllegalStateException e) {
+                if (!isInner) {
+                  free.run();
+                }
+                throw e;
+              }
+              if (!isInner) {
+                free.run();
+              }
+              hold(c);
+            });
+    removeOwners();
+    probe.advance(Duration.ofMinutes(1));
+    tasks.resume(id);
+    probe.drain();
+
+    assertThat(undo(id)).hasSize(1);
+  }
+
+  /** Earlier releases do not record the step of an undo call. */
+  private void removeOwners() {
+    String sql = "update task_step set child_id = null where kind = 'UNDO'";
+    probe.lookUps().rig().ask(Database.class, store -> store.write(() -> store.sql(sql).update()));
   }
 
   @Test

@@ -677,7 +677,11 @@ final class StepJournal {
       return null;
     }
     boolean isOfFallback = owner == null && history.unaskedSuccessBefore(undo.number()) != null;
-    return isOfFallback || history.isAsked(undo.name()) || !history.isStale(undo, caller)
+    StepRecord around = history.possibleOwner(undo);
+    return isOfFallback
+            || (around != null && UndoOwner.hash(around.name()) != caller.step())
+            || history.isAsked(undo.name())
+            || !history.isStale(undo, caller)
         ? undo
         : null;
   }
@@ -685,8 +689,21 @@ final class StepJournal {
   /** Returns the undo call of this name if it is from inside a step. */
   synchronized @Nullable StepRecord innerUndo(String given) {
     StepRecord undo = history.get(history.recordedAs(given, Kind.UNDO));
-    UndoOwner owner = undo == null ? null : UndoOwner.of(undo);
-    return owner == null || owner.equals(UndoOwner.ORPHAN) ? null : undo;
+    if (undo == null || undo.kind() != Kind.UNDO) {
+      return null;
+    }
+    UndoOwner owner = UndoOwner.of(undo);
+    if (owner != null) {
+      return owner.equals(UndoOwner.ORPHAN) ? null : undo;
+    }
+    // The caller's own thread was inside that step then, so the call is not the caller's.
+    StepRecord around = history.possibleOwner(undo);
+    return around != null
+            && !around.startedAt().isAfter(undo.startedAt())
+            && path.isSequential(around.name())
+            && !CallSite.here(own).isLoose()
+        ? undo
+        : null;
   }
 
   /**

@@ -90,6 +90,11 @@ final class StepPath {
     }
   }
 
+  /** Returns whether the run has reached a step outside parallel jobs. */
+  boolean isSequential(String name) {
+    return sequential.contains(name);
+  }
+
   private void pass(int index, boolean isSequential) {
     passed = Math.max(passed, index);
     passedInSequence = isSequential ? Math.max(passedInSequence, index) : passedInSequence;
