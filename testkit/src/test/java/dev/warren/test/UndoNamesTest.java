@@ -114,6 +114,28 @@ class UndoNamesTest extends UndoFixture {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCallThatEqualsAnyOfItsNameRunsOnce(boolean isInner) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free a");
+              books(c, "b", "free b");
+              if (isInner) {
+                books(c, "c", "free b");
+              } else {
+                c.undoWith("free", BOOK.with("free b"));
+              }
+              c.sleep("pause", Duration.ofSeconds(1));
+              hold(c);
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(runs).as("it has got past the pause").hasValue(2);
+    assertThat(undo(id)).containsExactly("free b", "free a");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"a", "b", "end"})
   void aRetryFromAStepHasOneInnerUndoForEachStep(String from) {
     TaskId<Object> id =

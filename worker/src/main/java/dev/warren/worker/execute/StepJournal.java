@@ -41,6 +41,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -719,6 +720,19 @@ final class StepJournal {
             || !own.equals(Thread.currentThread())
         ? null
         : history.unaskedSuccessBefore(undo.number());
+  }
+
+  /** Returns the undo calls that are named after a step which has succeeded. */
+  synchronized List<StepRecord> undosOfSuccesses(UnaryOperator<String> undoName) {
+    return history.all().stream()
+        .filter(StepRecord::hasSucceeded)
+        .map(step -> history.get(undoName.apply(step.name())))
+        .filter(undo -> undo != null && undo.kind() == Kind.UNDO)
+        .toList();
+  }
+
+  synchronized boolean isAsked(String name) {
+    return history.isAsked(name);
   }
 
   synchronized boolean isRecorded(String name) {

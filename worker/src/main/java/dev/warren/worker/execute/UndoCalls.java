@@ -42,7 +42,10 @@ final class UndoCalls {
     StepRecord inner = hasOwn ? null : journal.innerUndo(given);
     // A rehearsal gets here too, and must not make a codec write.
     String call = inner == null || isEncoded(inner) ? null : entry.apply(own);
-    boolean differs = inner != null && (call == null || !isSameCall(inner, call));
+    boolean differs = inner != null && (call == null || !isRepeated(call, inner, given));
+    if (inner != null && !differs && journal.isAsked(inner.name())) {
+      return; // this run has made the call already
+    }
     Begun begun = begin.apply(hasOwn || differs ? own : given);
     StepRecord kept = begun.recorded();
     if (kept == null) {
@@ -80,13 +83,20 @@ final class UndoCalls {
     boolean hasOwn = journal.isRecorded(own);
     StepRecord other = hasOwn ? null : journal.undoOfAnotherStep(given, owner);
     String call = other == null ? null : entry.apply(own);
-    if (other != null && call != null && isSameCall(other, call)) {
+    if (other != null && call != null && isRepeated(call, other, given)) {
       return;
     }
     String name = journal.beginUndoInside(hasOwn || other != null ? own : given, owner, replaces);
     if (name != null) {
       journal.record(List.of(owner.mark(next(name, call == null ? entry.apply(name) : call))));
     }
+  }
+
+  /** Returns whether a call equals the first of its name, or that of a step which has succeeded. */
+  private boolean isRepeated(String call, StepRecord first, String given) {
+    return Stream.concat(
+            Stream.of(first), journal.undosOfSuccesses(step -> nameFor(given, step)).stream())
+        .anyMatch(undo -> isSameCall(undo, call));
   }
 
   private StepRecord next(String name, String call) {
