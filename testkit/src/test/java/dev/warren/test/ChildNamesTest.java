@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.engine.task.TaskState;
+import dev.warren.schedule.Hash;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Retry;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +82,23 @@ class ChildNamesTest extends UndoFixture {
     probe.drain();
 
     assertThat(String.join(" ", ledger)).isEqualTo(repeated);
+  }
+
+  @Test
+  void aStepThatIsNamedAsATryKeepsItsKeyAndItsNameForARetry() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.apply("poll", BOOK.with("1"));
+              c.step("poll (try 3)", () -> ledger.add(c.idempotencyKey()));
+            });
+    UUID key = Hash.uuid(stored(id).id(), "step\npoll (try 3)");
+    assertThat(ledger).containsExactly("1", key.toString());
+
+    acceptRetryFrom(stored(id), "poll (try 3)");
+    probe.drain();
+
+    assertThat(ledger).hasSize(3).containsOnlyOnce("1");
   }
 
   @ParameterizedTest

@@ -50,6 +50,15 @@ public record ChildTry(String step, int number) {
     return name -> own.contains(of(name).step) ? new ChildTry(name, 1) : of(name);
   }
 
+  /** Returns the name in the code, for a numbered one that is recorded with {@link #FIRST}. */
+  public static String unescaped(String recorded) {
+    if (!recorded.endsWith(FIRST)) {
+      return recorded;
+    }
+    String name = recorded.substring(0, recorded.length() - FIRST.length());
+    return of(name).number > 1 ? name : recorded;
+  }
+
   /** The name under which it is recorded. */
   public String name() {
     return number == 1 ? step : step + " (try " + number + ")";

@@ -88,7 +88,7 @@ public record StepRecord(
 
   /** Returns the idempotency key of a step, which is also the id of its {@code once} marker. */
   public static UUID idempotencyKey(UUID scope, String name) {
-    return Hash.uuid(scope, "step\n" + name);
+    return Hash.uuid(scope, "step\n" + ChildTry.unescaped(name));
   }
 
   /** Returns the size of a JSON text. */

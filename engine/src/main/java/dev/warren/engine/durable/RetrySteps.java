@@ -140,6 +140,9 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     if (chosen.isPresent()) {
       return new RetrySteps(earlier, outline, outline.indexOf(chosen.get()));
     }
+    if (own.stream().anyMatch(step -> step.name().equals(name + ChildTry.FIRST))) {
+      return from(earlier, byNumber, name + ChildTry.FIRST);
+    }
     int more = own.size() - MAX_LISTED_STEPS;
     throw new IllegalArgumentException(
         "must be the name of one of the task's steps, not '%s'; it has %s%s"
