@@ -248,12 +248,91 @@ class UndoNamesTest extends UndoFixture {
     tasks.resume(id);
     probe.drain();
 
-    assertThat(undo(id)).hasSize(1);
+    assertThat(undo(id)).containsExactly("free in run 1");
+  }
+
+  @Test
+  void aParallelStepThatAnEarlierReleaseHasTriedKeepsOneUndo() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              CompletableFuture<Void> called = new CompletableFuture<>();
+              CompletableFuture<Void> passed = new CompletableFuture<>();
+              Runnable failsOnce =
+                  () -> {
+                    if (runs.get() > 1) {
+                      passed.join();
+                    }
+                    c.undoWith("free", BOOK.with("free in run " + runs.get()));
+                    called.complete(null);
+                    passed.join();
+                    if (runs.get() == 1) {
+                      throw new IllegalStateException("a bug");
+                    }
+                  };
+              CompletableFuture<Void> job =
+                  CompletableFuture.runAsync(() -> c.step("b", Retry.times(1), failsOnce::run));
+              c.step("a", () -> called.join());
+              passed.complete(null);
+              job.join();
+              hold(c);
+            });
+    removeOwners();
+    tasks.resume(id);
+    probe.drain();
+
+    assertThat(undo(id)).containsExactly("free in run 1");
+  }
+
+  @Test
+  void aRetryReplacesTheInnerUndoThatAnEarlierReleaseHasRecorded() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free in run " + runs.get());
+              hold(c);
+            });
+    removeOwners();
+    tasks.fail(id, false);
+    id = acceptRetryFrom(stored(id), "a");
+    probe.drain();
+
+    assertThat(undo(id)).containsExactly("free in run 2");
+  }
+
+  @Test
+  void anInnerCallThatEqualsAnOuterOneRunsOnce() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free a");
+              c.undoWith("free", BOOK.with("free b"));
+              books(c, "b", "free b");
+              hold(c);
+            });
+
+    assertThat(undo(id)).containsExactly("free b", "free a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"free a", "free b"})
+  void aSecondOuterCallOfANameHoldsTheTaskAtOnce(String first) {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free a");
+              c.undoWith("free", BOOK.with(first));
+              c.undoWith("free", BOOK.with("free c"));
+            });
+
+    assertThat(stored(id).toString()).contains("two steps are named 'free';");
   }
 
   /** Earlier releases do not record the step of an undo call. */
   private void removeOwners() {
-    String sql = "update task_step set child_id = null where kind = 'UNDO'";
+    String sql = // and an engine's times of steps are off by their way to it
+        "update task_step set child_id = null, started_at = started_at - interval '0.2' second"
+            + " where kind = 'UNDO'";
     probe.lookUps().rig().ask(Database.class, store -> store.write(() -> store.sql(sql).update()));
   }
 

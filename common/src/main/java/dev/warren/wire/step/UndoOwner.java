@@ -17,16 +17,21 @@ public record UndoOwner(long step, long scope) {
   /** Marks a call that a retry has got without its step. It stays until the code makes it again. */
   public static final UndoOwner ORPHAN = new UndoOwner(0, 0);
 
+  /** Marks a call outside any step, which tells it from one of an earlier release. */
+  public static final UndoOwner OUTSIDE = new UndoOwner(0, 1);
+
   public static UndoOwner of(String step, UUID scope) {
     return new UndoOwner(hash(step), scope.getLeastSignificantBits());
   }
 
-  /** Returns null for any other record, and for a call that an earlier release has recorded. */
+  /** Returns null for any other record, and for a call outside steps or of an earlier release. */
   public static @Nullable UndoOwner of(StepRecord record) {
     UUID mark = record.kind() == StepRecord.Kind.UNDO ? record.child() : null;
-    return mark == null
-        ? null
-        : new UndoOwner(mark.getMostSignificantBits(), mark.getLeastSignificantBits());
+    UndoOwner owner =
+        mark == null
+            ? null
+            : new UndoOwner(mark.getMostSignificantBits(), mark.getLeastSignificantBits());
+    return OUTSIDE.equals(owner) ? null : owner;
   }
 
   public static long hash(String step) {

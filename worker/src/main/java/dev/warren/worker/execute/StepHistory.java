@@ -257,20 +257,6 @@ final class StepHistory {
         .orElse(null);
   }
 
-  /**
-   * Returns the step in whose code an undo call without an owner may have been made. Earlier
-   * releases record no owner, but a step is recorded behind the calls in its code.
-   */
-  @Nullable StepRecord possibleOwner(StepRecord undo) {
-    return UndoOwner.of(undo) != null || !loose.contains(undo.name())
-        ? null
-        : known.values().stream()
-            .filter(step -> step.number() > undo.number() && step.kind() != Kind.UNDO)
-            .min(Comparator.comparingInt(StepRecord::number))
-            .filter(step -> step.kind() == Kind.STEP || step.kind() == Kind.ATTEMPT)
-            .orElse(null);
-  }
-
   /** The first step that the run must still ask for; null if there is none. */
   @Nullable StepRecord missed() {
     return unasked.values().stream()

@@ -41,7 +41,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +157,7 @@ final class StepJournal {
   private final StepHistory history = new StepHistory();
   private final StepThreads threads = new StepThreads(history, own);
   private final StepPath path = new StepPath(history);
+  private final UnownedUndos unowned = new UnownedUndos(history, path);
   private final ChildReads children = new ChildReads();
   private final CaughtChildren caughtChildren = new CaughtChildren();
   private final List<Failure> unrecorded = new ArrayList<>();
@@ -530,12 +530,7 @@ final class StepJournal {
     String name = history.recordedAs(StepRecord.requireName("step", given), kind);
     ChildTry its = history.tryOf(name);
     if (!history.ask(name)) {
-      throw refusal(
-          "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
-                  .formatted(name, its.step())
-              + (its.number() > 1
-                  ? ". A later try of child '%s' is named '%s'".formatted(its.step(), name)
-                  : ""));
+      throw repeatedName(name);
     }
     if (kind != Kind.UNDO && kind != Kind.SLEEP && own.equals(Thread.currentThread())) {
       lastEffect = name;
@@ -605,6 +600,16 @@ final class StepJournal {
     return new Begun(name, null, site, followsInterrupt && !site.isLoose());
   }
 
+  synchronized RuntimeException repeatedName(String name) {
+    ChildTry its = history.tryOf(name);
+    return refusal(
+        "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
+                .formatted(name, its.step())
+            + (its.number() > 1
+                ? ". A later try of child '%s' is named '%s'".formatted(its.step(), name)
+                : ""));
+  }
+
   private boolean asksForCleanUp(String name, Kind kind, StepRecord attempt) {
     return own.equals(Thread.currentThread())
         && history.isCleanUp(history.recordedAs(name, kind), attempt);
@@ -664,23 +669,27 @@ final class StepJournal {
     boolean isFirstCall = history.ask(name);
     loose.add(name);
     path.begin(name);
-    return step == null || replaces || (isFirstCall && history.isStale(step, owner)) ? name : null;
+    return step == null
+            || replaces
+            || (isFirstCall && history.isStale(step, owner) && !UnownedUndos.isOfTask(step, scope))
+        ? name
+        : null;
   }
 
-  /** Returns the undo call of this name, unless it is the caller's or the caller may replace it. */
-  synchronized @Nullable StepRecord undoOfAnotherStep(String given, UndoOwner caller) {
-    StepRecord undo = history.get(history.recordedAs(given, Kind.UNDO));
-    if (undo == null || undo.kind() != Kind.UNDO) {
+  /** Returns the undo call of this name, unless it is the step's or the step may replace it. */
+  synchronized @Nullable StepRecord undoOfAnotherStep(String given, String step) {
+    StepRecord undo = undo(history.recordedAs(given, Kind.UNDO));
+    if (undo == null) {
       return null;
     }
+    UndoOwner caller = UndoOwner.of(step, scope);
     UndoOwner owner = UndoOwner.of(undo);
-    if (owner != null && owner.step() == caller.step()) {
+    if (owner == null ? unowned.isOfTry(undo, step, scope) : owner.step() == caller.step()) {
       return null;
     }
     boolean isOfFallback = owner == null && history.unaskedSuccessBefore(undo.number()) != null;
-    StepRecord around = history.possibleOwner(undo);
     return isOfFallback
-            || (around != null && UndoOwner.hash(around.name()) != caller.step())
+            || unowned.isOfStepBefore(undo, step)
             || history.isAsked(undo.name())
             || !history.isStale(undo, caller)
         ? undo
@@ -689,22 +698,16 @@ final class StepJournal {
 
   /** Returns the undo call of this name if it is from inside a step. */
   synchronized @Nullable StepRecord innerUndo(String given) {
-    StepRecord undo = history.get(history.recordedAs(given, Kind.UNDO));
-    if (undo == null || undo.kind() != Kind.UNDO) {
+    StepRecord undo = undo(history.recordedAs(given, Kind.UNDO));
+    if (undo == null) {
       return null;
     }
     UndoOwner owner = UndoOwner.of(undo);
-    if (owner != null) {
-      return owner.equals(UndoOwner.ORPHAN) ? null : undo;
-    }
-    // The caller's own thread was inside that step then, so the call is not the caller's.
-    StepRecord around = history.possibleOwner(undo);
-    return around != null
-            && !around.startedAt().isAfter(undo.startedAt())
-            && path.isSequential(around.name())
-            && !CallSite.here(own).isLoose()
-        ? undo
-        : null;
+    boolean isInner =
+        owner == null
+            ? unowned.isOfPassedStep(undo) && !CallSite.here(own).isLoose()
+            : !owner.equals(UndoOwner.ORPHAN);
+    return isInner ? undo : null;
   }
 
   /**
@@ -722,13 +725,14 @@ final class StepJournal {
         : history.unaskedSuccessBefore(undo.number());
   }
 
-  /** Returns the undo calls that are named after a step which has succeeded. */
-  synchronized List<StepRecord> undosOfSuccesses(UnaryOperator<String> undoName) {
-    return history.all().stream()
-        .filter(StepRecord::hasSucceeded)
-        .map(step -> history.get(undoName.apply(step.name())))
-        .filter(undo -> undo != null && undo.kind() == Kind.UNDO)
-        .toList();
+  synchronized List<String> succeededSteps() {
+    return history.all().stream().filter(StepRecord::hasSucceeded).map(StepRecord::name).toList();
+  }
+
+  /** Returns the undo call that is recorded under a name. */
+  synchronized @Nullable StepRecord undo(String name) {
+    StepRecord step = history.get(name);
+    return step != null && step.kind() == Kind.UNDO ? step : null;
   }
 
   synchronized boolean isAsked(String name) {

@@ -9,6 +9,8 @@ import dev.warren.wire.step.UndoOwner;
 import dev.warren.worker.execute.StepJournal.Begun;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -24,6 +26,7 @@ import tools.jackson.databind.JsonNode;
 final class UndoCalls {
   private final StepJournal journal;
   private final Supplier<Instant> clock;
+  private final Set<String> outerNames = ConcurrentHashMap.newKeySet(); // that this run has used
 
   UndoCalls(StepJournal journal, Supplier<Instant> clock) {
     this.journal = journal;
@@ -37,9 +40,12 @@ final class UndoCalls {
    * @param entry writes the call for the name under which it is recorded
    */
   void outside(String given, Function<String, Begun> begin, UnaryOperator<String> entry) {
-    String own = shortened(StepRecord.requireName("step", given) + " of the task");
+    String own = outerName(StepRecord.requireName("step", given));
     boolean hasOwn = journal.isRecorded(own);
     StepRecord inner = hasOwn ? null : journal.innerUndo(given);
+    if (!outerNames.add(given) && (hasOwn || inner != null)) {
+      throw journal.repeatedName(given);
+    }
     // A rehearsal gets here too, and must not make a codec write.
     String call = inner == null || isEncoded(inner) ? null : entry.apply(own);
     boolean differs = inner != null && (call == null || !isRepeated(call, inner, given));
@@ -49,7 +55,7 @@ final class UndoCalls {
     Begun begun = begin.apply(hasOwn || differs ? own : given);
     StepRecord kept = begun.recorded();
     if (kept == null) {
-      journal.record(List.of(next(begun.name(), call == null ? entry.apply(begun.name()) : call)));
+      journal.record(List.of(outer(begun.name(), call == null ? entry.apply(begun.name()) : call)));
     } else {
       recordBehindRepair(kept, entry);
     }
@@ -67,7 +73,7 @@ final class UndoCalls {
       StepRecord earlier = next(nameFor(name, bypassed), String.valueOf(kept.value()));
       journal.loosen(earlier.name());
       journal.record(
-          List.of(UndoOwner.of(bypassed, journal.scope()).mark(earlier), next(name, call)));
+          List.of(UndoOwner.of(bypassed, journal.scope()).mark(earlier), outer(name, call)));
     }
   }
 
@@ -81,7 +87,7 @@ final class UndoCalls {
     UndoOwner owner = UndoOwner.of(step, journal.scope());
     String own = nameFor(StepRecord.requireName("step", given), step);
     boolean hasOwn = journal.isRecorded(own);
-    StepRecord other = hasOwn ? null : journal.undoOfAnotherStep(given, owner);
+    StepRecord other = hasOwn ? null : journal.undoOfAnotherStep(given, step);
     String call = other == null ? null : entry.apply(own);
     if (other != null && call != null && isRepeated(call, other, given)) {
       return;
@@ -92,15 +98,25 @@ final class UndoCalls {
     }
   }
 
-  /** Returns whether a call equals the first of its name, or that of a step which has succeeded. */
+  /** Returns whether a call equals an earlier one of its name that no later try replaces. */
   private boolean isRepeated(String call, StepRecord first, String given) {
-    return Stream.concat(
-            Stream.of(first), journal.undosOfSuccesses(step -> nameFor(given, step)).stream())
-        .anyMatch(undo -> isSameCall(undo, call));
+    Stream<String> names =
+        Stream.concat(
+            Stream.of(first.name(), outerName(given)),
+            journal.succeededSteps().stream().map(step -> nameFor(given, step)));
+    return names.map(journal::undo).anyMatch(undo -> undo != null && isSameCall(undo, call));
+  }
+
+  private StepRecord outer(String name, String call) {
+    return UndoOwner.OUTSIDE.mark(next(name, call));
   }
 
   private StepRecord next(String name, String call) {
     return journal.next(name, Kind.UNDO, call, clock.get());
+  }
+
+  private static String outerName(String undo) {
+    return shortened(undo + " of the task");
   }
 
   private static String nameFor(String undo, String step) {
