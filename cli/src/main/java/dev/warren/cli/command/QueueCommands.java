@@ -102,7 +102,7 @@ public final class QueueCommands {
       ApiCommand command, String queue, String what, Map<String, String> body) {
     Answer answer = command.api().send("POST", "queues/" + Api.encoded(queue) + "/" + what, body);
     if (answer.json().path("pending").asBoolean(false)) {
-      command.note("the broker is away; the workers learn of the change later");
+      command.note("the broker has not stored the change yet; some workers may learn of it later");
     }
     int refused = answer.json().path("workers").path("refused").asInt(0);
     if (refused > 0) {

@@ -26,9 +26,14 @@ final class ConnectionFailures {
         || e instanceof PossibleAuthenticationFailureException
         || reason.contains("ACCESS_REFUSED")
         || reason.contains("NOT_ALLOWED")) {
+      String remedy =
+          reason.contains("connection limit")
+              ? "raise max-connections, since each process needs two"
+              : "check spring.rabbitmq.username, password and virtual-host, or the URI";
       return new AccessRefusedException(
-          "the broker at %s refuses user '%s' on virtual host '%s': %s; check spring.rabbitmq.username, password and virtual-host, or the URI"
-              .formatted(addresses, factory.getUsername(), factory.getVirtualHost(), reason),
+          "the broker at %s refuses user '%s' on virtual host '%s': %s; %s"
+              .formatted(
+                  addresses, factory.getUsername(), factory.getVirtualHost(), reason, remedy),
           e);
     }
     return new BrokerUnavailableException(unreachable(addresses, ": " + reason), e);
