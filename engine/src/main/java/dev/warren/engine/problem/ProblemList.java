@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,18 +122,13 @@ public final class ProblemList implements AutoCloseable {
             (id, fault) ->
                 known.add(
                     new FoundProblem(Cause.SCHEDULE_BROKEN, id, 1, fault.detail(), fault.since())));
-    database
-        .jobs()
-        .stalled()
-        .forEach(
-            (job, why) ->
-                known.add(
-                    new FoundProblem(
-                        Cause.JOB_STALLED,
-                        job,
-                        1,
-                        "It does not advance in this engine: " + why,
-                        now)));
+    Map<String, String> stalled = new HashMap<>(database.jobs().stalled());
+    stalled.putAll(situations.broker().consuming().leaderless().problems());
+    stalled.forEach(
+        (job, why) ->
+            known.add(
+                new FoundProblem(
+                    Cause.JOB_STALLED, job, 1, "It does not advance in this engine: " + why, now)));
     return situations.read(
         now,
         new Situation.Store(situations.loads().outbox(), writes.refusal().get(), census, known));

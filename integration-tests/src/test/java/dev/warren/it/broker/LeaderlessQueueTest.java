@@ -72,6 +72,7 @@ class LeaderlessQueueTest {
       TaskId<Integer> waiting = tasks.enqueue(COUNT.with("one").onQueue("broken"));
       Deadline.await(
           "the engine knows", Deadline.HEALED, () -> producer.log().contains("no leader"));
+      assertThat(producer.rest().get("/api/v1/overview").json().toString()).contains("no leader");
       awaitSuccess(producer, tasks.enqueue(COUNT.with("one")), worker);
 
       broker.ctl("delete_queue", "broken");
