@@ -61,7 +61,7 @@ public final class ControlSender implements AutoCloseable {
   /** Ids that wait for another attempt. */
   private final AtomicInteger awaitingRetry = new AtomicInteger();
 
-  private volatile boolean isDeclared;
+  private volatile boolean isRefused;
   private volatile boolean closed;
 
   /** Sends over a broker's publishing connection. */
@@ -163,19 +163,18 @@ public final class ControlSender implements AutoCloseable {
   }
 
   /**
-   * Declares the stream of revocations. Runs on the publisher's thread. If this user may not
-   * declare the stream, the workers do.
+   * Declares the stream of revocations, which may have been deleted. Runs on the publisher's
+   * thread. If this user may not declare the stream, the workers do.
    */
   private void declareRevocations() {
-    if (!isDeclared) {
+    if (!isRefused) {
       try {
         Topology.declareRevocations(broker.consuming().connection());
-        isDeclared = true;
       } catch (IOException | TimeoutException | BrokerUnavailableException e) {
         log.debug(
             "Failed to declare the stream of revocations; trying again later: {}", e.toString());
       } catch (WarrenException e) {
-        isDeclared = true;
+        isRefused = true;
         log.debug("This user may not declare the stream of revocations: {}", e.toString());
       }
     }

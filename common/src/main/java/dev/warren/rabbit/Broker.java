@@ -149,12 +149,17 @@ public final class Broker implements AutoCloseable {
     }
   }
 
+  /** Whether the publishing connection is open. Never blocks. */
+  public boolean isPublishing() {
+    return publishing.isUp();
+  }
+
   /**
    * Call it before consuming messages that need a publish to be settled. A limit of connections may
    * leave a process only the consuming one, where they would be stuck. Never blocks.
    */
   public void requirePublishing() {
-    if (!publishing.isUp()) {
+    if (!isPublishing()) {
       throw new BrokerUnavailableException(
           "this worker takes no messages until its publishing connection is open", null);
     }

@@ -241,7 +241,7 @@ class BrokerFaultsTest {
   /** As when a limit of connections leaves a worker only one of its two. */
   @Test
   @SuppressWarnings("try") // the worker only has to run
-  void aWorkerThatCannotPublishTakesNoMessagesUntilItCan() throws Exception {
+  void aWorkerThatCannotPublishGivesItsMessagesBackAndTakesNoneUntilItCan() throws Exception {
     String uri = broker.newVirtualHost();
     List<String> queues = List.of("tasks", "warren.delay.1s", "warren.replies.retry");
     try (AmqpProxy proxy = new AmqpProxy(broker);
@@ -249,25 +249,26 @@ class BrokerFaultsTest {
         Worker worker = workerOf(new Held(), proxy.before(uri));
         LogLines log = new LogLines("dev.warren.rabbit")) {
       IntSupplier consumed = () -> (int) queues.stream().filter(q -> amqp.consumers(q) > 0).count();
-      Deadline.await("it consumes", Deadline.TASK, () -> queues.stream().allMatch(amqp::exists));
+      Deadline.await("it declares", Deadline.TASK, () -> queues.stream().allMatch(amqp::exists));
+      Deadline.await("it consumes", Deadline.TASK, () -> consumed.getAsInt() == queues.size());
+
       proxy.toBroker(
           (frame, onward) -> {
-            if (frame.text().contains("warren-worker.publish")) {
+            if (frame.is(Method.BASIC_PUBLISH) || frame.text().contains("warren-worker.publish")) {
               throw new IOException("too many connections");
             }
             onward.send(frame);
           });
 
-      proxy.disconnect();
-
-      Deadline.await("its consumers are gone", Deadline.TASK, () -> consumed.getAsInt() == 0);
+      Deadline.await("its consumers are gone", Deadline.HEALED, () -> consumed.getAsInt() == 0);
       Deadline.await(
           "it has tried to consume",
           Deadline.HEALED,
           () -> consumed.getAsInt() > 0 || has(log, "takes no messages"));
       assertThat(consumed.getAsInt()).isZero();
       proxy.toBroker(AmqpProxy.UNCHANGED);
-      Deadline.await("it consumes again", Deadline.HEALED, () -> consumed.getAsInt() == 3);
+      Deadline.await(
+          "it consumes again", Deadline.HEALED, () -> consumed.getAsInt() == queues.size());
     }
   }
 

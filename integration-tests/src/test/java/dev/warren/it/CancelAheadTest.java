@@ -95,6 +95,31 @@ class CancelAheadTest {
     }
   }
 
+  @Test
+  void aCancelDeclaresTheStreamAgainAfterItWasDeleted() {
+    try (PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      for (String key : List.of("before", "after")) {
+        String id = cancelled(submit(Journal.in(folder), key));
+        Deadline.await("the stream exists", Deadline.TASK, () -> amqp.exists(REVOKED));
+        awaitRevoked(id);
+        amqp.delete(REVOKED);
+      }
+    }
+  }
+
+  /** Other accounts may lack the permission. */
+  @Test
+  void aRunningWorkerDeclaresDeletedStreamsAgain() {
+    List<String> streams = List.of(REVOKED, "warren.paused");
+    try (EmbeddedWorker worker = WorkerProcess.on(broker.uri()).queue(queue).startEmbedded();
+        PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      streams.forEach(amqp::delete);
+
+      Deadline.await("both exist", Deadline.TASK, () -> streams.stream().allMatch(amqp::exists));
+      assertThat(worker.log()).doesNotContain("connection lost");
+    }
+  }
+
   private static String cancelled(AsyncResult<String> task) {
     task.acceptance().join();
     task.cancel();

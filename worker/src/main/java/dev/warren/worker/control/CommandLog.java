@@ -86,6 +86,15 @@ public final class CommandLog {
     broker.consuming().keepOpen(opener);
   }
 
+  /** Declares the stream if it was deleted; its writers may lack that permission. Blocks. */
+  public void redeclare() {
+    try {
+      declaration.open(broker.consuming().connection());
+    } catch (IOException | TimeoutException | RuntimeException e) {
+      log.debug("Failed to declare stream '{}'; trying again later: {}", stream, e.toString());
+    }
+  }
+
   public void stop() {
     broker.consuming().forget(opener);
   }

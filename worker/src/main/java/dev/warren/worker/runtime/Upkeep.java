@@ -6,11 +6,13 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.consume.AdaptivePrefetch;
 import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.consume.DeliveryRenewals;
+import dev.warren.worker.control.CommandLog;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -29,6 +31,7 @@ final class Upkeep implements Executor, AutoCloseable {
   private static final int RENEWAL_CHECKS = 10;
   private static final Duration SWEEP = Duration.ofMillis(250);
   private static final Duration PREFETCH_CHECK = Duration.ofMillis(50);
+  private static final Duration STREAM_CHECK = Duration.ofSeconds(10);
 
   private final Broker broker;
   private final SlotParts slot;
@@ -60,7 +63,11 @@ final class Upkeep implements Executor, AutoCloseable {
     return spare.blocked();
   }
 
-  void start() {
+  void start(List<CommandLog> logs) {
+    if (broker.inProcess() == null) {
+      repeat(STREAM_CHECK, () -> logs.forEach(CommandLog::redeclare));
+      repeat(SWEEP, new PublisherWatchdog(broker));
+    }
     repeat(SWEEP, this::offerWaitingLong);
     if (!broker.isStepped()) {
       repeat(PREFETCH_CHECK, this::adaptPrefetch);
