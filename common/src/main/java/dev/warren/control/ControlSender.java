@@ -5,6 +5,7 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.ControlPublisher;
 import dev.warren.rabbit.connection.ChannelErrors;
+import dev.warren.rabbit.connection.LeaderlessQueues;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
@@ -110,10 +111,7 @@ public final class ControlSender implements AutoCloseable {
     // The stream first, for workers that are not connected now. A worker that connects meanwhile
     // listens for commands before it reads the stream, so it finds the ids in one of the two.
     CompletableFuture<Void> kept =
-        broker.settings().streams()
-                && !broker.consuming().leaderless().contains(Topology.REVOCATIONS)
-            ? keep(batch)
-            : CompletableFuture.completedFuture(null);
+        broker.settings().streams() ? keep(batch) : CompletableFuture.completedFuture(null);
     CompletableFuture<Void> told =
         publisher.publish(
             Topology.CONTROL_EXCHANGE, "", () -> wire.writeControl(revocation(filled(batch))));
@@ -134,6 +132,10 @@ public final class ControlSender implements AutoCloseable {
             "",
             Topology.REVOCATIONS,
             () -> {
+              if (broker.consuming().leaderless().contains(Topology.REVOCATIONS)) {
+                throw new BrokerUnavailableException(
+                    LeaderlessQueues.describe(Topology.REVOCATIONS), null);
+              }
               declareRevocations();
               return wire.writeControl(revocation(filled(batch)));
             })

@@ -18,6 +18,7 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -93,11 +94,13 @@ class LeaderlessQueueTest {
         Warren warren = Warren.connect(broker.uri());
         PlainAmqp amqp = PlainAmqp.to(broker.uri());
         LogLines client = new LogLines("dev.warren.rabbit")) {
+      List<String> ids = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         AsyncResult<Integer> cancelled =
             warren.pool().applyAsync(COUNT.with("one").countdown(Duration.ofMinutes(5)));
         cancelled.acceptance().join();
         cancelled.cancel();
+        ids.add(cancelled.id());
         assertThat(warren.pool().applyAsync(COUNT, "two words").get(Deadline.TASK)).isEqualTo(2);
       }
       for (String stream : streams) {
@@ -111,6 +114,11 @@ class LeaderlessQueueTest {
         broker.ctl("delete_queue", stream);
         Deadline.await(stream + " is back", Deadline.HEALED, () -> amqp.exists(stream));
       }
+      List<String> kept = amqp.stream("warren.revoked");
+      Deadline.awaitAsserted(
+          "the new stream has the cancels",
+          Deadline.TASK,
+          () -> assertThat(String.join("", kept)).contains(ids));
       assertThat(worker.log().lines().filter(line -> line.contains("connection lost")))
           .hasSize(streams.size())
           .allMatch(line -> line.contains(".publish"));
