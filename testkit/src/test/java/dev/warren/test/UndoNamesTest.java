@@ -2,6 +2,7 @@ package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.engine.db.Database;
@@ -11,6 +12,7 @@ import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -282,6 +284,91 @@ class UndoNamesTest extends UndoFixture {
     probe.drain();
 
     assertThat(undo(id)).containsExactly("free in run 1");
+  }
+
+  @Test
+  void aStepThatAnEarlierReleaseHasTriedDoesNotTakeTheUndoOfThePreviousOne() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              books(c, "a", "free a");
+              c.step(
+                  "b",
+                  Retry.times(1),
+                  () -> {
+                    if (runs.get() == 1) {
+                      throw new IllegalStateException("a bug");
+                    }
+                    c.undoWith("free", BOOK.with("free b"));
+                  });
+              hold(c);
+            });
+    removeOwners();
+    tasks.resume(id);
+    probe.drain();
+
+    assertThat(undo(id)).containsExactly("free b", "free a");
+  }
+
+  @Test
+  void aFailedFallbackOfAnEarlierReleaseKeepsItsUndoInARetryOnceItHasRunAgain() {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                pays(c, "card", "");
+              } catch (IllegalStateException e) {
+                c.step(
+                    "invoice",
+                    Retry.times(1),
+                    () -> {
+                      c.undoWith("void", BOOK.with("void in run " + runs.get()));
+                      throw new IllegalStateException("a bug");
+                    });
+              }
+              hold(c);
+            });
+    removeOwners();
+    tasks.resume(id);
+    probe.drain();
+    tasks.fail(id, false);
+    broken = List.of();
+    id = acceptRetryFrom(stored(id), "card");
+    probe.drain();
+
+    assertThat(undo(id)).containsExactlyInAnyOrder("refund card", "void in run 1");
+  }
+
+  /** An argument that runs an action while its call is written. */
+  record Interrupting(String text, Runnable action) {
+    @JsonValue
+    String written() {
+      action.run();
+      return text;
+    }
+  }
+
+  @Test
+  void aParallelStepThatOvertakesAnOuterCallKeepsItsUndo() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              AtomicBoolean isFirst = new AtomicBoolean(true);
+              Runnable overtakes =
+                  () -> {
+                    if (isFirst.getAndSet(false)) {
+                      CompletableFuture.runAsync(() -> books(c, "b", "free b")).join();
+                    }
+                  };
+              c.step("a", () -> {});
+              c.undoWith("free", BOOK.with(new Interrupting("free a", overtakes)));
+              c.sleep("pause", Duration.ofSeconds(1));
+              hold(c);
+            });
+    probe.advance(Duration.ofMinutes(1));
+
+    assertThat(undo(id)).containsExactlyInAnyOrder("free a", "free b");
   }
 
   @Test

@@ -669,11 +669,7 @@ final class StepJournal {
     boolean isFirstCall = history.ask(name);
     loose.add(name);
     path.begin(name);
-    return step == null
-            || replaces
-            || (isFirstCall && history.isStale(step, owner) && !UnownedUndos.isOfTask(step, scope))
-        ? name
-        : null;
+    return step == null || replaces || (isFirstCall && history.isStale(step, owner)) ? name : null;
   }
 
   /** Returns the undo call of this name, unless it is the step's or the step may replace it. */

@@ -54,11 +54,21 @@ final class UndoCalls {
     }
     Begun begun = begin.apply(hasOwn || differs ? own : given);
     StepRecord kept = begun.recorded();
-    if (kept == null) {
-      journal.record(List.of(outer(begun.name(), call == null ? entry.apply(begun.name()) : call)));
-    } else {
+    if (kept != null) {
       recordBehindRepair(kept, entry);
+    } else if (!recordIfFree(begun.name(), call == null ? entry.apply(begun.name()) : call)) {
+      outerNames.remove(given);
+      outside(given, begin, entry);
     }
+  }
+
+  /** Returns false if a parallel step has taken the name meanwhile. */
+  private synchronized boolean recordIfFree(String name, String call) {
+    boolean isFree = journal.innerUndo(name) == null;
+    if (isFree) {
+      journal.record(List.of(outer(name, call)));
+    }
+    return isFree;
   }
 
   /** Records the call anew if it follows another step now. The kept call stays with its step. */
@@ -94,6 +104,10 @@ final class UndoCalls {
     }
     String name = journal.beginUndoInside(hasOwn || other != null ? own : given, owner, replaces);
     if (name != null) {
+      StepRecord first = replaces ? null : journal.undo(name);
+      if (first != null && UnownedUndos.isOfTask(first, journal.scope())) {
+        call = first.value(); // it only gets its owner
+      }
       journal.record(List.of(owner.mark(next(name, call == null ? entry.apply(name) : call))));
     }
   }

@@ -33,12 +33,10 @@ record UnownedUndos(StepHistory history, StepPath path) {
     return next == null || next.name().equals(step);
   }
 
-  /**
-   * Returns whether the call is from a step that the task's own thread has passed before an untried
-   * one.
-   */
+  /** Returns whether the call is from a step that the task's own thread has passed before this. */
   boolean isOfStepBefore(StepRecord undo, String step) {
-    return passedStep(undo) != null && path.isSequential(step) && history.get(step) == null;
+    boolean isTried = history.get(step) != null; // only then may the call be its own
+    return path.isSequential(step) && (isTried ? isOfPassedStep(undo) : passedStep(undo) != null);
   }
 
   /** Returns whether the call is from a step that the task's own thread has passed. */
