@@ -6,6 +6,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.ControlPublisher;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.LeaderlessQueues;
+import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
@@ -176,6 +177,12 @@ public final class ControlSender implements AutoCloseable {
         log.debug(
             "Failed to declare the stream of revocations; trying again later: {}", e.toString());
       } catch (WarrenException e) {
+        if (broker.queueState(Topology.REVOCATIONS) == QueueState.GONE) {
+          throw new BrokerUnavailableException(
+              "stream '%s' is missing, and this user may not declare it; start a worker"
+                  .formatted(Topology.REVOCATIONS),
+              null);
+        }
         isRefused = true;
         log.debug("This user may not declare the stream of revocations: {}", e.toString());
       }

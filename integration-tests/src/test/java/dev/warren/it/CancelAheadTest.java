@@ -107,6 +107,27 @@ class CancelAheadTest {
     }
   }
 
+  @Test
+  void theCancelOfAUserWhoMayNotDeclareTheStreamIsKeptOnceItExists() {
+    broker.addAccount("client", "secret");
+    broker.grant("/", "client", "^(?!warren\\.revoked$).*", ".*", ".*");
+    try (Warren client = Warren.connect(broker.uri("client", "secret"));
+        PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      String first = cancelled(submit(Journal.in(folder), "declares the exchange"));
+      Deadline.await("the stream exists", Deadline.TASK, () -> amqp.exists(REVOKED));
+      awaitRevoked(first);
+      amqp.delete(REVOKED);
+      String commands = amqp.listen("celery.pidbox");
+      String id = cancelled(client.pool(queue).applyAsync(WORK, "", "refused", 0));
+      Deadline.await(
+          "workers are told", Deadline.TASK, () -> text(amqp.take(commands)).contains(id));
+
+      amqp.declare(REVOKED, Map.of("x-queue-type", "stream"));
+
+      awaitRevoked(id);
+    }
+  }
+
   /** Other accounts may lack the permission. */
   @Test
   void aRunningWorkerDeclaresDeletedStreamsAgain() {
