@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -269,6 +270,32 @@ class BrokerFaultsTest {
       proxy.toBroker(AmqpProxy.UNCHANGED);
       Deadline.await(
           "it consumes again", Deadline.HEALED, () -> consumed.getAsInt() == queues.size());
+    }
+  }
+
+  /** Its heartbeats go on, because they use the other connection. */
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void aWorkerThatCannotConsumeIsListedAsAProblemUntilItCan() throws Exception {
+    String uri = broker.newVirtualHost();
+    try (AmqpProxy proxy = new AmqpProxy(broker);
+        Worker worker = workerOf(new Held(), proxy.before(uri));
+        EmbeddedProducer engine = ProducerProcess.on(uri).startEmbedded()) {
+      BooleanSupplier isListed =
+          () -> engine.rest().get("/api/v1/overview").json().toString().contains("max-connections");
+
+      proxy.toBroker(
+          (frame, onward) -> {
+            if (frame.text().contains("warren-worker.consume")) {
+              throw new IOException("too many connections");
+            }
+            onward.send(frame);
+          });
+      proxy.disconnect();
+
+      Deadline.await("it is listed", Deadline.HEALED, isListed::getAsBoolean);
+      proxy.toBroker(AmqpProxy.UNCHANGED);
+      Deadline.await("it is not listed", Deadline.HEALED, () -> !isListed.getAsBoolean());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.consume.AdaptivePrefetch;
@@ -63,10 +64,10 @@ final class Upkeep implements Executor, AutoCloseable {
     return spare.blocked();
   }
 
-  void start(List<CommandLog> logs) {
+  void start(List<CommandLog> logs, FailingJobs jobs) {
     if (broker.inProcess() == null) {
       repeat(STREAM_CHECK, () -> logs.forEach(CommandLog::redeclare));
-      repeat(SWEEP, new PublisherWatchdog(broker));
+      repeat(SWEEP, new ConnectionWatchdog(broker, jobs));
     }
     repeat(SWEEP, this::offerWaitingLong);
     if (!broker.isStepped()) {

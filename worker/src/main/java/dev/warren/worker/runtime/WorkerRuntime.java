@@ -227,7 +227,7 @@ public final class WorkerRuntime {
     if (!isDaemon) {
       new Thread(this::keepAlive, "warren-worker").start();
     }
-    upkeep.start(control.logs());
+    upkeep.start(control.logs(), settle.settlement().signs().jobs());
     sweeper.start();
     consume.mover().start();
     consume.consumers().start();

@@ -2,6 +2,7 @@ package dev.warren.worker.runtime;
 
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.FailingJobs;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
@@ -10,25 +11,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a worker's messages back to the broker if only its consuming connection stays open. It
- * could settle none of them, and it takes no more until it {@linkplain Broker#requirePublishing can
- * publish}. Run it repeatedly, on one thread; never blocks.
+ * Watches for a worker that has only one of its two connections. With only the consuming one, it
+ * gives its messages back, because it could settle none of them; it takes no more until it
+ * {@linkplain Broker#requirePublishing can publish}. With only the publishing one, its heartbeats
+ * report a problem. Run it repeatedly, on one thread; never blocks.
  */
 @NullMarked
-final class PublisherWatchdog implements Runnable {
-  private static final Logger log = LoggerFactory.getLogger(PublisherWatchdog.class);
+final class ConnectionWatchdog implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(ConnectionWatchdog.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final String JOB = "consuming-connection";
 
   private final Broker broker;
+  private final FailingJobs jobs;
   private @Nullable Deadline deadline; // null while the worker can publish
 
-  PublisherWatchdog(Broker broker) {
+  ConnectionWatchdog(Broker broker, FailingJobs jobs) {
     this.broker = broker;
+    this.jobs = jobs;
   }
 
   @Override
   public void run() {
     InetSocketAddress node = broker.consuming().node();
+    if (node == null && broker.isPublishing()) {
+      jobs.failed(JOB, "it cannot open its consuming connection; check max-connections", TIMEOUT);
+    } else {
+      jobs.advanced(JOB);
+    }
     if (broker.isPublishing()) {
       deadline = null;
     } else if (node == null) {
