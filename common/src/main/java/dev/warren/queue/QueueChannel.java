@@ -150,6 +150,7 @@ final class QueueChannel implements AutoCloseable {
       return open;
     }
     forget();
+    link.leaderless().requireLeader(queue);
     Channel fresh = Channels.open(link.connection(), opened -> opened.basicQos(1));
     channel = fresh;
     fresh.addShutdownListener(cause -> post(() -> ended(fresh)));
@@ -174,6 +175,7 @@ final class QueueChannel implements AutoCloseable {
       loggedFailure = null;
       return null;
     } catch (IOException | TimeoutException | RuntimeException e) {
+      link.leaderless().suspect(e);
       abandon();
       Exception failure = mend(e);
       owner.failed(refusal(failure));

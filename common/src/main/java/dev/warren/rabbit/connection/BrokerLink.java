@@ -394,6 +394,7 @@ public final class BrokerLink implements AutoCloseable {
       entry.loggedFailure = null;
       entry.first.complete(null);
     } catch (Throwable e) {
+      leaderless.suspect(e);
       entry.openedOn = null;
       entry.first.completeExceptionally(
           e instanceof WarrenException ? e : ConnectionFailures.explain(factory, addresses, e));

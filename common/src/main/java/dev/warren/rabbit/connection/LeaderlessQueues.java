@@ -1,5 +1,6 @@
 package dev.warren.rabbit.connection;
 
+import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ChannelContinuationTimeoutException;
 import com.rabbitmq.client.Connection;
@@ -40,6 +41,7 @@ public final class LeaderlessQueues {
 
   private final Set<String> queues = ConcurrentHashMap.newKeySet();
   private final Set<String> suspects = ConcurrentHashMap.newKeySet();
+  private final Set<String> unanswered = ConcurrentHashMap.newKeySet(); // and not yet probed
   private final List<BrokerLink.Connector> nodes;
   private final BooleanSupplier isClosed;
 
@@ -57,7 +59,28 @@ public final class LeaderlessQueues {
 
   /** Probes a queue that has not confirmed a message in time. */
   public void suspect(String queue) {
-    if (!contains(queue) && suspects.size() < MAX_SUSPECTS && suspects.add(queue)) {
+    if (suspects.size() < MAX_SUSPECTS) {
+      probe(queue, suspects);
+    }
+  }
+
+  /**
+   * Probes the queue if the failure is a timeout of a consume or a get, and keeps readers away
+   * meanwhile. Each such call blocks its channel for a minute. With several of them, the broker
+   * resets the connection without naming the queue.
+   */
+  public void suspect(Throwable failure) {
+    if (failure instanceof ChannelContinuationTimeoutException timeout) {
+      if (timeout.getMethod() instanceof AMQP.Basic.Consume consume) {
+        probe(consume.getQueue(), unanswered);
+      } else if (timeout.getMethod() instanceof AMQP.Basic.Get get) {
+        probe(get.getQueue(), unanswered);
+      }
+    }
+  }
+
+  private void probe(String queue, Set<String> pending) {
+    if (!contains(queue) && pending.add(queue)) {
       Threads.named("warren-leader-probe")
           .newThread(
               () -> {
@@ -66,7 +89,7 @@ public final class LeaderlessQueues {
                     avoid(queue);
                   }
                 } finally {
-                  suspects.remove(queue);
+                  pending.remove(queue);
                 }
               })
           .start();
@@ -84,6 +107,11 @@ public final class LeaderlessQueues {
     return queues.contains(queue);
   }
 
+  /** Whether a queue must not be consumed now. */
+  public boolean isUnreadable(String queue) {
+    return unanswered.contains(queue) || contains(queue); // in the order in which a probe moves it
+  }
+
   /** The cause and the remedy, for each queue. */
   public Map<String, String> problems() {
     return queues.stream().collect(Collectors.toMap(queue -> queue, LeaderlessQueues::describe));
@@ -91,8 +119,9 @@ public final class LeaderlessQueues {
 
   /** Throws while a queue must not be consumed, so that the link tries again later. */
   public void requireLeader(String queue) throws IOException {
-    if (contains(queue)) {
-      throw new IOException(describe(queue));
+    if (isUnreadable(queue)) {
+      throw new IOException(
+          contains(queue) ? describe(queue) : "queue '" + queue + "' does not answer");
     }
   }
 

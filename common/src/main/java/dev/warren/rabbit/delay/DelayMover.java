@@ -148,7 +148,7 @@ public final class DelayMover implements AutoCloseable {
   }
 
   private void reopenIfHealed() {
-    if (isOpen() && !leftOut.stream().allMatch(broker.consuming().leaderless()::contains)) {
+    if (isOpen() && !leftOut.stream().allMatch(broker.consuming().leaderless()::isUnreadable)) {
       broker.consuming().reopen(opener);
     }
   }
@@ -233,6 +233,7 @@ public final class DelayMover implements AutoCloseable {
           try {
             open(connection);
           } catch (Throwable e) {
+            broker.consuming().leaderless().suspect(e);
             logOnce("Failed to open the delay levels; trying again: " + ErrorText.of(e));
             again();
           }
@@ -299,7 +300,7 @@ public final class DelayMover implements AutoCloseable {
 
   private void consume(Channel fresh, int longest) throws IOException {
     for (int level = longest; level >= 0 && level > longest - consumersPerChannel; level--) {
-      if (broker.consuming().leaderless().contains(DelayLevels.queue(level))) {
+      if (broker.consuming().leaderless().isUnreadable(DelayLevels.queue(level))) {
         leftOut.add(DelayLevels.queue(level));
         continue;
       }

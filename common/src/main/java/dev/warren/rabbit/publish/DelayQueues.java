@@ -141,7 +141,7 @@ public final class DelayQueues {
     int usual = DelayLevels.levelOf(millis);
     for (int i = 0; i < DelayLevels.LEVELS; i++) {
       int level = i <= usual ? usual - i : i;
-      if (!link.leaderless().contains(DelayLevels.queue(level))) {
+      if (!link.leaderless().isUnreadable(DelayLevels.queue(level))) {
         return level;
       }
     }

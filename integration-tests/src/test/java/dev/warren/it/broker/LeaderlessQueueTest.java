@@ -3,6 +3,9 @@ package dev.warren.it.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.AsyncResult;
+import dev.warren.BoundedQueue;
+import dev.warren.QueueSettings;
+import dev.warren.QueueType;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -20,15 +23,18 @@ import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.type.TypeReference;
 
 /** A crash of RabbitMQ can leave a quorum queue or a stream declared, but without any member. */
 @Tag(Ci.SLOW)
 class LeaderlessQueueTest {
   private static final TaskRef<Integer> COUNT = TaskRef.of("text.word_count", Integer.class);
   private static final String LEVEL = "warren.delay.4s";
+  private static final TypeReference<Integer> INTEGER = new TypeReference<>() {};
 
   @AutoClose private final TestBroker broker = TestBroker.own();
 
@@ -53,6 +59,53 @@ class LeaderlessQueueTest {
       broker.ctl("delete_queue", LEVEL);
       awaitConsumer(worker);
       assertThat(worker.log()).containsOnlyOnce("connection lost");
+    }
+  }
+
+  /** The broker may reset such a consumer's connection without naming the queue. */
+  @Test
+  void aWorkerFindsQueuesThatDoNotAnswerItsConsumersWithoutBeingTold() throws Exception {
+    List<String> silent = List.of(LEVEL, "warren.replies.retry", "broken");
+    WorkerProcess.Spec ofBoth =
+        WorkerProcess.on(broker.uri())
+            .set("warren.worker.queues", "broken,tasks")
+            .set("warren.queues.broken.type", "quorum");
+    try (EmbeddedWorker first = ofBoth.startEmbedded()) {
+      awaitConsumer(first);
+    }
+    silent.forEach(this::removeMember);
+    broker.restart(); // from now on they answer nothing, not even with an error
+
+    try (WorkerProcess worker = ofBoth.start(); // it never gets ready
+        Warren warren = Warren.connect(broker.uri())) {
+      TaskCall<Integer> delayed = COUNT.with("two words").countdown(Duration.ofSeconds(14));
+      assertThat(warren.pool().applyAsync(delayed).get(Deadline.HEALED)).isEqualTo(2);
+
+      String beforeAnyClose = worker.log().split("connection lost")[0];
+      assertThat(silent).allMatch(queue -> beforeAnyClose.contains(queue + "' is not used"));
+    }
+  }
+
+  @Test
+  void aTakeFromAQueueThatDoesNotAnswerGoesOnOnceItIsDeleted() throws Exception {
+    QueueSettings quorum = QueueSettings.bounded(10).withType(QueueType.QUORUM);
+    try (Warren first = Warren.connect(broker.uri())) {
+      first.queue("items", quorum, INTEGER);
+    }
+    removeMember("items");
+    broker.restart();
+
+    try (LogLines log = new LogLines("dev.warren.rabbit");
+        Warren warren = Warren.connect(broker.uri())) {
+      BoundedQueue<Integer> items = warren.queue("items", quorum, INTEGER);
+      FutureTask<Integer> taken = new FutureTask<>(() -> items.take(Deadline.HEALED));
+      new Thread(taken).start();
+      Deadline.await(
+          "it is reported", Deadline.TASK, () -> log.all.toString().contains("no leader"));
+
+      broker.ctl("delete_queue", "items");
+      items.put(1);
+      assertThat(taken.get()).isEqualTo(1);
     }
   }
 

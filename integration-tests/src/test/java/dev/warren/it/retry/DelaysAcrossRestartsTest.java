@@ -49,11 +49,18 @@ class DelaysAcrossRestartsTest {
 
   @Test
   void areDueWithinSecondsOfACrash() throws Exception {
+    runOneDelayed();
+    broker.restart(); // or the crash may take the new queues with it, and their messages
+    runOneDelayed();
     assertThatNoneIsLateFor(
         () -> {
           broker.kill9();
           broker.start();
         });
+  }
+
+  private void runOneDelayed() throws Exception {
+    warren.pool(queue).applyAsync(NOW.with().countdown(Duration.ofSeconds(1))).get(Deadline.HEALED);
   }
 
   private void assertThatNoneIsLateFor(Runnable restart) throws Exception {

@@ -280,7 +280,7 @@ final class SlotConsumer {
       if (!stopped
           && !open.consumes(name)
           && !suspended.contains(name)
-          && !broker.consuming().leaderless().contains(name)) {
+          && !broker.consuming().leaderless().isUnreadable(name)) {
         open.consume(name, source.getValue());
       }
     }
