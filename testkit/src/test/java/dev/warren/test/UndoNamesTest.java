@@ -372,6 +372,38 @@ class UndoNamesTest extends UndoFixture {
   }
 
   @Test
+  void anOuterCallWaitsForAParallelStepThatHasJustTakenItsName() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              Thread outer = Thread.currentThread();
+              CompletableFuture<Void> isTaken = new CompletableFuture<>();
+              CompletableFuture<Void> hasReturned = new CompletableFuture<>();
+              Runnable lingers =
+                  () -> {
+                    isTaken.complete(null);
+                    while (outer.getState() != Thread.State.BLOCKED && !hasReturned.isDone()) {
+                      Thread.yield();
+                    }
+                  };
+              Runnable inner =
+                  () -> c.undoWith("free", BOOK.with(new Interrupting("free b", lingers)));
+              c.step("a", () -> {});
+              CompletableFuture<Void> b = CompletableFuture.runAsync(() -> c.step("b", inner::run));
+              CompletableFuture.anyOf(isTaken, b).join();
+              try {
+                c.undoWith("free", BOOK.with("free a"));
+              } finally {
+                hasReturned.complete(null);
+                b.join();
+              }
+              hold(c);
+            });
+
+    assertThat(undo(id)).containsExactlyInAnyOrder("free a", "free b");
+  }
+
+  @Test
   void aRetryReplacesTheInnerUndoThatAnEarlierReleaseHasRecorded() {
     TaskId<Object> id =
         start(

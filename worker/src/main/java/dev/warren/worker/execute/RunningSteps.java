@@ -501,7 +501,8 @@ final class RunningSteps implements Steps {
     Inside step = INSIDE.get();
     UnaryOperator<String> entry = recordedAs -> entry(recordedAs, call, null);
     if (step == null) {
-      undoCalls.outside(name, its -> pass(() -> journal.begin(its, Kind.UNDO)), entry);
+      stored(TaskOutput::succeeded);
+      undoCalls.outside(name, running.output()::passes, entry);
     } else {
       undoCalls.inside(name, step.name, step.isOnce, entry);
     }

@@ -731,8 +731,13 @@ final class StepJournal {
     return step != null && step.kind() == Kind.UNDO ? step : null;
   }
 
-  synchronized boolean isAsked(String name) {
-    return history.isAsked(name);
+  synchronized boolean isUndoAsked(String given) {
+    return history.isAsked(history.recordedAs(given, Kind.UNDO));
+  }
+
+  /** Asks for an undo call outside steps. Returns null if its name was free, and is taken now. */
+  synchronized @Nullable Begun beginUndo(String given, boolean wasFree) {
+    return wasFree && isUndoAsked(given) ? null : begin(given, Kind.UNDO);
   }
 
   synchronized boolean isRecorded(String name) {

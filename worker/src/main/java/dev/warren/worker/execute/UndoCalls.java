@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -36,11 +36,12 @@ final class UndoCalls {
   /**
    * Records a call outside the code of a step, unless it is recorded already.
    *
-   * @param begin asks for an undo call by its name
+   * @param passes gets the name under which the call was asked for
    * @param entry writes the call for the name under which it is recorded
    */
-  void outside(String given, Function<String, Begun> begin, UnaryOperator<String> entry) {
+  void outside(String given, Consumer<String> passes, UnaryOperator<String> entry) {
     String own = outerName(StepRecord.requireName("step", given));
+    boolean wasFree = isFree(given);
     boolean hasOwn = journal.isRecorded(own);
     StepRecord inner = hasOwn ? null : journal.innerUndo(given);
     if (!outerNames.add(given) && (hasOwn || inner != null)) {
@@ -49,17 +50,28 @@ final class UndoCalls {
     // A rehearsal gets here too, and must not make a codec write.
     String call = inner == null || isEncoded(inner) ? null : entry.apply(own);
     boolean differs = inner != null && (call == null || !isRepeated(call, inner, given));
-    if (inner != null && !differs && journal.isAsked(inner.name())) {
+    if (inner != null && !differs && journal.isUndoAsked(given)) {
       return; // this run has made the call already
     }
-    Begun begun = begin.apply(hasOwn || differs ? own : given);
-    StepRecord kept = begun.recorded();
-    if (kept != null) {
-      recordBehindRepair(kept, entry);
-    } else if (!recordIfFree(begun.name(), call == null ? entry.apply(begun.name()) : call)) {
-      outerNames.remove(given);
-      outside(given, begin, entry);
+    Begun begun =
+        hasOwn || differs ? journal.begin(own, Kind.UNDO) : journal.beginUndo(given, wasFree);
+    if (begun != null) {
+      passes.accept(begun.name());
+      StepRecord kept = begun.recorded();
+      if (kept != null) {
+        recordBehindRepair(kept, entry);
+        return;
+      } else if (recordIfFree(begun.name(), call == null ? entry.apply(begun.name()) : call)) {
+        return;
+      }
     }
+    outerNames.remove(given); // a parallel step has taken the name meanwhile
+    outside(given, passes, entry);
+  }
+
+  /** Waits for a parallel step that has asked for the name, until it has recorded its call. */
+  private synchronized boolean isFree(String given) {
+    return !journal.isUndoAsked(given);
   }
 
   /** Returns false if a parallel step has taken the name meanwhile. */
