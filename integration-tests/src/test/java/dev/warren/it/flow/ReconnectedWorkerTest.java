@@ -2,6 +2,7 @@ package dev.warren.it.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.AsyncResult;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
@@ -14,6 +15,7 @@ import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -122,6 +124,48 @@ class ReconnectedWorkerTest {
       awaitLine(log, task + ".*redelivery is dropped|dead-lettering");
       assertThat(log.all).noneMatch(line -> line.contains("dead-lettering"));
       assertThat(state.get()).isEqualTo(end);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @SuppressWarnings("try") // the engine and the worker only have to run
+  void aTaskThatEndsDuringAnOutageDoesNotRunAgainInItsWorker(boolean isStored) throws Exception {
+    String uri = TestBroker.shared().newVirtualHost();
+    String tag = UUID.randomUUID().toString();
+    FlowWork.Journal journal = FlowWork.of(tag);
+
+    try (AmqpProxy proxy = new AmqpProxy(TestBroker.shared());
+        EmbeddedProducer engine = ProducerProcess.on(uri).queue("tasks").startEmbedded();
+        EmbeddedWorker worker =
+            WorkerProcess.on(proxy.before(uri))
+                .queue("tasks")
+                .running(FlowWork.class)
+                .startEmbedded();
+        Warren warren = Warren.connect(uri);
+        LogLines log = new LogLines("dev.warren")) {
+      AsyncResult<Integer> handle =
+          isStored
+              ? warren.stored().result(warren.stored().enqueue(DEAF.with(tag, 1)))
+              : warren.pool().applyAsync(DEAF.with(tag, 1));
+      Deadline.await("it runs", Deadline.TASK, () -> journal.running.get() == 1);
+      proxy.toBroker(
+          (frame, onward) -> {
+            throw new IOException("the broker is down");
+          });
+      proxy.disconnect();
+      awaitLine(log, "consume: connection lost");
+
+      journal.gate.countDown();
+      Deadline.await("it has ended", Deadline.TASK, () -> journal.running.get() == 0);
+      proxy.toBroker(AmqpProxy.UNCHANGED);
+
+      assertThat(handle.get(Deadline.HEALED)).isEqualTo(1);
+      Deadline.await(
+          "its redelivery is settled",
+          Deadline.TASK,
+          () -> journal.order.size() > 1 || log.all.toString().contains("redelivery is dropped"));
+      assertThat(journal.order).containsExactly(1);
     }
   }
 

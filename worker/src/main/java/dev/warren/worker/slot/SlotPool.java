@@ -191,7 +191,7 @@ public final class SlotPool {
         .thenAccept(
             hasSucceeded -> {
               if (hasSucceeded) {
-                delivery.ack();
+                TaskRunner.dropRedelivery(delivery);
               } else {
                 runner.lost(delivery);
                 lostAttempts.requeue(delivery);

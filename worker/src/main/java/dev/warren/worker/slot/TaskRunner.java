@@ -62,6 +62,7 @@ public final class TaskRunner {
   private final SlotThreads threads;
   private final Clock clock;
   private final Map<Thread, Delivery> running = new ConcurrentHashMap<>();
+  private final EarlierRuns earlierRuns = new EarlierRuns(running.values());
 
   /** What gives up each stored chunk that runs, in place of a plain requeue. */
   private final Map<Delivery, Runnable> chunkRequeues = new ConcurrentHashMap<>();
@@ -186,7 +187,7 @@ public final class TaskRunner {
     }
   }
 
-  private static void dropRedelivery(Delivery delivery) {
+  static void dropRedelivery(Delivery delivery) {
     log.info(
         "a run of task {} {} has ended, so its redelivery is dropped",
         WireFormat.taskName(delivery.message()),
@@ -232,7 +233,7 @@ public final class TaskRunner {
 
   private void reserve(Delivery delivery, TaskMessage called) {
     if (durable.isCopyOfSuccess(delivery)) {
-      delivery.ack();
+      dropRedelivery(delivery);
       return;
     }
     Duration wait = registry.acquirePermit(called);
@@ -262,8 +263,8 @@ public final class TaskRunner {
   }
 
   /**
-   * Holds the delivery of a task while it still runs here from before a lost channel, so that no
-   * worker begins it, or ends it and frees its key. Returns whether it does.
+   * Holds the delivery of a task until its run here from before a lost channel is settled, so that
+   * no worker begins it, or ends it and frees its key. Returns whether it does.
    */
   boolean holdBehindEarlierRun(Delivery delivery) {
     Map<String, @Nullable Object> headers = delivery.message().headers();
@@ -272,19 +273,16 @@ public final class TaskRunner {
         || !(headers.containsKey(Turn.HEADER) || headers.containsKey(WireFormat.COUNTED_AT))) {
       return false;
     }
-    for (Delivery earlier : running.values()) {
-      if (id.equals(WireFormat.taskId(earlier.message()))
-          && !earlier.isOpen()
-          && !earlier.done().isDone()) { // that of a stuck thread is done
-        log.info(
-            "task {} {} still runs here, so its redelivery waits",
-            WireFormat.taskName(earlier.message()),
-            id);
-        var unused = earlier.done().thenRun(() -> release(delivery, earlier));
-        return true;
-      }
+    Delivery earlier = earlierRuns.take(id);
+    if (earlier == null) {
+      return false;
     }
-    return false;
+    log.info(
+        "task {} {} still runs here or has just ended, so its redelivery waits",
+        WireFormat.taskName(earlier.message()),
+        id);
+    var unused = earlier.done().thenRun(() -> release(delivery, earlier));
+    return true;
   }
 
   /** The final reply of a direct task stands. Only its store knows that of a stored task. */
@@ -381,6 +379,7 @@ public final class TaskRunner {
                           : executor.run(task, revoked, progress, stuck)));
     } finally {
       progress.close();
+      earlierRuns.ended(delivery);
       running.remove(Thread.currentThread());
       chunkRequeues.remove(delivery);
       listener.accept(System.nanoTime() - began);
