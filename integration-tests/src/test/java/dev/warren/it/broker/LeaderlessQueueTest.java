@@ -78,11 +78,14 @@ class LeaderlessQueueTest {
 
     try (WorkerProcess worker = ofBoth.start(); // it never gets ready
         Warren warren = Warren.connect(broker.uri())) {
-      TaskCall<Integer> delayed = COUNT.with("two words").countdown(Duration.ofSeconds(14));
-      assertThat(warren.pool().applyAsync(delayed).get(Deadline.HEALED)).isEqualTo(2);
+      Deadline.await(
+          "it reports each of them",
+          Deadline.HEALED,
+          () -> silent.stream().allMatch(queue -> worker.log().contains(queue + "' is not used")));
+      assertThat(worker.log()).doesNotContain("connection lost");
 
-      String beforeAnyClose = worker.log().split("connection lost")[0];
-      assertThat(silent).allMatch(queue -> beforeAnyClose.contains(queue + "' is not used"));
+      TaskCall<Integer> delayed = COUNT.with("two words").countdown(Duration.ofSeconds(3));
+      assertThat(warren.pool().applyAsync(delayed).get(Deadline.HEALED)).isEqualTo(2);
     }
   }
 
