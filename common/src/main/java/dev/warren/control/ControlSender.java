@@ -6,6 +6,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.ControlPublisher;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.LeaderlessQueues;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
@@ -63,6 +64,7 @@ public final class ControlSender implements AutoCloseable {
   /** Ids that wait for another attempt. */
   private final AtomicInteger awaitingRetry = new AtomicInteger();
 
+  private final OncePerMinute logLimit = new OncePerMinute();
   private volatile boolean isRefused;
   private volatile boolean closed;
 
@@ -178,10 +180,13 @@ public final class ControlSender implements AutoCloseable {
             "Failed to declare the stream of revocations; trying again later: {}", e.toString());
       } catch (WarrenException e) {
         if (broker.queueState(Topology.REVOCATIONS) == QueueState.GONE) {
-          throw new BrokerUnavailableException(
-              "stream '%s' is missing, and this user may not declare it; start a worker"
-                  .formatted(Topology.REVOCATIONS),
-              null);
+          String why =
+              "stream '%s' is missing, and this user may not declare it; a worker declares it"
+                  .formatted(Topology.REVOCATIONS);
+          if (logLimit.tryAcquire(why)) {
+            log.warn("{}, but may begin a cancelled task first", why);
+          }
+          throw new BrokerUnavailableException(why, null);
         }
         isRefused = true;
         log.debug("This user may not declare the stream of revocations: {}", e.toString());

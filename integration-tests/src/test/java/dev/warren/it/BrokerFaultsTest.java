@@ -1,11 +1,13 @@
 package dev.warren.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.AsyncResult;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.WarrenSettings;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.AmqpProxy;
@@ -403,6 +405,11 @@ class BrokerFaultsTest {
   void aBrokerShortOfMemoryIsSaidAtOnceAndReadingGoesOn() {
     String done = tasks.accepted(Journal.TASK, Journal.in(folder).file(), "before", 1);
     tasks.awaitDone(done, Deadline.TASK);
+    Warren impatient =
+        Warren.connect(
+            broker.uri(), WarrenSettings.defaults().withPublishTimeout(Duration.ofSeconds(2)));
+    TaskId<Object> id = TaskId.of(done);
+    assertThat(impatient.stored().find(id)).isPresent();
     String running = tasks.accepted(Journal.TASK, Journal.in(folder).file(), "running", 3_000);
     broker.ctl("set_vm_memory_high_watermark", "0");
     try {
@@ -416,8 +423,11 @@ class BrokerFaultsTest {
       assertThat(blocked.took()).isLessThan(SOON);
       assertThat(tasks.get(done).json().path("result").asString()).isEqualTo("before");
       assertThat(tasks.queue(QUEUE).path("name").asString()).isEqualTo(QUEUE);
+      assertThatThrownBy(() -> impatient.stored().result(id).get(Deadline.TASK))
+          .hasMessageContaining("memory");
     } finally {
       broker.ctl("set_vm_memory_high_watermark", "0.6");
+      impatient.close();
     }
     assertThat(tasks.awaitDone(running, Deadline.HEALED).path("result").asString())
         .isEqualTo("running");

@@ -14,6 +14,7 @@ import dev.warren.it.journal.JournalWorker;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
+import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -112,6 +113,7 @@ class CancelAheadTest {
     broker.addAccount("client", "secret");
     broker.grant("/", "client", "^(?!warren\\.revoked$).*", ".*", ".*");
     try (Warren client = Warren.connect(broker.uri("client", "secret"));
+        LogLines log = new LogLines("dev.warren.control");
         PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
       String first = cancelled(submit(Journal.in(folder), "declares the exchange"));
       Deadline.await("the stream exists", Deadline.TASK, () -> amqp.exists(REVOKED));
@@ -125,6 +127,7 @@ class CancelAheadTest {
       amqp.declare(REVOKED, Map.of("x-queue-type", "stream"));
 
       awaitRevoked(id);
+      assertThat(log.all).anyMatch(line -> line.contains("may begin a cancelled task"));
     }
   }
 

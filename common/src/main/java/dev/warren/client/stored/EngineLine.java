@@ -297,6 +297,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   EngineUnavailableException silent() {
+    if (broker.state() == Broker.State.BLOCKED) {
+      return new EngineUnavailableException(
+          "no engine can be asked, because the broker is short of memory or disk; ask again when its alarm has ended");
+    }
     return new EngineUnavailableException(
         "no engine answers on queue '%s'; start the producer, or the application that has the engine; if one runs, see that it reaches its database"
             .formatted(IntakeTopology.requests(intake)));
