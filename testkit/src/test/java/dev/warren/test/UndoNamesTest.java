@@ -383,7 +383,7 @@ class UndoNamesTest extends UndoFixture {
                   () -> {
                     isTaken.complete(null);
                     while (outer.getState() != Thread.State.BLOCKED && !hasReturned.isDone()) {
-                      Thread.yield();
+                      Thread.onSpinWait();
                     }
                   };
               Runnable inner =
