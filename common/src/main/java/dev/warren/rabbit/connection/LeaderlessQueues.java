@@ -120,9 +120,14 @@ public final class LeaderlessQueues {
   /** Throws while a queue must not be consumed, so that the link tries again later. */
   public void requireLeader(String queue) throws IOException {
     if (isUnreadable(queue)) {
-      throw new IOException(
-          contains(queue) ? describe(queue) : "queue '" + queue + "' does not answer");
+      throw refusal(queue);
     }
+  }
+
+  /** Says why a queue was not consumed. */
+  public IOException refusal(String queue) {
+    return new IOException(
+        contains(queue) ? describe(queue) : "queue '" + queue + "' does not answer");
   }
 
   public static String describe(String queue) {

@@ -11,6 +11,8 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
+import dev.warren.it.kit.AmqpProxy;
+import dev.warren.it.kit.AmqpProxy.Method;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
@@ -23,7 +25,10 @@ import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,6 +91,37 @@ class LeaderlessQueueTest {
 
       TaskCall<Integer> delayed = COUNT.with("two words").countdown(Duration.ofSeconds(3));
       assertThat(warren.pool().applyAsync(delayed).get(Deadline.HEALED)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void aSlotConsumesAQueueWhoseProbeHasPassedWhileTheSlotWasOpening() throws Exception {
+    AtomicBoolean isSwallowed = new AtomicBoolean();
+    CountDownLatch slotOpens = new CountDownLatch(1);
+    CountDownLatch probeEnds = new CountDownLatch(1);
+    try (AmqpProxy proxy = new AmqpProxy(broker);
+        PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
+      proxy.toBroker(
+          (frame, onward) -> {
+            boolean consumes = frame.is(Method.BASIC_CONSUME) && frame.text().contains("tasks");
+            if (consumes && isSwallowed.compareAndSet(false, true)) {
+              return; // the first slot's consumer of tasks.due
+            } else if (consumes && slotOpens.getCount() > 0) {
+              slotOpens.countDown();
+              probeEnds.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
+              Thread.sleep(500); // the probe's result follows its close
+            } else if (frame.text().contains("warren-leader-probe")) {
+              slotOpens.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
+            } else if (frame.is(Method.CONNECTION_CLOSE)) {
+              probeEnds.countDown();
+            }
+            onward.send(frame);
+          });
+
+      try (EmbeddedWorker worker = WorkerProcess.on(proxy.before(broker.uri())).startEmbedded()) {
+        assertThat(amqp.consumers("tasks.due")).isEqualTo(2);
+      }
     }
   }
 

@@ -12,6 +12,7 @@ import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.worker.settle.Delivery;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -204,9 +205,11 @@ final class SlotConsumer {
       suspended.clear();
     }
     ConsumerChannel open = openChannel();
-    if (open != null) {
+    if (!unreadable().isEmpty()) {
+      reopen();
+    } else if (open != null) {
       try {
-        consume(open);
+        consume(open, List.of());
       } catch (IOException | RuntimeException e) {
         log.debug("Failed to consume again; reopening the channel: {}", e.toString());
         reopen();
@@ -254,33 +257,40 @@ final class SlotConsumer {
   }
 
   private void open(Connection connection) throws IOException, TimeoutException {
+    List<String> leftOut = unreadable();
     ConsumerChannel open = openChannel();
     if (open != null) {
-      consume(open);
+      consume(open, leftOut);
     } else if (hasChannel) {
       broker.requirePublishing();
-      Channels.open(connection, this::setUp);
+      Channels.open(connection, fresh -> setUp(fresh, leftOut));
     }
-    for (String source : prefetches.keySet()) {
-      broker.consuming().leaderless().requireLeader(source);
+    if (!leftOut.isEmpty()) { // also if its probe has passed meanwhile
+      throw broker.consuming().leaderless().refusal(leftOut.get(0));
     }
+  }
+
+  private List<String> unreadable() {
+    return prefetches.keySet().stream()
+        .filter(broker.consuming().leaderless()::isUnreadable)
+        .toList();
   }
 
   /** Synchronized with the cancelling of consumers, which would otherwise miss a new one. */
-  private synchronized void setUp(Channel fresh) throws IOException {
+  private synchronized void setUp(Channel fresh, List<String> leftOut) throws IOException {
     Acknowledgements.Ledger ledger = acks.of(fresh, prefetches.getOrDefault(queue, 1));
     ConsumerChannel open = new ConsumerChannel(this, fresh, ledger, deliveries);
     channel = open;
-    consume(open);
+    consume(open, leftOut);
   }
 
-  private synchronized void consume(ConsumerChannel open) throws IOException {
+  private synchronized void consume(ConsumerChannel open, List<String> leftOut) throws IOException {
     for (Map.Entry<String, Integer> source : prefetches.entrySet()) {
       String name = source.getKey();
       if (!stopped
           && !open.consumes(name)
           && !suspended.contains(name)
-          && !broker.consuming().leaderless().isUnreadable(name)) {
+          && !leftOut.contains(name)) {
         open.consume(name, source.getValue());
       }
     }
