@@ -9,6 +9,7 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.PoolClosedException;
+import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.OpenHandles;
@@ -43,6 +44,8 @@ final class AwaitedResults {
   private static final int IDS_OF_A_REQUEST = 1000;
   private static final Duration GATHER = Duration.ofMillis(2);
 
+  private static final Duration CANCEL_TIMEOUT = Duration.ofMinutes(2); // as for a direct task
+  private static final Duration CANCEL_PAUSE = Duration.ofSeconds(2);
   private static final Logger log = LoggerFactory.getLogger(AwaitedResults.class);
 
   private final ClientContext warren;
@@ -328,19 +331,38 @@ final class AwaitedResults {
     public boolean cancel() {
       boolean isFirst = fail(new TaskRevokedException(id(), "cancelled by its caller"));
       if (isFirst) {
+        CompletableFuture<JsonNode> cancelled = line.future();
         var unused =
-            line.ask(Operation.CANCEL, Map.of("id", id()))
-                .whenComplete(
-                    (answer, failure) -> {
-                      if (failure != null) {
-                        log.warn(
-                            "Failed to cancel task {}, which may still run: {}",
-                            id(),
-                            failure.getMessage());
-                      }
-                    });
+            cancelled.whenComplete(
+                (answer, failure) -> {
+                  if (failure != null) {
+                    log.warn(
+                        "Failed to cancel task {}, which may still run: {}",
+                        id(),
+                        failure.getMessage());
+                  }
+                });
+        askToCancel(cancelled, Deadline.in(CANCEL_TIMEOUT));
       }
       return isFirst;
+    }
+
+    /** Asks again while the broker or the engines are unavailable. */
+    private void askToCancel(CompletableFuture<JsonNode> cancelled, Deadline deadline) {
+      var unused =
+          line.ask(Operation.CANCEL, Map.of("id", id()))
+              .whenComplete(
+                  (answer, failure) -> {
+                    if (failure == null) {
+                      cancelled.complete(answer);
+                    } else if (deadline.hasPassed()
+                        || failure instanceof NoSuchTaskException
+                        || failure instanceof TaskRefusedException) {
+                      cancelled.completeExceptionally(failure);
+                    } else {
+                      line.after(CANCEL_PAUSE, cancelled, () -> askToCancel(cancelled, deadline));
+                    }
+                  });
     }
 
     @Override

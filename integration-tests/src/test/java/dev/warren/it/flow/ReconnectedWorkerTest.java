@@ -15,7 +15,6 @@ import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
@@ -149,11 +148,7 @@ class ReconnectedWorkerTest {
               ? warren.stored().result(warren.stored().enqueue(DEAF.with(tag, 1)))
               : warren.pool().applyAsync(DEAF.with(tag, 1));
       Deadline.await("it runs", Deadline.TASK, () -> journal.running.get() == 1);
-      proxy.toBroker(
-          (frame, onward) -> {
-            throw new IOException("the broker is down");
-          });
-      proxy.disconnect();
+      proxy.refuseAll();
       awaitLine(log, "consume: connection lost");
 
       journal.gate.countDown();

@@ -226,6 +226,15 @@ public final class AmqpProxy implements AutoCloseable {
     disconnect();
   }
 
+  /** Closes all connections, also new ones, until the next {@link #toBroker}. */
+  public void refuseAll() throws IOException {
+    toBroker(
+        (frame, onward) -> {
+          throw new IOException("the broker is down");
+        });
+    disconnect();
+  }
+
   /** Closes the connections that are open, and none that a client opens in their place. */
   public void disconnect() throws IOException {
     for (Socket socket : Set.copyOf(sockets)) {
