@@ -3,6 +3,7 @@ package dev.warren.it.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.AsyncResult;
+import dev.warren.StoredMap;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
@@ -17,7 +18,9 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A worker loses its connection during a run, and gets that task again. */
 class ReconnectedWorkerTest {
   private static final TaskRef<Integer> DEAF = TaskRef.of("f.deaf", Integer.class);
+  private static final TaskRef<Integer> DOOMED = TaskRef.of("f.doomed", Integer.class);
 
   @ParameterizedTest
   @ValueSource(strings = {"nothing", "expired", "cancelled", "lost again"})
@@ -127,9 +131,9 @@ class ReconnectedWorkerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @ValueSource(strings = {"direct", "stored", "failing", "chunk"})
   @SuppressWarnings("try") // the engine and the worker only have to run
-  void aTaskThatEndsDuringAnOutageDoesNotRunAgainInItsWorker(boolean isStored) throws Exception {
+  void aTaskThatEndsDuringAnOutageDoesNotRunAgainInItsWorker(String kind) throws Exception {
     String uri = TestBroker.shared().newVirtualHost();
     String tag = UUID.randomUUID().toString();
     FlowWork.Journal journal = FlowWork.of(tag);
@@ -143,10 +147,7 @@ class ReconnectedWorkerTest {
                 .startEmbedded();
         Warren warren = Warren.connect(uri);
         LogLines log = new LogLines("dev.warren")) {
-      AsyncResult<Integer> handle =
-          isStored
-              ? warren.stored().result(warren.stored().enqueue(DEAF.with(tag, 1)))
-              : warren.pool().applyAsync(DEAF.with(tag, 1));
+      Callable<Boolean> hasOutcome = submit(warren, kind, tag);
       Deadline.await("it runs", Deadline.TASK, () -> journal.running.get() == 1);
       proxy.refuseAll();
       awaitLine(log, "consume: connection lost");
@@ -155,13 +156,28 @@ class ReconnectedWorkerTest {
       Deadline.await("it has ended", Deadline.TASK, () -> journal.running.get() == 0);
       proxy.toBroker(AmqpProxy.UNCHANGED);
 
-      assertThat(handle.get(Deadline.HEALED)).isEqualTo(1);
+      Deadline.await("its outcome has arrived", Deadline.HEALED, hasOutcome);
       Deadline.await(
           "its redelivery is settled",
           Deadline.TASK,
           () -> journal.order.size() > 1 || log.all.toString().contains("redelivery is dropped"));
       assertThat(journal.order).containsExactly(1);
     }
+  }
+
+  /** Returns whether the task has its expected outcome. */
+  private static Callable<Boolean> submit(Warren warren, String kind, String tag) {
+    if (kind.equals("direct")) {
+      AsyncResult<Integer> handle = warren.pool().applyAsync(DEAF.with(tag, 1));
+      return () -> handle.get(Deadline.HEALED) == 1;
+    } else if (kind.equals("chunk")) {
+      StoredMap<Integer> map = warren.stored().map(DEAF.with(tag), List.of(1), 2);
+      return () -> map.status().equals(new StoredMap.Status(1, 1, 0, true));
+    }
+    boolean fails = kind.equals("failing");
+    TaskId<Integer> id = warren.stored().enqueue((fails ? DOOMED : DEAF).with(tag, 1));
+    TaskStatus.State end = fails ? TaskStatus.State.FAILED : TaskStatus.State.SUCCEEDED;
+    return () -> warren.stored().find(id).orElseThrow().state() == end;
   }
 
   private static void awaitLine(LogLines log, String regex) {

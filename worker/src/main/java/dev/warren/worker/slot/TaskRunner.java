@@ -6,7 +6,6 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.ChunkRecovery;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
@@ -22,7 +21,6 @@ import dev.warren.worker.settle.Settlement;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -285,14 +283,10 @@ public final class TaskRunner {
     return true;
   }
 
-  /** The final reply of a direct task stands. Only its store knows that of a stored task. */
   private void release(Delivery held, Delivery earlier) {
     if (!held.isOpen()) {
       held.abandon();
-    } else if (!earlier.comesAgain()
-        && earlier.ticket() == null
-        && Life.of(earlier.message().headers()) == null
-        && Arrays.equals(held.message().body(), earlier.message().body())) {
+    } else if (EarlierRuns.hasAnswered(earlier, held)) {
       dropRedelivery(held);
     } else {
       settlement.requeueLater(held); // the pause lets the store read that run's reply
