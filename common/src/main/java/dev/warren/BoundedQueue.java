@@ -171,12 +171,8 @@ public interface BoundedQueue<T> extends AutoCloseable {
    *
    * @throws WarrenException.BrokerUnavailableException if the broker did not answer; the queue may
    *     still exist
-   * @throws UnsupportedOperationException in an implementation other than Warren's that does not
-   *     override this method
    */
-  default void delete() {
-    throw new UnsupportedOperationException(getClass().getName() + " cannot delete its queue");
-  }
+  void delete();
 
   /**
    * Closes this handle; the items stay in the queue. Calls that wait for room or for an item fail

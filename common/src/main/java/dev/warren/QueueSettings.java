@@ -55,17 +55,6 @@ public record QueueSettings(
     }
   }
 
-  /**
-   * Makes settings for a queue that never expires.
-   *
-   * @deprecated use {@link #bounded} or {@link #AS_IT_IS}, and the {@code with…} methods
-   */
-  @Deprecated
-  public QueueSettings(
-      @Nullable Integer maxLength, @Nullable QueueType type, @Nullable Integer maxPriority) {
-    this(maxLength, type, maxPriority, null);
-  }
-
   /** Makes settings without a default bound. */
   public QueueSettings(
       @Nullable Integer maxLength,

@@ -107,15 +107,11 @@ public interface StoredTasks {
    * @throws WarrenException.OutcomeUnknownException if the last answer was lost, so that the map
    *     may run
    */
-  default <T extends @Nullable Object, R> StoredMap<R> map(
-      TaskCall<R> call, Iterable<T> items, int chunkSize) {
-    throw unsupported("map");
-  }
+  <T extends @Nullable Object, R> StoredMap<R> map(
+      TaskCall<R> call, Iterable<T> items, int chunkSize);
 
   /** Returns the map or the group of an id; empty if there is none, or it finished too long ago. */
-  default <R> Optional<StoredMap<R>> findMap(String id, TaskRef<R> task) {
-    throw unsupported("findMap");
-  }
+  <R> Optional<StoredMap<R>> findMap(String id, TaskRef<R> task);
 
   /** Returns a task as it is now; empty if no task has this id, or it finished too long ago. */
   <R> Optional<TaskStatus<R>> find(TaskId<R> id);
@@ -140,10 +136,8 @@ public interface StoredTasks {
    *     {@link #result} does if the task is unknown or no engine answers, and with what the
    *     listener throws. Cancel it to stop watching; the task goes on
    */
-  default <R> CompletableFuture<TaskStatus<R>> watch(
-      TaskId<R> id, Consumer<? super TaskStatus<R>> listener) {
-    throw unsupported("watch");
-  }
+  <R> CompletableFuture<TaskStatus<R>> watch(
+      TaskId<R> id, Consumer<? super TaskStatus<R>> listener);
 
   /** As {@link #watch}, for each subscriber. One without demand gets the newest status later. */
   default <R> Flow.Publisher<TaskStatus<R>> changes(TaskId<R> id) {
@@ -159,14 +153,10 @@ public interface StoredTasks {
    * @throws WarrenException.RequestRefusedException if the query is wrong, or is not allowed
    * @throws WarrenException.EngineUnavailableException if no engine answers within 5 s
    */
-  default Page<TaskStatus<?>> search(TaskQuery query) {
-    throw unsupported("search");
-  }
+  Page<TaskStatus<?>> search(TaskQuery query);
 
   /** Counts the tasks of a query, whatever its page is. Needs the permission {@code search}. */
-  default TaskCount count(TaskQuery query) {
-    throw unsupported("count");
-  }
+  TaskCount count(TaskQuery query);
 
   /**
    * Returns the steps of a durable task or a workflow, in the order of their beginning. Other tasks
@@ -174,9 +164,7 @@ public interface StoredTasks {
    *
    * @throws WarrenException.NoSuchTaskException if no task has this id
    */
-  default List<TaskStep> steps(TaskId<?> id) {
-    throw unsupported("steps");
-  }
+  List<TaskStep> steps(TaskId<?> id);
 
   /**
    * Cancels all unfinished tasks of a query that exist now. Blocks while the engine works on them,
@@ -186,50 +174,30 @@ public interface StoredTasks {
    * @throws WarrenException.OutcomeUnknownException if the engine falls silent, or makes no
    *     progress for 30 s. The operation goes on, and the console shows it
    */
-  default BulkResult cancelAll(TaskQuery query) {
-    throw unsupported("cancelAll");
-  }
+  BulkResult cancelAll(TaskQuery query);
 
   /**
    * As {@link #cancelAll}: retries the finished tasks of a query that names their state, each once.
    */
-  default BulkResult retryAll(TaskQuery query) {
-    throw unsupported("retryAll");
-  }
+  BulkResult retryAll(TaskQuery query);
 
   /** As {@link #cancelAll}: deletes the finished tasks of a query that names their state. */
-  default BulkResult deleteAll(TaskQuery query) {
-    throw unsupported("deleteAll");
-  }
+  BulkResult deleteAll(TaskQuery query);
 
   /** As {@link #cancelAll}: lets the held tasks of a query go on. */
-  default BulkResult resumeAll(TaskQuery query) {
-    throw unsupported("resumeAll");
-  }
+  BulkResult resumeAll(TaskQuery query);
 
   /** Lets no more tasks of a queue begin, on any worker. Needs the permission "queues". */
-  default void pauseQueue(String queue, String reason) {
-    throw unsupported("pauseQueue");
-  }
+  void pauseQueue(String queue, String reason);
 
   /** Ends the pause of a queue, if it has one. Needs the permission "queues". */
-  default void resumeQueue(String queue) {
-    throw unsupported("resumeQueue");
-  }
+  void resumeQueue(String queue);
 
   /** Returns the schedules. Their changes go the way of this object's {@code enqueue}. */
-  default Schedules schedules() {
-    throw unsupported("schedules");
-  }
+  Schedules schedules();
 
   /** Returns the limits. */
-  default Limits limits() {
-    throw unsupported("limits");
-  }
-
-  private UnsupportedOperationException unsupported(String method) {
-    return new UnsupportedOperationException(getClass().getName() + " has no " + method);
-  }
+  Limits limits();
 
   /**
    * Cancels a task. One that has not begun never runs, and one that runs is interrupted.
@@ -254,9 +222,7 @@ public interface StoredTasks {
    * As {@link #retry}, but returns empty if the task has run again already, alone or with its
    * parent. Of any number of such calls, also at the same time, one stores a task.
    */
-  default <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
-    throw unsupported("retryUnlessRetried");
-  }
+  <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id);
 
   /**
    * Gives a signal to a durable task. Blocks until the engine has committed it, and is no part of
@@ -270,9 +236,7 @@ public interface StoredTasks {
    *     or waits for a value of another shape
    * @throws WarrenException.OutcomeUnknownException if no engine has answered
    */
-  default <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
-    throw new UnsupportedOperationException(getClass().getName() + " sends no signals");
-  }
+  <T> void signal(TaskId<?> id, Signal<T> signal, T value);
 
   /**
    * Returns what a task has published last under a name; empty if it has not. Throws as {@link
@@ -286,9 +250,7 @@ public interface StoredTasks {
    * As above, but first waits until the task has published the value or has finished, at most for a
    * time.
    */
-  default <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait) {
-    throw new UnsupportedOperationException(getClass().getName() + " reads no values");
-  }
+  <T> Optional<T> value(TaskId<?> id, TaskValue<T> value, Duration wait);
 
   /**
    * Returns the next part of a task's stream, of about 128 KiB at most. A stream that the task has
@@ -300,13 +262,11 @@ public interface StoredTasks {
    * @throws WarrenException.EngineUnavailableException if no engine answers for 5 s; while there is
    *     time to wait, for 30 s
    * @throws WarrenException.TaskRefusedException if the store has removed the task's output to save
-   *     space, or the engine is of an earlier release
+   *     space
    * @throws WarrenException.EncodingException if a chunk does not fit the type, or this process
    *     lacks its codec
    */
-  default <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait) {
-    throw new UnsupportedOperationException(getClass().getName() + " reads no streams");
-  }
+  <T> StreamPage<T> read(TaskId<?> id, TaskStream<T> stream, long after, Duration wait);
 
   /**
    * Returns the events of a task's stream after an offset; 0 is the beginning. Taking an event
@@ -346,9 +306,7 @@ public interface StoredTasks {
    * @return false if the task is not held
    * @throws WarrenException.NoSuchTaskException if no task has this id
    */
-  default boolean resume(TaskId<?> id) {
-    throw new UnsupportedOperationException(getClass().getName() + " holds no tasks");
-  }
+  boolean resume(TaskId<?> id);
 
   /**
    * Ends a {@link TaskStatus#isHeld held} task as failed, with its error.
@@ -357,9 +315,7 @@ public interface StoredTasks {
    * @return false if the task is not held
    * @throws WarrenException.NoSuchTaskException if no task has this id
    */
-  default boolean fail(TaskId<?> id, boolean undo) {
-    throw new UnsupportedOperationException(getClass().getName() + " holds no tasks");
-  }
+  boolean fail(TaskId<?> id, boolean undo);
 
   /**
    * Returns these tasks with an {@code enqueue} that ignores the caller's Spring transaction. The

@@ -81,24 +81,16 @@ public interface TaskStatus<R> {
    * Returns whether a durable task waits for a repair. It is SCHEDULED then, and has a {@link
    * #failure}.
    */
-  default boolean isHeld() {
-    return false;
-  }
+  boolean isHeld();
 
   /** Returns what the task waits for; null while it runs, and once it has finished. */
-  default @Nullable Wait waitsFor() {
-    return null;
-  }
+  @Nullable Wait waitsFor();
 
   /** Returns the durable task or the workflow that has started this one, or null. */
-  default @Nullable TaskId<Object> parent() {
-    return null;
-  }
+  @Nullable TaskId<Object> parent();
 
   /** Returns the task that runs this finished one again, or null. That may have a retry in turn. */
-  default @Nullable TaskId<R> retriedAs() {
-    return null;
-  }
+  @Nullable TaskId<R> retriedAs();
 
   /** Returns how many attempts have begun. */
   int attempts();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param endedAt null while a wait lasts or a child runs
  * @param state {@code WAITING}, {@code SUCCEEDED}, {@code FAILED} or {@code TIMED_OUT}; {@code
  *     ABANDONED} if the task has finished during the wait. An undo is {@code ARMED} until it runs,
- *     and {@code UNUSED} if it never will. Null from an engine of an earlier release
+ *     and {@code UNUSED} if it never will
  */
 public record TaskStep(
     String name,
@@ -21,22 +21,4 @@ public record TaskStep(
     @Nullable TaskId<Object> child,
     Instant startedAt,
     @Nullable Instant endedAt,
-    @Nullable String state) {
-
-  /**
-   * Creates a step without a state.
-   *
-   * @deprecated give the state too
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public TaskStep(
-      String name,
-      String kind,
-      @Nullable String error,
-      @Nullable TaskId<Object> child,
-      Instant startedAt,
-      @Nullable Instant endedAt) {
-    this(name, kind, error, child, startedAt, endedAt, null);
-  }
-}
+    String state) {}

@@ -96,9 +96,7 @@ public interface Warren extends AutoCloseable {
   WorkerPool pool(String queue);
 
   /** Adds an interceptor for all later calls, behind those that were added before. Returns this. */
-  default Warren intercept(CallInterceptor interceptor) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no interceptors");
-  }
+  Warren intercept(CallInterceptor interceptor);
 
   /**
    * Adds a codec for the arguments and results of all later calls, behind those that were added
@@ -106,14 +104,10 @@ public interface Warren extends AutoCloseable {
    *
    * @throws WarrenException.ConfigurationException if another codec has its name
    */
-  default Warren codec(PayloadCodec codec) {
-    throw new UnsupportedOperationException(getClass().getName() + " has no payload codecs");
-  }
+  Warren codec(PayloadCodec codec);
 
   /** Returns the tasks that an engine stores. Never blocks, and needs no running engine. */
-  default StoredTasks stored() {
-    throw new UnsupportedOperationException(getClass().getName() + " has no stored tasks");
-  }
+  StoredTasks stored();
 
   /**
    * Opens a queue of items for this process. Declares the queue if it does not exist.

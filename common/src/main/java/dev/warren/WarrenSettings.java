@@ -100,64 +100,6 @@ public record WarrenSettings(
     this.intake = queueName("warren.intake", intake, DEFAULT_INTAKE);
   }
 
-  /**
-   * Sets the 9 given values, and the defaults for the others.
-   *
-   * @deprecated use {@link #defaults()} and the {@code with…} methods
-   */
-  @Deprecated
-  public WarrenSettings(
-      @Nullable String defaultQueue,
-      @Nullable Map<String, QueueSettings> queues,
-      @Nullable Duration publishTimeout,
-      @Nullable Duration confirmTimeout,
-      @Nullable Integer maxPending,
-      @Nullable Integer maxMessageBytes,
-      @Nullable Boolean coalesceReplies,
-      @Nullable Duration callTimeout,
-      @Nullable Events events) {
-    this(
-        defaultQueue,
-        queues,
-        publishTimeout,
-        confirmTimeout,
-        maxPending,
-        maxMessageBytes,
-        coalesceReplies,
-        callTimeout,
-        events,
-        null,
-        null);
-  }
-
-  /**
-   * Sets the 7 given values, and the defaults for the others.
-   *
-   * @deprecated use {@link #defaults()} and the {@code with…} methods
-   */
-  @Deprecated
-  public WarrenSettings(
-      @Nullable String defaultQueue,
-      @Nullable Map<String, QueueSettings> queues,
-      @Nullable Duration publishTimeout,
-      @Nullable Duration confirmTimeout,
-      @Nullable Integer maxPending,
-      @Nullable Integer maxMessageBytes,
-      @Nullable Boolean coalesceReplies) {
-    this(
-        defaultQueue,
-        queues,
-        publishTimeout,
-        confirmTimeout,
-        maxPending,
-        maxMessageBytes,
-        coalesceReplies,
-        null,
-        null,
-        null,
-        null);
-  }
-
   /** Returns settings with all defaults. */
   public static WarrenSettings defaults() {
     return new WarrenSettings(null, null, null, null, null, null, null, null, null, null, null);

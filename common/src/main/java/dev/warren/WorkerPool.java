@@ -252,9 +252,7 @@ public interface WorkerPool {
    * @throws WarrenException.ConfigurationException if there is no blob store
    * @throws WarrenException.EncodingException if the value is not JSON, or the store fails
    */
-  default <T> Shared<T> share(T value) {
-    throw new UnsupportedOperationException(getClass().getName() + " shares no values");
-  }
+  <T> Shared<T> share(T value);
 
   // --- the end -----------------------------------------------------------------------------------
 

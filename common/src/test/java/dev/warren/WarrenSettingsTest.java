@@ -68,29 +68,6 @@ class WarrenSettingsTest {
         .hasMessageContaining("warren.publish-timeout");
   }
 
-  @Test
-  @SuppressWarnings("deprecation")
-  void theShorterConstructorsMeanWhatTheWithersMean() {
-    Duration second = Duration.ofSeconds(1);
-    Map<String, QueueSettings> queues = Map.of("mail", new QueueSettings(5, QueueType.CLASSIC, 3));
-
-    assertThat(new WarrenSettings("mail", queues, second, second.plus(second), 7, 2048, false))
-        .isEqualTo(
-            WarrenSettings.defaults()
-                .withQueue(
-                    "mail",
-                    QueueSettings.AS_IT_IS
-                        .withMaxLength(5)
-                        .withType(QueueType.CLASSIC)
-                        .withMaxPriority(3))
-                .withDefaultQueue("mail")
-                .withPublishTimeout(second)
-                .withConfirmTimeout(second.plus(second))
-                .withMaxPending(7)
-                .withMaxMessageBytes(2048)
-                .withCoalescedReplies(false));
-  }
-
   private static WarrenSettings settings(String queue, Map<String, QueueSettings> queues) {
     WarrenSettings settings = WarrenSettings.defaults().withDefaultQueue(queue);
     for (var other : queues.entrySet()) {

@@ -69,21 +69,6 @@ public record CeleryProperties(
     }
   }
 
-  /**
-   * Settings with the default {@link #results()}.
-   *
-   * @deprecated use {@link #defaults()} and the {@code with…} methods
-   */
-  @Deprecated
-  public CeleryProperties(
-      @Nullable ZoneId timeZone,
-      @Nullable Boolean inheritPriority,
-      @Nullable Map<String, String> exceptions,
-      @Nullable String delayedDelivery,
-      @Nullable List<String> sharedQueues) {
-    this(timeZone, inheritPriority, exceptions, delayedDelivery, sharedQueues, null);
-  }
-
   /** Returns settings with all defaults. */
   public static CeleryProperties defaults() {
     return new CeleryProperties(null, null, null, null, null, null);

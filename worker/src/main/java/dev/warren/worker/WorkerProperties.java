@@ -164,56 +164,6 @@ public record WorkerProperties(
     this.celery = celery == null ? CeleryProperties.defaults() : celery;
   }
 
-  /**
-   * Sets the 18 given values, and the defaults for the others.
-   *
-   * @deprecated use {@link #defaults()} and the {@code with…} methods
-   */
-  @Deprecated
-  public WorkerProperties(
-      @Nullable Integer concurrency,
-      @Nullable String name,
-      @Nullable String queue,
-      @Nullable List<String> queues,
-      @Nullable Duration drainTimeout,
-      @Nullable Duration unknownTaskTtl,
-      @Nullable Integer maxLostAttempts,
-      @Nullable Duration renewAfter,
-      @Nullable Path readyFile,
-      @Nullable Integer maxTasks,
-      @Nullable String initializer,
-      @Nullable String initializerArgs,
-      @Nullable Isolation isolation,
-      @Nullable Duration softTimeLimit,
-      @Nullable Duration timeLimit,
-      @Nullable ChildProperties child,
-      @Nullable Boolean events,
-      @Nullable ControlProperties control) {
-    this(
-        concurrency,
-        name,
-        queue,
-        queues,
-        drainTimeout,
-        unknownTaskTtl,
-        maxLostAttempts,
-        renewAfter,
-        readyFile,
-        maxTasks,
-        initializer,
-        initializerArgs,
-        isolation,
-        softTimeLimit,
-        timeLimit,
-        null,
-        child,
-        events,
-        null,
-        null,
-        control,
-        null);
-  }
-
   /** Returns settings with all defaults. */
   public static WorkerProperties defaults() {
     return new WorkerProperties(
@@ -498,24 +448,6 @@ public record WorkerProperties(
       this.environment = environment == null ? List.of() : List.copyOf(environment);
       this.cache = cache == null ? homeCache() : cache;
       this.exposeOutput = exposeOutput != null && exposeOutput;
-    }
-
-    /**
-     * Sets the 8 given values, and the defaults for the others.
-     *
-     * @deprecated use {@link #defaults()} and the {@code with…} methods
-     */
-    @Deprecated
-    public ChildProperties(
-        @Nullable Integer maxTasks,
-        @Nullable Duration maxAge,
-        @Nullable DataSize maxMemory,
-        @Nullable Duration startTimeout,
-        @Nullable Duration silence,
-        @Nullable List<String> jvmArgs,
-        @Nullable List<String> environment,
-        @Nullable Path cache) {
-      this(maxTasks, maxAge, maxMemory, startTimeout, silence, jvmArgs, environment, cache, null);
     }
 
     /** Returns settings with all defaults. */
