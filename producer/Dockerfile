@@ -32,7 +32,7 @@ COPY --from=build /app/snapshot-dependencies/ ./
 COPY --from=build /app/application/ ./
 # A trial start leaves a cache of loaded classes, with which a start takes half the processor time.
 RUN java -XX:AOTCacheOutput=classes.aot -Xlog:aot*=off -Dspring.context.exit=onRefresh -jar warren-producer-app.jar \
-      --server.address=127.0.0.1 --warren.producer.data=/tmp/data && rm -r /tmp/data
+      --server.address=127.0.0.1 --warren.producer.trust-localhost=true --warren.producer.data=/tmp/data && rm -r /tmp/data
 # For the database file of a producer that is given no database: mount a volume here.
 RUN mkdir -m 700 /var/lib/warren && chown 10001:10001 /var/lib/warren
 USER 10001:10001

@@ -146,7 +146,7 @@ def main(folder):
         database = [f"--spring.datasource.url=jdbc:postgresql://{url.hostname}:{url.port}{url.path}",
                     f"--spring.datasource.username={url.username}"]
     commands = [["-jar", PRODUCER, "--server.address=127.0.0.1", f"--server.port={PORT}", "--management.server.port=0",
-                 f"--warren.producer.data={folder}"] + database,
+                 f"--warren.producer.data={folder}", "--warren.producer.trust-localhost=true"] + database,
                 ["-jar", worker[0], "--warren.worker.name=released", f"--warren.worker.queues={BUSY}",
                  "--warren.worker.concurrency=2"]]
     processes = [subprocess.Popen(JAVA + command + SHARED, cwd=folder, stdout=subprocess.DEVNULL,

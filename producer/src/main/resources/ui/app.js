@@ -153,7 +153,7 @@ async function openSession(shown) {
   return true;
 }
 
-/** The link in the log has a key in its fragment. */
+/** The link that `warren up` shows has a key in its fragment. */
 const linkedKey = () => /^#key=(.+)/.exec(location.hash)?.[1];
 
 const signInForm = () => html`<main tabindex="-1">
@@ -161,7 +161,7 @@ const signInForm = () => html`<main tabindex="-1">
     <header><h2>Sign in</h2></header>
     <form class="body form" @submit=${signIn}>
       <p>${page.me ? "Your session has ended." : "This producer needs an API key or an access token."} You stay signed in for up to 12 hours.</p>
-      <p class="muted">If no key is configured, the log of the latest start has one.</p>
+      <p class="muted">If no key is configured, <code>warren token</code> prints one.</p>
       <label>API key<input name="key" type="password" required autocomplete="current-password" placeholder="wrn_…" /></label>
       ${signInFault ? html`<p class="fault" role="alert">${signInFault}</p>` : nothing}
       <div class="buttons"><button class="primary">Sign in</button></div>

@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -45,6 +46,13 @@ public final class Cron {
     }
   }
 
+  /** Whose rules an expression follows, where they disagree about weekdays. */
+  public enum Dialect {
+    SPRING,
+    CRONTAB,
+    QUARTZ
+  }
+
   private final Map<String, Object> fields;
 
   private Cron(Map<String, Object> fields) {
@@ -74,6 +82,11 @@ public final class Cron {
           "an interval is whole seconds, from 1 s to 366 days: " + interval);
     }
     return new Cron(Map.of("when", List.of(Map.of("every", interval.toString()))));
+  }
+
+  /** Names the expression's origin. One that means different days in two dialects needs that. */
+  public Cron dialect(Dialect origin) {
+    return with("dialect", origin.name().toLowerCase(Locale.ROOT));
   }
 
   /** Each tick fires up to this much later, which spreads schedules of the same time. */

@@ -61,6 +61,7 @@ final class Server implements AutoCloseable {
     List<String> command = new ArrayList<>(java);
     command.addAll(program);
     command.add("--server.port=" + port);
+    command.add("--warren.producer.trust-localhost=true");
     command.add("--management.server.port=" + freePort());
     ProcessBuilder builder = new ProcessBuilder(command);
     settings.forEach(

@@ -10,6 +10,7 @@ import dev.warren.cli.command.NearestName;
 import dev.warren.cli.command.QueueCommands;
 import dev.warren.cli.command.ScheduleCommands;
 import dev.warren.cli.command.TaskCommands;
+import dev.warren.cli.command.TokenCommand;
 import dev.warren.cli.command.TopCommand;
 import dev.warren.cli.command.WorkerCommands;
 import dev.warren.cli.exit.CliException;
@@ -86,6 +87,7 @@ public final class Main {
     COMMANDS.put("doctor", DoctorCommand.class);
     COMMANDS.put("rehearse", RehearseCommand.class);
     COMMANDS.put("key", KeyCommand.class);
+    COMMANDS.put("token", TokenCommand.class);
     COMMANDS.put("ctl", CtlCommand.class);
     COMMANDS.put("completion", CompletionCommand.class);
     COMMANDS.put("help", HelpCommand.class);

@@ -1,13 +1,15 @@
 package dev.warren.autoconfigure;
 
+import dev.warren.WarrenException.ConfigurationException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -19,12 +21,14 @@ import org.springframework.boot.context.properties.bind.UnboundConfigurationProp
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.convert.ConversionException;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.util.ClassUtils;
 
 /**
- * Logs each setting below {@code warren.} that no part of this application reads. Spring ignores
- * such settings. Warren only warns about them, because several versions and processes may share one
+ * Stops the start if a setting below {@code warren.} belongs to no part of Warren. Spring would
+ * ignore it. Settings of modules that this application lacks pass, because processes may share one
  * configuration.
  */
 class UnknownSettings implements SmartInitializingSingleton {
@@ -52,8 +56,36 @@ class UnknownSettings implements SmartInitializingSingleton {
               + "|url|token|profile|data\\.dir|broker(\\.management)?"
               + "|(.*\\.)?(service\\.(host|port)|port)([.\\[].*)?)");
 
+  /** Settings that are no beans here if their part is switched off or has a private context. */
+  private static final List<String> CLASSES =
+      List.of(
+          "engine.ClientPermissions",
+          "engine.GroupProperties",
+          "engine.ObserveProperties",
+          "engine.ProducerProperties",
+          "engine.ReviewProperties",
+          "engine.SchedulesProperties",
+          "engine.TaskProperties",
+          "engine.embed.EngineSettings",
+          "producer.console.ConsoleSettings",
+          "producer.security.SecuritySettings",
+          "worker.WorkerProperties",
+          "worker.autoconfigure.ManagementProperties",
+          "worker.autoconfigure.RehearsalProperties");
+
+  /** The console's settings, without separators. They share their prefix with the engine's. */
+  private static final Pattern OF_CONSOLE =
+      Pattern.compile("warrenproducer(apikeys.*|trustlocalhost|ratelimit|readonly|console.*)");
+
+  /**
+   * How Warren's settings begin. Other programs use variables and system properties, too, so a name
+   * such as WARREN_DB_PASSWORD is not Warren's.
+   */
+  private static final Pattern OWN_VARIABLE =
+      Pattern.compile(
+          "warren\\.(call|coal|confirm|cons|cont|defa|embe|enab|engi|even|inta|jdbc|max|payl|produ|queu|stre|work).*");
+
   private static final String CHILD = "warren.worker.role";
-  private static final Logger log = LoggerFactory.getLogger(UnknownSettings.class);
 
   private final ListableBeanFactory beans;
   private final Environment environment;
@@ -66,28 +98,34 @@ class UnknownSettings implements SmartInitializingSingleton {
   @Override
   public void afterSingletonsInstantiated() {
     if (environment.containsProperty(CHILD)) {
-      return; // the parent worker has logged them
+      return; // the parent worker has checked them
     }
-    find()
-        .forEach(
-            (name, property) ->
-                log.warn(
-                    "Setting {} is unknown and has no effect{}{}",
-                    name,
-                    property.getOrigin() == null ? "" : "; it is in " + property.getOrigin(),
-                    name.startsWith("warren.queues.")
-                        ? "; put a queue's name with dots in brackets: warren.queues.[my.queue]"
-                        : ""));
+    String unknown =
+        find().values().stream().map(UnknownSettings::describe).collect(Collectors.joining("; "));
+    if (!unknown.isEmpty()) {
+      throw new ConfigurationException(
+          "these settings are unknown, so correct or remove them: " + unknown, null);
+    }
+  }
+
+  private static String describe(ConfigurationProperty property) {
+    String name = property.getName().toString();
+    return name
+        + (property.getOrigin() == null ? "" : " (in " + property.getOrigin() + ")")
+        + (name.startsWith("warren.queues.")
+            ? ", where a queue's name with dots needs brackets: warren.queues.[my.queue]"
+            : "");
   }
 
   /** Returns the settings that nothing reads, by name. */
-  Map<String, ConfigurationProperty> find() {
+  private Map<String, ConfigurationProperty> find() {
     List<Reader> readers = readers();
     Map<String, ConfigurationProperty> unknown = new TreeMap<>();
     for (Reader reader : readers) {
       for (ConfigurationProperty property : reader.unread) {
         if (readers.stream().noneMatch(other -> other.reads(property))
             && !"".equals(property.getValue()) // unsets a setting, and is bound to nothing
+            && !isForeignVariable(property)
             && !isElsewhere(property.getName(), readers)) {
           unknown.put(property.getName().toString(), property);
         }
@@ -97,11 +135,19 @@ class UnknownSettings implements SmartInitializingSingleton {
   }
 
   private List<Reader> readers() {
-    List<Reader> readers = new ArrayList<>();
+    Set<Class<?>> types = new LinkedHashSet<>();
     for (String bean : beans.getBeanNamesForAnnotation(ConfigurationProperties.class)) {
-      ConfigurationProperties of = beans.findAnnotationOnBean(bean, ConfigurationProperties.class);
-      Class<?> type = beans.getType(bean);
-      if (of != null && type != null) {
+      Optional.ofNullable(beans.getType(bean)).ifPresent(types::add);
+    }
+    CLASSES.stream()
+        .map(name -> "dev.warren." + name)
+        .filter(name -> ClassUtils.isPresent(name, null))
+        .forEach(name -> types.add(ClassUtils.resolveClassName(name, null)));
+    List<Reader> readers = new ArrayList<>();
+    for (Class<?> type : types) {
+      ConfigurationProperties of =
+          AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
+      if (of != null) {
         ConfigurationPropertyName prefix = ConfigurationPropertyName.adapt(of.value(), '.');
         if (ROOT.equals(prefix) || ROOT.isAncestorOf(prefix)) {
           readers.add(new Reader(prefix, unread(prefix, type)));
@@ -121,15 +167,21 @@ class UnknownSettings implements SmartInitializingSingleton {
       if (e.getCause() instanceof UnboundConfigurationPropertiesException unbound) {
         return unbound.getUnboundProperties();
       }
-      if (e.getName().equals(prefix) && e.getCause() instanceof ConversionException) {
-        return Set.of(); // the user has a variable WARREN, for a purpose of their own
-      }
-      throw e; // the class itself cannot be bound either
+      return Set.of(); // the part that uses the class reports a wrong value
     }
+  }
+
+  private static boolean isForeignVariable(ConfigurationProperty property) {
+    return property.getSource() != null
+        && property.getSource().getUnderlyingSource() instanceof PropertySource<?> source
+        && source.getName().matches("systemEnvironment|systemProperties")
+        && !OWN_VARIABLE.matcher(property.getName().toString()).matches();
   }
 
   private static boolean isElsewhere(ConfigurationPropertyName name, List<Reader> readers) {
     return OTHERS.matcher(name.toString()).matches()
+        || (OF_CONSOLE.matcher(name.toString().replaceAll("[.-]", "")).matches()
+            && !ClassUtils.isPresent("dev.warren.producer.security.SecuritySettings", null))
         || PARTS.stream()
             .filter(part -> part.isAncestorOf(name))
             .anyMatch(part -> readers.stream().noneMatch(reader -> part.equals(reader.prefix)));

@@ -1,7 +1,10 @@
 package dev.warren.schedule;
 
 import java.time.DayOfWeek;
+import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneRulesProvider;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,6 +32,9 @@ public record CronFields(
     List<String> fields, @Nullable ZoneId zone, CronDialect dialect, @Nullable CronDialect rival) {
 
   private static final int LONGEST = 200;
+  private static final int COMPARED_YEARS = 28;
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("EEE uuuu-MM-dd", Locale.ENGLISH);
   private static final Pattern ZONE =
       Pattern.compile("(?i)(?:CRON_)?TZ=[\"']?([^\\s\"']*)[\"']?\\s*");
   private static final Pattern BLANKS = Pattern.compile("[\\s\\h]+"); // also from web pages
@@ -133,6 +139,37 @@ public record CronFields(
    */
   public CronTimes expression() {
     return new CronTimes(fields, dialect);
+  }
+
+  /**
+   * Checks a new expression. Stored ones are exempt, so that they keep their ticks.
+   *
+   * @throws IllegalArgumentException if a field is wrong, or the schedule names no dialect and the
+   *     dialects disagree about the days
+   */
+  public void validate() {
+    CronTimes here = expression();
+    if (rival == null || fields.get(5).matches("[*?]")) {
+      return;
+    }
+    CronTimes there;
+    try {
+      there = new CronTimes(fields, rival);
+    } catch (IllegalArgumentException e) {
+      return; // so it does not come from there
+    }
+    LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    today
+        .datesUntil(today.plusYears(COMPARED_YEARS))
+        .filter(day -> here.matches(day) != there.matches(day))
+        .findFirst()
+        .ifPresent(
+            day -> {
+              throw new IllegalArgumentException(
+                  "is ambiguous: only %s runs it on %s. Set its dialect to spring or %s"
+                      .formatted(
+                          (here.matches(day) ? dialect : rival).title(), DAY.format(day), rival));
+            });
   }
 
   /**

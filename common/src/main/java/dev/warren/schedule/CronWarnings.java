@@ -1,13 +1,10 @@
 package dev.warren.schedule;
 
 import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what a cron expression does differently from what its author may expect. */
@@ -18,8 +15,6 @@ public final class CronWarnings {
       List.of(CronUnit.SECOND, CronUnit.MINUTE, CronUnit.HOUR, CronUnit.DAY, CronUnit.MONTH);
   private static final Pattern STEP = Pattern.compile("(?:\\*|0?)/([0-9]{1,9})");
   private static final Pattern RARE_DAY = Pattern.compile("(29|30|31)W?|L-(28|29|30)W?");
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("EEE uuuu-MM-dd", Locale.ENGLISH);
 
   private CronWarnings() {}
 
@@ -29,7 +24,7 @@ public final class CronWarnings {
    * @param today from when on days are compared
    */
   public static List<String> of(CronFields cron, LocalDate today) {
-    List<String> warnings = new ArrayList<>(ofDialect(cron, today));
+    List<String> warnings = new ArrayList<>();
     List<String> fields = cron.fields();
     for (int i = 0; i < STEPPED.size(); i++) {
       unevenStep(STEPPED.get(i), fields.get(i), cron.dialect(), warnings);
@@ -51,39 +46,8 @@ public final class CronWarnings {
     return warnings;
   }
 
-  /** The warning, if any, that another dialect gives a valid expression other days. */
-  public static List<String> ofDialect(CronFields cron, LocalDate today) {
-    CronDialect rival = cron.rival();
-    if (rival == null || cron.fields().get(5).matches("[*?]")) {
-      return List.of();
-    }
-    CronTimes here = cron.expression();
-    CronTimes there;
-    try {
-      there = new CronTimes(cron.fields(), rival);
-    } catch (IllegalArgumentException e) {
-      return List.of(); // so it does not come from there
-    }
-    if (days(today).allMatch(day -> here.matches(day) == there.matches(day))) {
-      return List.of();
-    }
-    return List.of(
-        "matches %s, as Spring reads it. In %s it matches %s. Set dialect to spring or %s"
-            .formatted(shown(here, today), rival.title(), shown(there, today), rival));
-  }
-
   private static Stream<LocalDate> days(LocalDate from) {
     return from.datesUntil(from.plusYears(YEARS));
-  }
-
-  private static String shown(CronTimes times, LocalDate today) {
-    String days =
-        days(today)
-            .filter(times::matches)
-            .limit(SHOWN)
-            .map(DATE::format)
-            .collect(Collectors.joining(", "));
-    return days.isEmpty() ? "no day" : days + " and so on";
   }
 
   private static boolean isNarrow(String field) {

@@ -3,20 +3,16 @@ package dev.warren.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.WarrenSettings;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-@ExtendWith(OutputCaptureExtension.class)
 class UnknownSettingsTest {
 
   private final ApplicationContextRunner application =
@@ -41,8 +37,10 @@ class UnknownSettingsTest {
         "warren.workers.concurrency",
         "warren.worker.concurency",
       })
-  void aSettingThatNothingReadsIsNamed(String name) {
-    assertThat(unknown(name + "=5")).containsExactly(name);
+  void aSettingThatNothingReadsStopsTheStart(String name) {
+    application
+        .withPropertyValues(name + "=5")
+        .run(context -> assertThat(context).getFailure().hasMessageContaining(name));
   }
 
   @ParameterizedTest
@@ -65,24 +63,26 @@ class UnknownSettingsTest {
         "warren=/opt/warren", // an environment variable of the user's own
         "other.setting=5",
       })
-  void aSettingThatIsReadIsNot(String setting) {
-    assertThat(unknown(setting)).isEmpty();
+  void aSettingThatIsReadPasses(String setting) {
+    application.withPropertyValues(setting).run(context -> assertThat(context).hasNotFailed());
   }
 
   @Test
-  void theLogTellsWhatToDoWithTheNameOfAQueue(CapturedOutput output) {
-    unknown("warren.queues.my.queue.max-length=5");
-
-    assertThat(output)
-        .contains("Setting warren.queues.my.queue.max-length is unknown and has no effect")
-        .contains("in brackets: warren.queues.[my.queue]");
-  }
-
-  private Set<String> unknown(String setting) {
-    Set<String> found = new TreeSet<>();
+  void aVariableCountsOnlyIfItBeginsLikeASetting() {
+    Map<String, Object> variables =
+        Map.of("WARREN_DB_PASSWORD", "x", "WARREN_PAYLOAD_KEYS_K1", "secret");
     application
-        .withPropertyValues(setting)
-        .run(context -> found.addAll(context.getBean(UnknownSettings.class).find().keySet()));
-    return found;
+        .withInitializer(
+            context ->
+                context
+                    .getEnvironment()
+                    .getPropertySources()
+                    .addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables)))
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContaining("warren.payload.keys.k1")
+                    .hasMessageNotContainingAny("password", "secret"));
   }
 }

@@ -70,9 +70,6 @@ class CronFieldsTest {
       delimiter = '|',
       textBlock =
           """
-    0 6 1 * MON    |         | matches Mon 2040-10-01.* In crontab it matches Sun 2040-01-01, Mon 2040-01-02.*
-    0 9 * * */2    |         | matches Sun 2040-01-01, Mon.* In crontab it matches Sun 2040-01-01, Tue.*
-    0 0 9 ? * 2-6  |         | matches Tue.* In Quartz it matches Mon.*dialect to spring or quartz
     */7 * * * *    |         | does not run every 7 minutes: .* 0, 7 … 56.*
     */90 * * * *   |         | does not run every 90 minutes: .* minute 0,.*
     0 0 */2 * *    | CRONTAB | does not run every 2 days.*

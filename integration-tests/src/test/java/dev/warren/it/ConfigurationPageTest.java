@@ -57,7 +57,7 @@ class ConfigurationPageTest {
       `ConfigurationPageTest` makes this page from the metadata that IDEs show.
 
       Set a property in `application.properties`, as `--name=value`, or as an environment
-      variable: `warren.worker.concurrency` becomes `WARREN_WORKER_CONCURRENCY`.
+      variable: `warren.worker.concurrency` becomes `WARREN_WORKER_CONCURRENCY`. An unknown property stops the start.
       """;
 
   private static final String QUEUES =

@@ -53,7 +53,7 @@ public @interface Schedule {
 
   /** Whose rules a cron expression follows, where the rules differ. */
   enum Dialect {
-    /** Quartz for seven fields, else Spring. The start warns if another dialect has other days. */
+    /** Quartz for seven fields, else Spring. The start fails if another dialect has other days. */
     DEFAULT,
     /** Monday is 1, and begins a step of weekdays. Day and weekday must both match. */
     SPRING,

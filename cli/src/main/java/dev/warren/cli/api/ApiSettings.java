@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The URL comes from {@code --url}, {@code WARREN_URL}, the profile, or the stack that runs from
  * this checkout, in this order. The token comes from {@code WARREN_TOKEN} or the profile's {@code
- * token-file}; never from the command line, which other users can read.
+ * token-file}, and for an address of this machine also from {@link LocalKey}; never from the
+ * command line, which other users can read.
  *
  * @param url the producer's address, without a path of the API
  * @param token the API key or token; null if there is none
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 public record ApiSettings(URI url, @Nullable String token) {
 
   private static final String DEFAULT_URL = "http://127.0.0.1:8080";
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
 
   /**
    * Finds the settings.
@@ -75,7 +79,10 @@ public record ApiSettings(URI url, @Nullable String token) {
       warnings.accept("WARREN_URL goes before --profile " + name + ": the producer is " + found);
     }
     String tokenFile = isOfProfile ? profiles.getProperty(name + ".token-file") : null;
-    return new ApiSettings(parse(found), token(tokenFile, environment));
+    URI uri = parse(found);
+    String token = token(tokenFile, environment);
+    boolean isLocal = LOOPBACK.matcher(uri.getHost()).matches();
+    return new ApiSettings(uri, token == null && isLocal ? LocalKey.read(environment) : token);
   }
 
   private static URI parse(String url) {

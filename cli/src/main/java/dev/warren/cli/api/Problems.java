@@ -23,6 +23,12 @@ final class Problems {
     } catch (JacksonException e) {
       // another server has answered
     }
+    if (status / 100 == 3) {
+      return new CliException(
+          ExitCode.NOT_ALLOWED,
+          "the server redirects (HTTP status %d), as to a login. Set WARREN_TOKEN to an API key, and check --url"
+              .formatted(status));
+    }
     return status == 404
         ? new CliException(
             ExitCode.UNAVAILABLE,

@@ -1,10 +1,12 @@
 package dev.warren.cli.up;
 
+import dev.warren.cli.api.LocalKey;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.Installation;
 import dev.warren.cli.installation.ShellWord;
 import dev.warren.cli.output.StatusLine;
+import dev.warren.cli.output.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -215,6 +217,9 @@ final class Stack {
     boolean hasKeys =
         System.getenv().keySet().stream()
             .anyMatch(name -> name.toUpperCase(Locale.ROOT).startsWith("WARREN_PRODUCER_APIKEYS"));
+    // Only a terminal gets the link that signs in: other output ends up in logs.
+    String key =
+        hasKeys || !Terminal.current().interactive() ? null : LocalKey.read(System.getenv());
     log.text(
         """
 
@@ -222,9 +227,9 @@ final class Stack {
         %9$s%3$s
           %6$s task submit text.word_count 'the quick brown fox' --wait
           %6$s queue list
-          curl %4$shttp://localhost:%1$d/api/v1/queues/tasks
+          curl -H "Authorization: Bearer %4$s" http://localhost:%1$d/api/v1/queues/tasks
 
-        Console:              http://localhost:%1$d/ui/
+        Console:              http://localhost:%1$d/ui/%10$s
         All calls of the API: http://localhost:%1$d/docs
         Health and metrics:   http://127.0.0.1:%2$d/actuator
         Logs:                 %7$s
@@ -236,7 +241,7 @@ final class Stack {
                 options.httpPort,
                 applications == null ? 0 : applications.managementPort(),
                 hasKeys ? "\n  export WARREN_TOKEN=wrn_…      # one of your API keys" : "",
-                hasKeys ? "-H \"Authorization: Bearer $WARREN_TOKEN\" " : "",
+                hasKeys ? "$WARREN_TOKEN" : "$(" + Installation.command() + " token)",
                 otherProcesses(),
                 Installation.command(),
                 ShellWord.of(checkout.shown("log")),
@@ -244,7 +249,8 @@ final class Stack {
                 hasChosenData // another terminal finds the stack's address there
                     ? "\n  export %s=%s"
                         .formatted(Installation.DATA, ShellWord.of(checkout.file("").toString()))
-                    : ""));
+                    : "",
+                key == null ? "" : "#key=" + key));
   }
 
   private boolean isEmbedded() {

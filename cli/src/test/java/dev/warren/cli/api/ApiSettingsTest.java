@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,20 @@ class ApiSettingsTest {
 
     assertThat(settings.url()).hasToString("http://127.0.0.1:8085");
     assertThat(settings.token()).isNull();
+  }
+
+  @Test
+  void theLocalKeyGoesOnlyToThisMachine() throws IOException {
+    Files.delete(profiles);
+    Map<String, String> environment = Map.of("HOME", home.toString());
+    Path file = LocalKey.file(environment);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "wrn_local\n");
+
+    assertThat(
+            Stream.of("http://localhost:8091/warren", "http://[::1]", "http://localhost.example")
+                .map(url -> ApiSettings.find(url, null, null, environment, warnings::add).token()))
+        .containsExactly("wrn_local", "wrn_local", null);
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.warren.Schedules;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Workflows;
+import dev.warren.schedule.CronDialect;
 import dev.warren.schedule.CronFields;
 import dev.warren.schedule.ScheduleId;
 import java.util.List;
@@ -51,7 +52,9 @@ public final class ScheduleCalls {
     try {
       if (cron != null) {
         CronFields.zone(zone);
-        CronFields.read(cron, schedule).expression();
+        String dialect = times.path("dialect").stringValue(null);
+        CronFields.read(cron, schedule, dialect == null ? null : CronDialect.of(dialect))
+            .validate();
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(

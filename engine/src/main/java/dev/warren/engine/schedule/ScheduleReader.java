@@ -57,7 +57,7 @@ public final class ScheduleReader {
     if (!ScheduleId.isValid(id)) {
       errors.add("/id", ScheduleId.RULE);
     }
-    ScheduleDefinition schedule = read(id, body, errors);
+    ScheduleDefinition schedule = read(id, body, false, errors);
     errors.raise(Refusal.INVALID_SCHEDULE);
     requireRuns(schedule, now);
     requireSmallJitter(schedule, now, errors);
@@ -70,17 +70,17 @@ public final class ScheduleReader {
    * that is not configured here, keeps its value.
    */
   public ScheduleDefinition stored(StoredSchedule stored) {
-    return read(stored.id(), Schedules.json(stored.definition().json()), new FieldErrors());
+    return read(stored.id(), Schedules.json(stored.definition().json()), true, new FieldErrors());
   }
 
-  private ScheduleDefinition read(String id, JsonNode body, FieldErrors errors) {
+  private ScheduleDefinition read(String id, JsonNode body, boolean isStored, FieldErrors errors) {
     if (!body.isObject()) {
       errors.add("", "must be an object");
     }
     errors.requireKnown(body, "", KNOWN);
     ObjectNode normal = JsonNodeFactory.instance.objectNode();
     TicksBody times = binder.bind(part(body, TicksBody.class), TicksBody.class, errors);
-    Ticks ticks = new TicksReader(id, binder, errors).read(times, zone, normal);
+    Ticks ticks = new TicksReader(id, isStored, binder, errors).read(times, zone, normal);
     SchedulePolicy policy =
         binder.bind(part(body, SchedulePolicy.class), SchedulePolicy.class, errors);
     normal.setAll(JsonMapper.shared().<ObjectNode>valueToTree(policy));

@@ -32,10 +32,6 @@ public final class ScheduleWarnings {
         its.forEach(one -> warnings.add("'%s' %s".formatted(time.get("cron").asString(), one)));
       }
     }
-    for (JsonNode text : fields.path("except").path("cron")) {
-      CronWarnings.ofDialect(TicksReader.cronOf(id, fields, text), today)
-          .forEach(one -> warnings.add("the exception '%s' %s".formatted(text.asString(), one)));
-    }
     if (fields.path("catchUp").asString("").equals("all")
         && fields.path("overlap").asString("").equals("cancelRunning")) {
       warnings.add(

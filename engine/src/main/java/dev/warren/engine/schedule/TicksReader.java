@@ -34,11 +34,13 @@ import tools.jackson.databind.node.ObjectNode;
 final class TicksReader {
 
   private final String id;
+  private final boolean isStored;
   private final RequestBinder binder;
   private final FieldErrors errors;
   private @Nullable CronDialect dialect;
 
-  TicksReader(String id, RequestBinder binder, FieldErrors errors) {
+  TicksReader(String id, boolean isStored, RequestBinder binder, FieldErrors errors) {
+    this.isStored = isStored;
     this.id = id;
     this.binder = binder;
     this.errors = errors;
@@ -159,6 +161,9 @@ final class TicksReader {
       if (text != null) {
         CronFields cron = CronFields.read(text, id, dialect);
         cron.expression(); // throws if a field is wrong
+        if (!isStored) {
+          cron.validate();
+        }
         return cron;
       }
       errors.add(pointer, "must be a string");

@@ -7,6 +7,7 @@ import dev.warren.Warren;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.FreePort;
+import dev.warren.it.kit.LocalKey;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.StackLauncher;
 import dev.warren.it.kit.TaskApi;
@@ -26,7 +27,7 @@ class EmbeddedUpTest {
   private static final int BOUND = 3;
 
   private final int port = FreePort.next();
-  private final Rest rest = new Rest("http://127.0.0.1:" + port);
+  private final Rest rest = new Rest("http://127.0.0.1:" + port, LocalKey::header);
   private final TaskApi tasks = new TaskApi(rest);
 
   @Test
@@ -54,9 +55,9 @@ class EmbeddedUpTest {
       assertThat(rest.get("/api/v1/overview").json().path("embedded").asBoolean()).isTrue();
 
       stack.awaitLine("and with RabbitMQ");
-      assertThat(stack.log())
-          .contains("slots for tasks: 6")
-          .doesNotContain("is unknown and has no");
+      assertThat(new Rest(rest.base()).get("/api/v1/tasks").status()).isEqualTo(401);
+      assertThat(stack.log()).contains("slots for tasks: 6").doesNotContain("wrn_");
+      assertThat(checkout.resolve(".warren/log/producer.log")).content().doesNotContain("wrn_");
       String uri = Files.readString(checkout.resolve(".warren/broker.uri")).strip();
       assertThatThrownBy(() -> Warren.connect(uri)).hasMessageContaining("without --embedded");
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.FreePort;
+import dev.warren.it.kit.LocalKey;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.StackLauncher;
 import dev.warren.it.kit.TaskApi;
@@ -37,7 +38,7 @@ class UpTest {
           .containsSubsequence("producer is starting", "broker is ready", "worker-1 is starting");
       assertThat(stack.log()).doesNotContain(" INFO ");
       assertThat(checkout.resolve(".warren/log/worker-1.log")).content().contains(" INFO ");
-      TaskApi tasks = new TaskApi(new Rest("http://127.0.0.1:" + port));
+      TaskApi tasks = new TaskApi(new Rest("http://127.0.0.1:" + port, LocalKey::header));
       assertThat(result(tasks, "one two")).isEqualTo(2);
 
       StackLauncher second = StackLauncher.start(checkout, "--http-port=" + FreePort.next());
@@ -66,7 +67,9 @@ class UpTest {
     Path moved = Files.move(checkout, folder.resolve("it's moved"));
     try (StackLauncher stack = StackLauncher.start(moved, "--workers=1", "--http-port=" + port)) {
       stack.awaitLine("Warren is up");
-      assertThat(result(new TaskApi(new Rest("http://127.0.0.1:" + port)), "again")).isOne();
+      assertThat(
+              result(new TaskApi(new Rest("http://127.0.0.1:" + port, LocalKey::header)), "again"))
+          .isOne();
       assertThat(stack.log()).as("quorum queues run").doesNotContain("noproc", "INTERNAL_ERROR");
     }
   }

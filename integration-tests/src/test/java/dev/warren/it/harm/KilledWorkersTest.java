@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A worker is killed while it runs a task, which then starts in another one. Prints how long that
- * takes; {@code -Dwarren.worker.kills=50} for percentiles that mean something.
+ * takes; {@code -Dwarren.test.kills=50} for percentiles that mean something.
  */
 @Tag(Ci.SLOW)
 class KilledWorkersTest {
 
-  private static final int KILLS = Integer.getInteger("warren.worker.kills", 3);
+  private static final int KILLS = Integer.getInteger("warren.test.kills", 3);
   private static final TaskRef<String> WORK = TaskRef.of(Journal.TASK, String.class);
   private static final long LONG_MILLIS = 2_000;
 

@@ -64,6 +64,7 @@ public final class ProducerProcess extends AppProcess implements TestProducer {
       super(uri);
       set("server.port", port);
       set("management.server.port", managementPort);
+      set("warren.producer.trust-localhost", true);
       data(ownData);
     }
 

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,10 +28,17 @@ public final class Rest {
           .connectTimeout(Duration.ofSeconds(5))
           .build();
   private final String base;
+  private final Supplier<Map<String, String>> always;
 
   /** For one service. */
   public Rest(String base) {
+    this(base, Map::of);
+  }
+
+  /** For a service that wants these headers in each request. */
+  public Rest(String base, Supplier<Map<String, String>> headers) {
     this.base = base;
+    this.always = headers;
   }
 
   /**
@@ -118,6 +126,7 @@ public final class Rest {
   }
 
   private Answer send(HttpRequest.Builder request) {
+    always.get().forEach(request::setHeader);
     long began = System.nanoTime();
     try {
       HttpResponse<String> response =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.it.kit.AppJar;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.LocalKey;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestNginx;
@@ -12,8 +13,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** A producer is closed to strangers, however it is started. */
@@ -68,7 +67,7 @@ class SecurityTest {
   }
 
   @Test
-  void withoutTrustOnlyTheKeyFromTheLogOpensAProducerBehindNginx() throws IOException {
+  void withoutTrustOnlyTheLocalKeyOpensAProducerBehindNginx() throws IOException {
     try (EmbeddedProducer producer =
             ProducerProcess.on(uri)
                 .queue(queue)
@@ -78,10 +77,7 @@ class SecurityTest {
       RawHttp http = new RawHttp(nginx.rest().base());
       assertThat(post(http, "")).startsWith("HTTP/1.1 401 ");
 
-      Matcher link =
-          Pattern.compile(producer.address() + "/ui/#key=(\\S+)").matcher(producer.log());
-      assertThat(link.find()).as(producer.log()).isTrue();
-      assertThat(post(http, "X-API-Key: " + link.group(1) + "\r\n")).startsWith("HTTP/1.1 202 ");
+      assertThat(post(http, "X-API-Key: " + LocalKey.read() + "\r\n")).startsWith("HTTP/1.1 202 ");
     }
   }
 

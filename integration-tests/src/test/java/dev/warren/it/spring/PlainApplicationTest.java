@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.it.kit.Browser;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.LocalKey;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.ShopProcess;
 import dev.warren.it.kit.TestBroker;
@@ -13,7 +14,6 @@ import dev.warren.it.kit.TestPostgres;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +29,6 @@ class PlainApplicationTest {
       Pattern.compile(
           "spring-security-config.*|spring-boot.*-(security|hibernate|jpa)-.*|spring-data.*"
               + "|spring-boot-data.*|hibernate-core.*|warren-(jdbc|worker).*|h2-.*");
-  private static final Pattern LINK = Pattern.compile("http://\\S+/warren/ui/#key=(\\S+)");
   private static final String API = "/warren/api/v1";
   private static final String USER = TestBroker.uniqueName("plain").replace('-', '_');
   private static final Map<String, String> TASK = Map.of("task", "plain.report");
@@ -66,20 +65,8 @@ class PlainApplicationTest {
     application.awaitReady();
   }
 
-  private static Matcher link() {
-    Deadline.await(
-        "the log has a link", Deadline.TASK, () -> LINK.matcher(application.log()).find());
-    Matcher link = LINK.matcher(application.log());
-    assertThat(link.find()).isTrue();
-    return link;
-  }
-
-  private static Map<String, String> key() {
-    return Map.of("Authorization", "Bearer " + link().group(1));
-  }
-
   @Test
-  void behindNginxOnlyTheKeyFromTheLogOpensTheApi() throws IOException {
+  void behindNginxOnlyTheLocalKeyOpensTheApi() throws IOException {
     try (TestNginx nginx = new TestNginx(application.rest().base())) {
       for (Rest way : List.of(nginx.rest(), application.rest())) {
         for (String path :
@@ -93,15 +80,16 @@ class PlainApplicationTest {
                     .status())
             .isEqualTo(401);
         assertThat(way.get("/warren/ui/").status()).isEqualTo(200);
-        assertThat(way.post(API + "/tasks", key(), TASK).status()).isEqualTo(202);
+        assertThat(way.post(API + "/tasks", LocalKey.header(), TASK).status()).isEqualTo(202);
       }
     }
+    assertThat(application.log()).doesNotContain("wrn_");
   }
 
   @Test
-  void theLinkInTheLogSignsABrowserInAndLeavesItsAddress() {
+  void aLinkWithTheKeySignsABrowserInAndLeavesItsAddress() {
     try (Browser browser = Browser.on(application.rest().base() + "/warren")) {
-      browser.follow(link().group());
+      browser.follow(application.rest().base() + "/warren/ui/#key=" + LocalKey.read());
       browser.show(1280, "light");
       browser.awaitText("slots busy");
       assertThat(browser.page()).isEmpty();
@@ -124,6 +112,6 @@ class PlainApplicationTest {
     Deadline.await(
         "the engine stores a task",
         Deadline.HEALED,
-        () -> application.rest().post(API + "/tasks", key(), TASK).status() == 202);
+        () -> application.rest().post(API + "/tasks", LocalKey.header(), TASK).status() == 202);
   }
 }

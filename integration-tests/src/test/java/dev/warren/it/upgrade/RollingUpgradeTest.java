@@ -270,6 +270,8 @@ class RollingUpgradeTest {
             String.valueOf(port),
             "management.server.port",
             String.valueOf(management),
+            "warren.producer.trust-localhost",
+            "true",
             "spring.datasource.url",
             database,
             "spring.datasource.username",

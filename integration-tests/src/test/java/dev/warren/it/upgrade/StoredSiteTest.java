@@ -110,6 +110,7 @@ class StoredSiteTest {
     engine.put("spring.rabbitmq.addresses", uri);
     engine.put("server.port", String.valueOf(port));
     engine.put("management.server.port", "0");
+    engine.put("warren.producer.trust-localhost", "true");
     engine.put("warren.producer.data", folder.toString());
     engine.put(Site.LIMIT_SETTING, "1");
     if (!isH2) {

@@ -8,6 +8,7 @@ import dev.warren.producer.security.KeyAccess;
 import dev.warren.producer.security.SecuritySettings;
 import dev.warren.producer.security.Sessions;
 import dev.warren.producer.web.BasePath;
+import jakarta.servlet.Filter;
 import jakarta.servlet.GenericServlet;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletConfig;
@@ -47,6 +48,7 @@ final class EmbeddedConsole implements SmartLifecycle {
   private final WebApplicationContext application;
 
   private final EmbeddedConsoleSettings settings;
+  private final Servlet entrance = new Entrance();
   private volatile @Nullable Running running; // written by the thread that starts or stops
 
   EmbeddedConsole(WebApplicationContext application, EmbeddedConsoleSettings settings) {
@@ -65,8 +67,8 @@ final class EmbeddedConsole implements SmartLifecycle {
     context.setServletContext(application.getServletContext());
     application.getBean(EmbeddedEngine.class).extend(context, "dev.warren.producer");
     context.registerBean(ConsoleMvc.class);
+    context.registerBean(KeyAccess.class);
     if (!application.containsBean(SECURITY)) {
-      context.registerBean(KeyAccess.class);
       context.registerBean(Sessions.class, () -> context.getBean(KeyAccess.class).sessions());
       context.registerBean(SessionController.class);
     }
@@ -89,15 +91,13 @@ final class EmbeddedConsole implements SmartLifecycle {
 
   private ApplicationAccess access(WebApplicationContext context) {
     SecuritySettings security = context.getBean(SecuritySettings.class);
-    KeyAccess keys = context.getBeanProvider(KeyAccess.class).getIfAvailable();
-    if (keys == null && !security.apiKeys().isEmpty()) {
-      log.warn("warren.producer.api-keys has no effect here: the application identifies callers");
-    }
+    boolean hasSpringSecurity = application.containsBean(SECURITY);
     log.info(
         "The console is at {}/{}",
         settings.path(),
-        keys == null ? ", for users with a role of warren.console.roles" : "");
-    if (keys == null && !hasLogin(application.getBeansOfType(SecurityFilterChain.class).values())) {
+        hasSpringSecurity ? ", for users with a role of warren.console.roles" : "");
+    if (hasSpringSecurity
+        && !hasLogin(application.getBeansOfType(SecurityFilterChain.class).values())) {
       log.warn(
           "No SecurityFilterChain has a login, and a browser sends no bearer token, so the console's page may answer 401."
               + " Add a chain with securityMatcher(\"{}/**\") and httpBasic, formLogin or oauth2Login",
@@ -105,7 +105,8 @@ final class EmbeddedConsole implements SmartLifecycle {
     }
     return new ApplicationAccess(
         settings.roles(),
-        keys,
+        context.getBean(KeyAccess.class),
+        hasSpringSecurity,
         application.getEnvironment(),
         security,
         context.getBean(AccessDeniedHandler.class));
@@ -122,16 +123,6 @@ final class EmbeddedConsole implements SmartLifecycle {
                     || filter instanceof AbstractPreAuthenticatedProcessingFilter);
   }
 
-  /** Logs how to get in. The link needs the port, so the web server must have started. */
-  void logNotice() {
-    Running now = running;
-    if (now != null) {
-      now.context()
-          .getBeanProvider(KeyAccess.class)
-          .ifAvailable(keys -> keys.logNotice(application.getEnvironment(), settings.path()));
-    }
-  }
-
   /** Answers the requests that wait, so that the web server's shutdown need not wait for them. */
   void endWaits() {
     if (running != null) {
@@ -141,7 +132,21 @@ final class EmbeddedConsole implements SmartLifecycle {
 
   /** The servlet for the base path. The server creates it before the console starts. */
   Servlet servlet() {
-    return new Entrance();
+    return entrance;
+  }
+
+  /**
+   * Returns a filter that takes requests with an API key straight to the servlet, which checks the
+   * key. Spring Security would send them to the application's login.
+   */
+  Filter keyFilter() {
+    return (request, response, chain) -> {
+      if (application.containsBean(SECURITY) && KeyAccess.showsKey((HttpServletRequest) request)) {
+        entrance.service(request, response);
+      } else {
+        chain.doFilter(request, response);
+      }
+    };
   }
 
   private final class Entrance extends GenericServlet {

@@ -1,18 +1,21 @@
 package dev.warren.producer.embed;
 
 import dev.warren.engine.embed.EmbeddedEngine;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
-import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.env.Environment;
 import org.springframework.web.context.WebApplicationContext;
 
 /**
@@ -41,13 +44,14 @@ public class WarrenConsoleAutoConfiguration {
   }
 
   @Bean
-  ApplicationListener<ApplicationStartedEvent> warrenConsoleNotice(
-      WebApplicationContext context, EmbeddedConsole console) {
-    return event -> {
-      if (context.equals(event.getApplicationContext())) {
-        console.logNotice();
-      }
-    };
+  FilterRegistrationBean<Filter> warrenConsoleKeyFilter(
+      EmbeddedConsole console, EmbeddedConsoleSettings settings, Environment environment) {
+    FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(console.keyFilter());
+    registration.addUrlPatterns(settings.path() + "/*");
+    registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC);
+    int security = environment.getProperty("spring.security.filter.order", Integer.class, -100);
+    registration.setOrder(Math.max(security, Integer.MIN_VALUE + 1) - 1);
+    return registration;
   }
 
   @Bean

@@ -1,6 +1,7 @@
 package dev.warren.producer.security;
 
 import dev.warren.WarrenException.ConfigurationException;
+import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The valid keys, as hashes. Thread-safe; never blocks. */
 final class ApiKeys {
@@ -20,28 +23,42 @@ final class ApiKeys {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
   private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
 
-  private final List<Entry> entries = new ArrayList<>();
-  private final @Nullable String generated;
+  private static final Logger log = LoggerFactory.getLogger(ApiKeys.class);
 
-  /** The keys of the settings; a new one with all scopes, if nothing else admits a caller. */
-  static ApiKeys of(SecuritySettings settings, boolean admitsOthers) {
+  private final List<Entry> entries = new ArrayList<>();
+  private final @Nullable KeyFile file;
+
+  /** Returns the keys of the settings, or the file's key if nothing else admits a caller. */
+  static ApiKeys of(SecuritySettings settings, boolean admitsOthers, KeyFile file) {
     return settings.apiKeys().isEmpty() && !admitsOthers
-        ? new ApiKeys(ApiKey.generate(new SecureRandom()))
+        ? new ApiKeys(file)
         : new ApiKeys(settings.apiKeys());
   }
 
-  private ApiKeys(String generated) {
-    this.generated = generated;
+  private ApiKeys(KeyFile file) {
+    this.file = file;
+    String key;
+    try {
+      key = file.readOrCreate();
+      log.info("No API key is configured, so the one in {} has all scopes", file.path());
+    } catch (IOException e) {
+      // An application with a read-only home still starts.
+      key = ApiKey.generate(new SecureRandom());
+      log.warn(
+          "No API key opens the REST API, because none is configured and {} cannot be used ({}). Set {}",
+          file.path(),
+          e.toString(),
+          PROPERTY);
+    }
     entries.add(
-        new Entry(
-            ApiKey.hash(generated), new Caller("generated-key", Scope.authorities(Scope.names()))));
+        new Entry(ApiKey.hash(key), new Caller("generated-key", Scope.authorities(Scope.names()))));
   }
 
   /**
    * @throws ConfigurationException if a key is malformed; names the key but not its value
    */
   ApiKeys(Map<String, SecuritySettings.Key> keys) {
-    this.generated = null;
+    this.file = null;
     Map<String, String> names = new TreeMap<>(); // by hash
     new TreeMap<>(keys)
         .forEach(
@@ -52,9 +69,8 @@ final class ApiKeys {
             });
   }
 
-  /** The key that this start has made; null if it has made none. */
-  @Nullable String generated() {
-    return generated;
+  boolean areConfigured() {
+    return file == null && !isEmpty();
   }
 
   boolean isEmpty() {

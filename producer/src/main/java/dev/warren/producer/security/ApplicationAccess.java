@@ -33,9 +33,8 @@ import org.springframework.web.filter.CompositeFilter;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Decides who may use a console inside an application. It runs behind the application's own
- * filters, and adds none to them. With Spring Security, the roles of the application's user give
- * the scopes. Without it, callers need a key, as in a producer. Thread-safe.
+ * Decides who may use a console inside an application. An API key gives its scopes. With Spring
+ * Security, callers without a key get the scopes of their roles. Thread-safe.
  */
 public final class ApplicationAccess {
   private static final String CALLER = ApplicationAccess.class.getName();
@@ -43,23 +42,26 @@ public final class ApplicationAccess {
   private static final String REMEDY = "warren.producer.api-keys, or Spring Security";
 
   private final Map<String, List<String>> scopesByAuthority = new HashMap<>();
-  private final @Nullable KeyAccess keys;
+  private final KeyAccess keys;
+  private final boolean hasSpringSecurity;
   private final @Nullable String forwarding;
   private final AccessDeniedHandler refusal;
   private final CompositeFilter limits = new CompositeFilter();
 
   /**
    * @param roles the names of scopes by role or authority; empty for the default roles
-   * @param keys null if the application has Spring Security's filters
+   * @param hasSpringSecurity whether the application has Spring Security's filters
    * @throws ConfigurationException if a scope is unknown
    */
   public ApplicationAccess(
       Map<String, List<String>> roles,
-      @Nullable KeyAccess keys,
+      KeyAccess keys,
+      boolean hasSpringSecurity,
       Environment environment,
       SecuritySettings settings,
       AccessDeniedHandler refusal) {
     this.keys = keys;
+    this.hasSpringSecurity = hasSpringSecurity;
     this.forwarding = LoopbackFilter.forwarding(environment);
     this.refusal = refusal;
     (roles.isEmpty()
@@ -103,9 +105,9 @@ public final class ApplicationAccess {
     Caller caller;
     try {
       caller =
-          keys == null
+          hasSpringSecurity && !KeyAccess.showsKey(request)
               ? user(request)
-              : keys.trustsLocalhost()
+              : !hasSpringSecurity && keys.trustsLocalhost()
                   ? thisMachine(request)
                   : keys.identify(request, response, chain);
     } catch (RefusedException e) {
@@ -187,7 +189,7 @@ public final class ApplicationAccess {
   private void describe(HttpServletRequest request, HttpServletResponse response) {
     if (request.getRequestURI().endsWith(AccessRules.ME)) {
       response.setHeader(
-          "Warren-Embedded", keys == null || keys.trustsLocalhost() ? "true" : "keys");
+          "Warren-Embedded", hasSpringSecurity || keys.trustsLocalhost() ? "true" : "keys");
       if (request.getAttribute(CsrfToken.class.getName()) instanceof CsrfToken token) {
         response.setHeader("Warren-Csrf", token.getHeaderName() + " " + token.getToken());
       }

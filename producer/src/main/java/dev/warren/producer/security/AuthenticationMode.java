@@ -48,7 +48,7 @@ public final class AuthenticationMode {
               + " set it to what your tokens for Warren have as aud",
           null);
     }
-    if ((keys.isEmpty() || keys.generated() != null)
+    if (!keys.areConfigured()
         && tokens == null
         && (address == null || !address.isLoopbackAddress())) {
       throw new ConfigurationException( // A1
@@ -66,9 +66,8 @@ public final class AuthenticationMode {
                   .formatted(forwarding)
               + " but nothing says who may use the REST API; set"
               + " warren.producer.api-keys.<name>.hash"
-              + " and .scopes, or configure OAuth2, or set "
-              + SecuritySettings.TRUST_LOCALHOST
-              + "=false",
+              + " and .scopes, or configure OAuth2, or remove "
+              + SecuritySettings.TRUST_LOCALHOST,
           null);
     }
     return new AuthenticationMode(keys, tokens);

@@ -17,10 +17,7 @@ import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.web.filter.CompositeFilter;
 
-/**
- * The producer's API keys and sessions, for a console in an application without Spring Security.
- * Thread-safe.
- */
+/** The producer's API keys and sessions, for a console in an application. Thread-safe. */
 public final class KeyAccess {
   private final ApiKeys keys;
   private final Sessions sessions;
@@ -29,11 +26,12 @@ public final class KeyAccess {
 
   KeyAccess(
       SecuritySettings settings,
+      Environment environment,
       SessionStore store,
       Clock clock,
       AuthenticationEntryPoint stranger,
       AccessDeniedHandler refusal) {
-    this.keys = ApiKeys.of(settings, Boolean.TRUE.equals(settings.trustLocalhost()));
+    this.keys = ApiKeys.of(settings, settings.trustLocalhost(), KeyFile.of(environment));
     this.sessions = new Sessions(store, keys, null, clock, System::nanoTime);
     this.stranger = stranger;
     filters.setFilters(
@@ -46,9 +44,9 @@ public final class KeyAccess {
     return sessions;
   }
 
-  /** Logs how to get in below a path, unless keys are configured. */
-  public void logNotice(Environment environment, String path) {
-    AccessNotice.log(keys, environment, path);
+  /** Returns whether a request has a Warren API key, valid or not. */
+  public static boolean showsKey(HttpServletRequest request) {
+    return ApiKeyFilter.keysShown(request).stream().anyMatch(key -> key.startsWith(ApiKey.PREFIX));
   }
 
   boolean trustsLocalhost() {

@@ -4,11 +4,9 @@ import dev.warren.engine.Standalone;
 import dev.warren.engine.console.SessionStore;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -47,20 +45,12 @@ class SecurityConfiguration {
   }
 
   @Bean
-  ApiKeys apiKeys(SecuritySettings settings, ObjectProvider<JwtDecoder> tokens) {
+  ApiKeys apiKeys(
+      SecuritySettings settings, ObjectProvider<JwtDecoder> tokens, Environment environment) {
     return ApiKeys.of(
         settings,
-        tokens.getIfAvailable() != null || !Boolean.FALSE.equals(settings.trustLocalhost()));
-  }
-
-  @Bean
-  ApplicationListener<ApplicationStartedEvent> accessNotice(
-      ApiKeys keys, ObjectProvider<JwtDecoder> tokens, Environment environment) {
-    return started -> {
-      if (tokens.getIfAvailable() == null) {
-        AccessNotice.log(keys, environment, "");
-      }
-    };
+        tokens.getIfAvailable() != null || settings.trustLocalhost(),
+        KeyFile.of(environment));
   }
 
   @Bean

@@ -13,8 +13,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param apiKeys the API keys, each under a name of your choice that appears in logs and rate
  *     limits. To replace the key of a caller, add the new one under a second name. Default: none
  * @param trustLocalhost without keys and OAuth2, whether callers on this machine may do everything,
- *     and with them the callers of most proxies on it. Otherwise each start makes a key with all
- *     scopes and logs it. Default: true in a producer, false in a console inside an application
+ *     and with them the callers of most proxies on it. Otherwise a key with all scopes is in
+ *     ~/.local/state/warren/api.key. Default: false
  * @param rateLimit how many requests per second each caller may send, also as a burst. Further
  *     requests get 429 rate-limited. Default: 0, which means no limit
  * @param readOnly whether the REST API refuses all changes that the scopes cancel, operate and
@@ -22,10 +22,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  */
 @ConfigurationProperties("warren.producer")
 public record SecuritySettings(
-    Map<String, Key> apiKeys,
-    @Nullable Boolean trustLocalhost,
-    Integer rateLimit,
-    Boolean readOnly) {
+    Map<String, Key> apiKeys, Boolean trustLocalhost, Integer rateLimit, Boolean readOnly) {
 
   static final String TRUST_LOCALHOST = "warren.producer.trust-localhost";
 
@@ -35,7 +32,7 @@ public record SecuritySettings(
       @Nullable Boolean trustLocalhost,
       @Nullable Integer rateLimit,
       @Nullable Boolean readOnly) {
-    this.trustLocalhost = trustLocalhost;
+    this.trustLocalhost = trustLocalhost != null && trustLocalhost;
     this.readOnly = readOnly != null && readOnly;
     this.apiKeys = apiKeys == null ? Map.of() : Map.copyOf(apiKeys);
     this.rateLimit = rateLimit == null ? 0 : rateLimit;

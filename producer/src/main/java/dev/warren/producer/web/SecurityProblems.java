@@ -63,7 +63,7 @@ final class SecurityProblems implements AuthenticationEntryPoint, AccessDeniedHa
         new ProblemException(
             Problem.UNAUTHENTICATED,
             "send a valid key, as 'Authorization: Bearer wrn_...' or 'X-API-Key: wrn_...', or a"
-                + " valid token if the producer takes them; if no key is configured, the log of the start has one"));
+                + " valid token if the producer takes them; if no key is configured, 'warren token' prints one"));
   }
 
   @Override

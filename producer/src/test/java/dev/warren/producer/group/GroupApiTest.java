@@ -52,6 +52,7 @@ import tools.jackson.databind.json.JsonMapper;
     webEnvironment = WebEnvironment.RANDOM_PORT,
     properties = {
       "management.server.port=0",
+      "warren.producer.trust-localhost=true",
       "spring.rabbitmq.port=1", // nobody listens there
       "spring.datasource.url=jdbc:h2:mem:group-api;DB_CLOSE_DELAY=-1;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE",
       "warren.max-message-bytes=4096",

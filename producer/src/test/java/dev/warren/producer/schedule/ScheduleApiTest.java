@@ -178,17 +178,16 @@ class ScheduleApiTest {
   }
 
   @Test
-  void aScheduleWarnsUntilItNamesItsDialect() throws Exception {
+  void anAmbiguousScheduleIsRefusedUntilItNamesItsDialect() throws Exception {
     String definition = "'when':[{'cron':'0 0 9 ? * 2'}],'task':'report'";
 
-    JsonNode unnamed = put("{" + definition + "}").json();
+    Answer unnamed = put("{" + definition + "}");
     JsonNode named = put("{" + definition + ",'dialect':'quartz'}").json();
 
-    assertThat(unnamed.path("words").asString()).startsWith("every Tuesday");
-    assertThat(unnamed.path("warnings").path(0).asString()).contains("In Quartz it matches Mon");
+    unnamed.isProblem(422, "invalid-schedule");
+    assertThat(unnamed.json().toString()).contains("dialect to spring or quartz");
     assertThat(named.path("words").asString()).startsWith("every Monday");
     assertThat(named.path("warnings")).isEmpty();
-    assertThat(named.path("nextTick")).isNotEqualTo(unnamed.path("nextTick"));
     put("{" + definition + ",'dialect':'unix'}").isProblem(422, "invalid-schedule");
   }
 

@@ -164,11 +164,12 @@ class ApplicationAccessTest {
     KeyAccess withKeys =
         new KeyAccess(
             settings,
+            environment,
             new ConsoleSessions(new Database(new DriverManagerDataSource())),
             Clock.systemUTC(),
             (refused, response, reason) -> decision.append("stranger"),
             refusal);
-    new ApplicationAccess(roles, isSecured ? null : withKeys, environment, settings, refusal)
+    new ApplicationAccess(roles, withKeys, isSecured, environment, settings, refusal)
         .admit(
             request,
             new MockHttpServletResponse(),

@@ -26,6 +26,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
     webEnvironment = WebEnvironment.RANDOM_PORT,
     properties = {
       "management.server.port=0",
+      "warren.producer.trust-localhost=true",
       "spring.rabbitmq.port=1", // nobody listens there: the real broker is away
       "spring.datasource.url=jdbc:h2:mem:api;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE",
       "warren.max-message-bytes=4096",

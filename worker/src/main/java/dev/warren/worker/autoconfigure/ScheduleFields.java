@@ -104,14 +104,11 @@ final class ScheduleFields {
         schedule.dialect() == Schedule.Dialect.DEFAULT
             ? null
             : CronDialect.of(schedule.dialect().name());
-    check(name, cron, text -> CronFields.read(text, id, dialect).expression());
-    CronFields fields = CronFields.read(cron, id, dialect);
-    LocalDate today = LocalDate.now(ZoneOffset.UTC);
-    List<String> warnings =
-        name.equals("cron")
-            ? CronWarnings.of(fields, today)
-            : CronWarnings.ofDialect(fields, today);
-    warnings.forEach(warning -> log.warn("@Schedule {}: {} '{}' {}", id, name, cron, warning));
+    check(name, cron, text -> CronFields.read(text, id, dialect).validate());
+    if (name.equals("cron")) {
+      CronWarnings.of(CronFields.read(cron, id, dialect), LocalDate.now(ZoneOffset.UTC))
+          .forEach(warning -> log.warn("@Schedule {}: {} '{}' {}", id, name, cron, warning));
+    }
   }
 
   private JsonNode json(String name, String text, boolean isArray) {

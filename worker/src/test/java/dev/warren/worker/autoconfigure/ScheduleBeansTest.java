@@ -12,11 +12,8 @@ import dev.warren.worker.execute.TaskRegistry;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.json.JsonMapper;
@@ -118,21 +115,24 @@ class ScheduleBeansTest {
     public void run() {}
   }
 
+  static class NoDialect {
+    @Task("t")
+    @Schedule(cron = "0 6 1 * MON")
+    public void run() {}
+  }
+
   static class Ambiguous {
     @Task("t")
-    @Schedule(id = "unnamed", cron = "0 6 1 * MON", args = "[\"${tick}\"]")
+    @Schedule(id = "unnamed", cron = "0 6 * * MON", args = "[\"${tick}\"]")
     @Schedule(id = "named", cron = "0 6 1 * MON", dialect = Schedule.Dialect.CRONTAB)
     public void run(Instant tick) {}
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void theStartWarnsWhereDialectsDisagree(CapturedOutput log) {
+  void theStartFailsWhereDialectsDisagreeAndNoneIsNamed() {
     DeclaredSchedules found = find(Ambiguous.class);
 
-    assertThat(log)
-        .contains("@Schedule unnamed", "In crontab it matches")
-        .doesNotContain("@Schedule named");
+    assertThatThrownBy(() -> find(NoDialect.class)).hasMessageContaining("spring or crontab");
     assertThat(found.schedules().get("named").definition()).containsEntry("dialect", "crontab");
   }
 
