@@ -100,6 +100,7 @@ public final class Calls<T> {
   private final @Nullable BeanClass bean; // null for an interface
   private final Map<Method, Declared> methods = new LinkedHashMap<>();
   private final Map<Method, List<Parameter>> parameters = new HashMap<>(); // that take arguments
+  private final Map<Method, List<JavaType>> types = new HashMap<>(); // of those parameters
   private final Map<Method, BitSet> secrets = new HashMap<>(); // of the methods that have any
   private final Map<Method, Integer> keys = new HashMap<>(); // of the methods that have one
 
@@ -161,8 +162,9 @@ public final class Calls<T> {
    *
    * @throws ConfigurationException if a {@link TaskKey} is wrong
    */
-  public static Function<@Nullable Object[], TaskCall<?>> ofMethod(Declared declared) {
-    Calls<?> calls = new Calls<>(declared.method.getDeclaringClass(), declared);
+  public static Function<@Nullable Object[], TaskCall<?>> ofMethod(
+      Class<?> bean, Declared declared) {
+    Calls<?> calls = new Calls<>(bean, declared);
     TaskRef<?> task = declared.task.typed();
     return given -> calls.call(task, declared, given, 0);
   }
@@ -171,6 +173,7 @@ public final class Calls<T> {
     List<Parameter> taken =
         Arrays.stream(method.getParameters()).filter(one -> !isContext(one.getType())).toList();
     parameters.put(method, taken);
+    types.put(method, taken.stream().map(one -> argumentType(method, one)).toList());
     for (int i = 0; i < taken.size(); i++) {
       Parameter parameter = taken.get(i);
       if (parameter.isAnnotationPresent(Secret.class)) {
@@ -184,6 +187,11 @@ public final class Calls<T> {
             method + ": @TaskKey marks one parameter, which is neither @Secret nor variable", null);
       }
     }
+  }
+
+  private JavaType argumentType(Method method, Parameter parameter) {
+    JavaType type = typeIn(method, parameter.getParameterizedType());
+    return parameter.isVarArgs() ? type.getContentType() : type;
   }
 
   /** The worker fills such a parameter. Its class is the worker's, which a caller may not have. */
@@ -390,7 +398,9 @@ public final class Calls<T> {
         values[i] = new Secret.Value(values[i]);
       }
     }
-    TaskCall<R> call = task.with(values);
+    List<JavaType> all = Objects.requireNonNull(types.get(declared.method));
+    TaskCall<R> call =
+        task.typed(all.size() > leftOut ? all.subList(leftOut, all.size()) : all).with(values);
     int key = keys.getOrDefault(declared.method, -1);
     if (key >= leftOut) {
       call = call.keyedBy(args.get(key));

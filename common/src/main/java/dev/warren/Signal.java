@@ -100,7 +100,8 @@ public final class Signal<T> {
       T value, Map<String, String> address, @Nullable TaskCall<?> start) {
     Objects.requireNonNull(value, "a signal needs a value, such as true");
     TaskCall<?> its =
-        TaskCall.of(TaskRef.of("value", Object.class).typed(), List.of(value)).onQueue(QUEUE);
+        TaskCall.of(TaskRef.of("value", Object.class).typed(List.of(type)), List.of(value))
+            .onQueue(QUEUE);
     Map<String, String> sorted = new TreeMap<>(address);
     TaskCall<TaskId<Object>> call =
         TaskCall.of(

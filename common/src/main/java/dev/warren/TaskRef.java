@@ -2,6 +2,7 @@ package dev.warren;
 
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
@@ -24,19 +25,19 @@ public final class TaskRef<R> {
 
   private final String name;
   private final JavaType resultType;
-  private final boolean isTyped;
+  private final @Nullable List<JavaType> parameterTypes; // null unless it is typed
 
   private TaskRef(String name, JavaType resultType) {
-    this(name, resultType, false);
+    this(name, resultType, null);
   }
 
-  private TaskRef(String name, JavaType resultType, boolean isTyped) {
+  private TaskRef(String name, JavaType resultType, @Nullable List<JavaType> parameterTypes) {
     if (Objects.requireNonNull(name, "name").isBlank()) {
       throw new IllegalArgumentException("a task needs a name");
     }
     this.name = name;
     this.resultType = resultType;
-    this.isTyped = isTyped;
+    this.parameterTypes = parameterTypes;
   }
 
   /**
@@ -76,12 +77,24 @@ public final class TaskRef<R> {
 
   /** Returns this task as one of a {@link TaskApi}. */
   TaskRef<R> typed() {
-    return new TaskRef<>(name, resultType, true);
+    return typed(List.of());
+  }
+
+  /** As above, with the types of its arguments. The last one stands for all further arguments. */
+  TaskRef<R> typed(List<JavaType> parameters) {
+    return new TaskRef<>(name, resultType, parameters);
+  }
+
+  /** Returns the type that a worker reads a positional argument as; null if that is not known. */
+  public @Nullable JavaType parameterType(int index) {
+    return parameterTypes == null || parameterTypes.isEmpty()
+        ? null
+        : parameterTypes.get(Math.min(index, parameterTypes.size() - 1));
   }
 
   /** Returns whether this task comes from a {@link TaskApi}, so that a Java worker runs it. */
   public boolean isTyped() {
-    return isTyped;
+    return parameterTypes != null;
   }
 
   /** Returns the result's type. */

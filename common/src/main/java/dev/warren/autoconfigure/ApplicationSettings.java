@@ -11,24 +11,19 @@ import org.springframework.core.env.Environment;
  *
  * @param enabled whether Spring Boot configures Warren at all. If not, the application has none of
  *     its beans, and stored methods run as Spring alone would run them. Default: true
- * @param strictValues whether the start fails if an argument or the result of a stored method may
- *     lose something in JSON. If not, the start logs a warning. Default: false
  */
 @NullMarked
 @ConfigurationProperties("warren")
-public record ApplicationSettings(Boolean enabled, Boolean strictValues) {
+public record ApplicationSettings(Boolean enabled) {
 
   /** Sets the defaults for null. */
-  public ApplicationSettings(@Nullable Boolean enabled, @Nullable Boolean strictValues) {
+  public ApplicationSettings(@Nullable Boolean enabled) {
     this.enabled = enabled == null || enabled;
-    this.strictValues = strictValues != null && strictValues;
   }
 
   /** Reads the settings, for code that runs before beans exist. */
   public static ApplicationSettings of(Environment environment) {
     Binder binder = Binder.get(environment);
-    return new ApplicationSettings(
-        binder.bind("warren.enabled", Boolean.class).orElse(null),
-        binder.bind("warren.strict-values", Boolean.class).orElse(null));
+    return new ApplicationSettings(binder.bind("warren.enabled", Boolean.class).orElse(null));
   }
 }

@@ -11,6 +11,8 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.CheckedValue;
+import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -79,7 +81,8 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
 
   private PendingPut putting(@Nullable T item, Deadline room) {
     requireOpen();
-    return new PendingPut(broker, queue, intake.channel(), closed, wire.writeItem(item), room);
+    WireMessage message = wire.writeItem(CheckedValue.of(item, queue.type()));
+    return new PendingPut(broker, queue, intake.channel(), closed, message, room);
   }
 
   @Override

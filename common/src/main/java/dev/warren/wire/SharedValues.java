@@ -8,6 +8,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
 import dev.warren.wire.codec.BlobName;
+import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.SharedJson;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
@@ -135,7 +136,10 @@ public final class SharedValues implements SharedJson.Source {
         blobs == null
             ? inFolder(new FolderBlobStore(LocalShares.created()))
             : payloads.with(new BlobCodec(blobs.store(), 0, blobs.keep()));
-    byte[] body = payloads.write(Objects.requireNonNull(value, "a shared value"), "a shared value");
+    byte[] body =
+        payloads.write(
+            new CheckedValue(Objects.requireNonNull(value, "a shared value"), null),
+            "a shared value");
     UUID owner = BlobName.newShareOwner();
     JsonNode envelope =
         Objects.requireNonNull(always.seal(body, new Owner(owner.toString(), true, null)));

@@ -11,6 +11,7 @@ import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.MalformedException;
 import dev.warren.wire.codec.PlainValues;
+import dev.warren.wire.codec.ValueCheck;
 import dev.warren.wire.codec.WireMessage;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -309,5 +310,10 @@ public final class WireFormat {
    */
   public <T> Decoded<Optional<T>> readItem(WireMessage message, JavaType type) {
     return items.read(message, type);
+  }
+
+  /** Returns the check that a user's value passes before it is written. */
+  public ValueCheck values() {
+    return json.check();
   }
 }

@@ -884,7 +884,7 @@ class DurableRetryTest extends UndoFixture {
   }
 
   private void work(TaskContext c, Work work) {
-    TaskCall<Object> child = isMended ? BOOK.with("work") : BOOK.with("too", "many");
+    TaskCall<Object> child = isMended ? BOOK.with("work") : BOOK.with();
     switch (work) {
       case DECLINED_STEP -> c.step("work", () -> workOrThrow(new DoNotRetry("declined")));
       case BROKEN_STEP -> c.step("work", () -> workOrThrow(new IllegalStateException("a bug")));

@@ -1,12 +1,14 @@
 package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.QueueSettings;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
+import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.WarrenSettings;
 import dev.warren.Workflows;
@@ -17,6 +19,7 @@ import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -107,6 +110,11 @@ class RehearsalVerdictTest {
         var unused = store(way, written);
 
         Rehearsal rehearsal = probe.drain().rehearse();
+        if (written instanceof Map<?, ?> fields && !fields.keySet().equals(Set.of("cents"))) {
+          assertThatThrownBy(() -> probe.advance(SOON.multipliedBy(2)))
+              .hasMessageContaining("cannot read the call in full");
+          tasks.cancelAll(TaskQuery.all());
+        }
         probe.advance(SOON.multipliedBy(2));
 
         assertThat(rehearsal.isSafe())

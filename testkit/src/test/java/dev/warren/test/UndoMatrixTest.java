@@ -146,7 +146,7 @@ class UndoMatrixTest extends UndoFixture {
       case SIGNAL_TIMEOUT -> c.awaitSignal(name, UNSENT, Duration.ofSeconds(30));
       case STARTED_CHILD -> c.start(name, BOOK.with(name));
       case CHILD -> c.apply(name, BOOK.with(name));
-      case FAILED_CHILD -> catching(() -> c.apply(name, BOOK.with("too", "many")));
+      case FAILED_CHILD -> catching(() -> c.apply(name, BOOK.with()));
       case FIRST_CHILD -> c.awaitAny(name, List.of(c.start("offer", BOOK.with(name))));
       case SINCE -> c.since(name);
       case NOW -> c.now(name);

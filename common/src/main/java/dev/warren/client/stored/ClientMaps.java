@@ -10,6 +10,7 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.client.submit.ClientContext;
+import dev.warren.client.submit.Messages;
 import dev.warren.client.submit.SendGuard;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
@@ -103,7 +104,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     Payloads payloads = warren.wire().payloads();
     Owner owner = new Owner(id.toString(), true, null);
     List<@Nullable Object> before = new ArrayList<>();
-    call.args().forEach(argument -> before.add(payloads.encode(argument, owner)));
+    Messages.args(call).forEach(argument -> before.add(payloads.encode(argument, owner)));
     Map<String, Object> head =
         Map.of(
             "call", entries.head(id, call, warren.telemetry().traceParent()),
@@ -115,7 +116,8 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     long bytes = 0;
     while (items.hasNext()) {
       List<@Nullable Object> arguments = new ArrayList<>(before);
-      arguments.add(payloads.encode(items.next(), owner));
+      arguments.add(
+          payloads.encode(Messages.argument(call.task(), before.size(), items.next()), owner));
       byte[] item = warren.wire().writeItem(before.isEmpty() ? arguments.get(0) : arguments).body();
       boolean isFull = page.size() == chunk * CHUNKS_OF_A_PAGE || bytes + item.length > PAGE_BYTES;
       if (isFull && !page.isEmpty()) {

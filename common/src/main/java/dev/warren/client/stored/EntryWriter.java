@@ -174,7 +174,7 @@ public final class EntryWriter {
         ? Messages.args(call).stream()
             .<@Nullable Object>map(value -> StyledValue.of(value, Style.STRICT_NUMBERS))
             .toList()
-        : call.args();
+        : Messages.args(call);
   }
 
   /** The engine ignores the order of a map's keys, unless a codec leaves it only a fingerprint. */
@@ -197,7 +197,7 @@ public final class EntryWriter {
       headers.putIfAbsent(TraceHeaders.PARENT, traceParent);
     }
     TaskMessage plain =
-        TaskMessage.of(id.toString(), call.task().name(), args(call), call.kwargs());
+        TaskMessage.of(id.toString(), call.task().name(), args(call), Messages.kwargs(call));
     boolean isCarrier = Set.of(Signal.TASK, Schedules.TASK).contains(call.task().name());
     String byDefault =
         isCarrier ? defaultQueue : Objects.requireNonNullElse(call.queue(), defaultQueue);

@@ -32,6 +32,7 @@ import dev.warren.wire.ClientAction;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.codec.Causes;
+import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.step.StepValues;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -360,7 +361,10 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     SendGuard.announce("sends a signal");
     String json =
         new StepValues(warren.wire())
-            .write("the value of signal '" + signal + "'", value, id.uuid());
+            .write(
+                "the value of signal '" + signal + "'",
+                CheckedValue.of(value, signal.type()),
+                id.uuid());
     try {
       ask(
           Operation.SIGNAL,

@@ -88,7 +88,7 @@ public record ReportedStatus<R>(
     shown.put(
         "message",
         type.equals(TaskError.NOT_REGISTERED)
-            ? "no worker knows this task"
+            ? "no worker knows this task, or can read all of its arguments"
             : error.path("message").asString(""));
     return shown;
   }

@@ -185,7 +185,7 @@ public final class ChordSender<R> {
     TaskCall<R> call = chord.callback();
     Signature signature =
         new Signature(
-            call.task().name(), Messages.args(call), call.kwargs(), Map.of(), null, false);
+            call.task().name(), Messages.args(call), Messages.kwargs(call), Map.of(), null, false);
     Instant until = tasks.client().wire().clock().now().plus(chord.waitAtMost());
     ChordMessage message = new ChordMessage(signature, replies, parts, until);
     callbackSent = true;

@@ -80,7 +80,7 @@ public final class ChunkSender<R> implements ItemSender<R> {
   }
 
   private List<? extends @Nullable Object> written(List<? extends @Nullable Object> items) {
-    return star && task.isTyped()
+    return star
         ? items.stream()
             .<@Nullable Object>map(
                 row -> row instanceof List<?> args ? Messages.args(task, args) : row)

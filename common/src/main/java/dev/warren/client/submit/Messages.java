@@ -6,10 +6,12 @@ import dev.warren.TaskRef;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.Signature;
+import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
 import dev.warren.wire.codec.Timestamps;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,7 @@ public final class Messages {
 
   /** Returns the message of a call. */
   public static TaskMessage of(String id, TaskCall<?> call) {
-    return withOptions(TaskMessage.of(id, call.task().name(), args(call), call.kwargs()), call);
+    return withOptions(TaskMessage.of(id, call.task().name(), args(call), kwargs(call)), call);
   }
 
   /** Returns the positional arguments of a call, as they are to be written. */
@@ -33,12 +35,24 @@ public final class Messages {
     return args(call.task(), call.args());
   }
 
-  /** Only a typed task gets zones, because any other may run in Python. */
   static List<? extends @Nullable Object> args(
       TaskRef<?> task, List<? extends @Nullable Object> args) {
-    return task.isTyped()
-        ? args.stream().<@Nullable Object>map(value -> StyledValue.of(value, Style.ZONES)).toList()
-        : args;
+    List<@Nullable Object> written = new ArrayList<>(args.size());
+    args.forEach(value -> written.add(argument(task, written.size(), value)));
+    return written;
+  }
+
+  /** Returns one positional argument, as it is to be written. Python cannot read a zone. */
+  public static @Nullable Object argument(TaskRef<?> task, int index, @Nullable Object value) {
+    Object checked = CheckedValue.of(value, task.parameterType(index));
+    return task.isTyped() ? StyledValue.of(checked, Style.ZONES) : checked;
+  }
+
+  /** Returns the keyword arguments of a call, as they are to be written. */
+  public static Map<String, @Nullable Object> kwargs(TaskCall<?> call) {
+    Map<String, @Nullable Object> written = new LinkedHashMap<>(call.kwargs());
+    written.replaceAll((name, value) -> CheckedValue.of(value, null));
+    return written;
   }
 
   /** Returns a message with the options of a call. */
@@ -90,7 +104,7 @@ public final class Messages {
     options.put("link_error", call.followUp() == null ? null : errbacks(call));
     options.values().removeIf(Objects::isNull);
     return new Signature(
-        call.task().name(), args(call), call.kwargs(), options, null, !link.takesResult());
+        call.task().name(), args(call), kwargs(call), options, null, !link.takesResult());
   }
 
   /**

@@ -90,7 +90,7 @@ final class PoolProcesses {
 
   private static String args(ClientContext warren, TaskCall<?> initializer) {
     try {
-      return warren.wire().mapper().writeValueAsString(initializer.args());
+      return warren.wire().mapper().writeValueAsString(Messages.args(initializer));
     } catch (JacksonException e) {
       throw new EncodingException(
           "the arguments of the initializer " + initializer + " are no JSON: " + e.getMessage(), e);

@@ -55,6 +55,9 @@ public final class CustomHeaders {
   public static final String LIFE = "warren_life";
   public static final String SNOOZES = "warren_snoozes";
 
+  /** Marks a stored call that a Java program has made. */
+  public static final String FROM_JAVA = "warren_from_java";
+
   /** How many of a chunk's first items run one by one, and not as a batch. */
   public static final String SPLIT_BATCH = "warren_split";
 
@@ -68,6 +71,7 @@ public final class CustomHeaders {
           ITEM_PLACE,
           LIFE,
           SNOOZES,
+          FROM_JAVA,
           SPLIT_BATCH);
 
   /** Headers by which the broker sends copies of a message to other queues. */

@@ -1,5 +1,6 @@
 package dev.warren.wire.celery;
 
+import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
@@ -82,6 +83,8 @@ public final class PythonText {
       writeNode(JSON.readTree(String.valueOf(json.rawValue())), depth);
     } else if (value instanceof WrittenValue written) {
       write(written.value(), depth);
+    } else if (value instanceof CheckedValue checked) {
+      write(checked.value(), depth);
     } else if (value instanceof StyledValue styled) {
       write(styled.value(), depth);
     } else if (value instanceof Boolean is) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
@@ -17,8 +18,9 @@ import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
 /**
- * Logs once that a class has no place for a field. The value is still read, because senders and
- * receivers are deployed one after the other. Thread-safe.
+ * Notices a field for which a class has no place. Tells the listener of its thread, which may
+ * refuse the value. Without a listener it logs once, because REST and Celery may send more than a
+ * task needs. Thread-safe.
  */
 public final class DroppedFields extends DeserializationProblemHandler {
 
@@ -56,13 +58,15 @@ public final class DroppedFields extends DeserializationProblemHandler {
 
   DroppedFields() {}
 
-  /** Runs work, and tells a listener of each field that this thread drops meanwhile. */
-  public static <T> T during(Consumer<Dropped> listener, Supplier<T> work) {
-    LISTENER.set(listener);
+  /** Runs work, and tells a listener of each value that this thread drops meanwhile. */
+  public static <T extends @Nullable Object> T during(
+      Consumer<Dropped> listener, Supplier<T> work) {
+    Consumer<Dropped> outer = LISTENER.get();
+    LISTENER.set(outer == null ? listener : outer.andThen(listener));
     try {
       return work.get();
     } finally {
-      LISTENER.remove();
+      LISTENER.set(outer);
     }
   }
 
@@ -76,8 +80,9 @@ public final class DroppedFields extends DeserializationProblemHandler {
     Class<?> owner = beanOrClass instanceof Class<?> given ? given : beanOrClass.getClass();
     String type = owner.getName();
     String field = OneLine.of(name);
-    if (type.startsWith("dev.warren.wire.step.")) {
-      return false; // Warren's own messages may come from a newer release
+    // Warren's own messages may come from a newer release.
+    if (type.startsWith("dev.warren.wire.step.") || parser.hasToken(JsonToken.VALUE_NULL)) {
+      return false;
     }
     Consumer<Dropped> listener = LISTENER.get();
     if (listener != null && !isComputed(context, owner, name)) {
@@ -88,7 +93,8 @@ public final class DroppedFields extends DeserializationProblemHandler {
               .toList();
       listener.accept(new Dropped(type, name, known));
     }
-    if (logged.size() < MOST
+    if (listener == null
+        && logged.size() < MOST
         && logged.add(type + " " + field)
         && !isComputed(context, owner, name)) {
       log.warn(
@@ -100,10 +106,12 @@ public final class DroppedFields extends DeserializationProblemHandler {
     return false;
   }
 
-  /** Returns whether a getter without a field has written the value, as an entity's isNew does. */
+  /**
+   * Returns whether the class itself writes the value but never reads it, like an entity's isNew.
+   */
   private static boolean isComputed(DeserializationContext context, Class<?> owner, String name) {
     return properties(context, owner)
-        .anyMatch(one -> one.getName().equals(name) && one.hasGetter() && !one.hasField());
+        .anyMatch(one -> one.getName().equals(name) && one.couldSerialize());
   }
 
   private static Stream<BeanPropertyDefinition> properties(

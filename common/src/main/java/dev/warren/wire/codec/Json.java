@@ -7,6 +7,7 @@ import dev.warren.wire.codec.Decoded.Reason;
 import java.nio.charset.StandardCharsets;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class Json {
   private final int maxBytes;
   private final JsonMapper mapper;
   private final ObjectReader values;
+  private final ValueCheck check;
 
   /**
    * @param modules of the application, for its own types
@@ -102,6 +104,7 @@ public final class Json {
             .addModule(
                 new SimpleModule("warren-styles")
                     .addSerializer(StyledValue.class, new StyledValue.Writer(this::mapper))
+                    .addSerializer(CheckedValue.class, new CheckedValue.Writer(this::check))
                     .setSerializerModifier(new SortedContainers()))
             .addModule(
                 new SimpleModule("warren")
@@ -109,6 +112,7 @@ public final class Json {
                     .setSerializerModifier(new CodeIsNoData())
                     .setDeserializerModifier(new NumberReading()))
             .build();
+    this.check = new ValueCheck(mapper);
     // Reads a value inside a body. The reader of the body checks that nothing follows the body.
     this.values =
         mapper.readerFor(JsonNode.class).without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -118,6 +122,7 @@ public final class Json {
     this.maxBytes = maxBytes;
     this.mapper = other.mapper;
     this.values = other.values;
+    this.check = other.check;
   }
 
   /** Returns a mapper without an application's modules, which reads and writes trees exactly. */
@@ -137,7 +142,7 @@ public final class Json {
 
   /**
    * Refuses lambdas. They have no properties, but Jackson treats them as intentionally empty beans.
-   * Also refuses the part of a Hibernate proxy that loads its entity.
+   * Also refuses iterators, and the part of a Hibernate proxy that loads its entity.
    */
   private static final class CodeIsNoData extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;
@@ -148,8 +153,11 @@ public final class Json {
       if (bean.getBeanClass().getName().startsWith("org.hibernate.proxy.")) {
         return new RefusingProxy();
       }
+      if (Iterator.class.isAssignableFrom(bean.getBeanClass())) {
+        return new Refusing("an Iterator can be read only once; collect its elements in a List");
+      }
       return bean.getBeanClass().isHidden() || bean.getBeanClass().isSynthetic()
-          ? new Refusing()
+          ? new Refusing("a lambda or method reference is code, which does not travel")
           : serializer;
     }
   }
@@ -165,11 +173,20 @@ public final class Json {
   }
 
   private static final class Refusing extends ValueSerializer<Object> {
+    private final String why;
+
+    Refusing(String why) {
+      this.why = why;
+    }
+
     @Override
     public void serialize(Object code, JsonGenerator json, SerializationContext context) {
-      context.reportBadDefinition(
-          code.getClass(), "a lambda or method reference is code, which does not travel");
+      context.reportBadDefinition(code.getClass(), why);
     }
+  }
+
+  public ValueCheck check() {
+    return check;
   }
 
   public JsonMapper mapper() {

@@ -138,7 +138,8 @@ public record OptionsBody(
         null,
         FlowOptions.read(this, errors),
         new TaskOptions.More(
-            retryDelay == null ? null : BigDecimal.valueOf(duration(retryDelay).toMillis(), 3)),
+            retryDelay == null ? null : BigDecimal.valueOf(duration(retryDelay).toMillis(), 3),
+            null),
         TaskOrigin.CALL);
   }
 

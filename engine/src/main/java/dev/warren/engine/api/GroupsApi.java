@@ -117,7 +117,7 @@ public record GroupsApi(
    */
   public int addPage(
       UUID id, JsonNode head, @Nullable String trace, int first, List<JsonNode> items) {
-    NewGroup group = read(head).tracedBy(trace);
+    NewGroup group = read(head).tracedBy(trace).fromJava();
     add(id, group, first, items);
     return group.chunkSize();
   }

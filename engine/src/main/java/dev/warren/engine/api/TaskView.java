@@ -199,19 +199,10 @@ public record TaskView(
       @Nullable Integer maxRetries,
       @Nullable Map<String, String> labels,
       @JsonUnwrapped FlowView flow,
-      @JsonUnwrapped TaskOptions.More more) {
+      @Nullable BigDecimal retryDelay) {
 
     private static final OptionsView NONE =
-        new OptionsView(
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            FlowView.of(Flow.NONE),
-            TaskOptions.More.NONE);
+        new OptionsView(null, null, null, null, null, null, null, FlowView.of(Flow.NONE), null);
 
     /** Leaves out the headers, which may be as secret as arguments. */
     static @Nullable OptionsView of(TaskOptions options) {
@@ -225,7 +216,7 @@ public record TaskView(
               options.maxRetries() == 0 ? null : options.maxRetries(),
               options.labels().isEmpty() ? null : options.labels(),
               FlowView.of(options.flow()),
-              options.more());
+              options.more().retryDelay());
       return view.equals(NONE) ? null : view;
     }
 

@@ -155,6 +155,9 @@ public record TaskMessages(
     if (task.life() != null) {
       headers.put(Life.HEADER, task.life());
     }
+    if (task.options().more().fromJava() != null) {
+      headers.put(CustomHeaders.FROM_JAVA, true);
+    }
     headers.put(WireFormat.WANTS_LOG, true);
     return headers;
   }

@@ -192,7 +192,7 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
 
   /** A workflow has no attempts of its own, so these options are the defaults of its members. */
   private static ObjectNode ofEachAttempt(TaskOptions workflow) {
-    ObjectNode options = JsonMapper.shared().valueToTree(workflow.more());
+    ObjectNode options = JsonMapper.shared().valueToTree(workflow.more().withFromJava(null));
     options.put("priority", workflow.priority()).put("maxRetries", workflow.maxRetries());
     options
         .put("softTimeLimit", IntakeFormat.seconds(workflow.softTimeLimit()))

@@ -16,6 +16,7 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
@@ -173,7 +174,14 @@ public final class UnfinishedTasks {
           characters += CHARACTERS_AROUND_A_TASK + arguments.length();
           var call =
               new Unfinished.Call(
-                  workflow.id(), member.task(), arguments, null, null, false, null, List.of());
+                  workflow.id(),
+                  member.task(),
+                  arguments,
+                  headers(workflow),
+                  null,
+                  false,
+                  null,
+                  List.of());
           planned.add(new Unfinished.Planned(call, member.takesResult));
         }
       }
@@ -229,12 +237,15 @@ public final class UnfinishedTasks {
   private static @Nullable String headers(StoredTask task) {
     String own = task.options().headers();
     ScheduledTick tick = task.options().origin().scheduled();
-    return tick == null
-        ? own
-        : ExactJson.write(
-            ((ObjectNode) ExactJson.read(own == null ? "{}" : own))
-                .put(WireFormat.SCHEDULE, tick.schedule())
-                .put(WireFormat.SCHEDULED_FOR, tick.tick().toString()));
+    ObjectNode all = (ObjectNode) ExactJson.read(own == null ? "{}" : own);
+    if (tick != null) {
+      all.put(WireFormat.SCHEDULE, tick.schedule())
+          .put(WireFormat.SCHEDULED_FOR, tick.tick().toString());
+    }
+    if (task.options().more().fromJava() != null) {
+      all.put(CustomHeaders.FROM_JAVA, true);
+    }
+    return all.isEmpty() ? null : ExactJson.write(all);
   }
 
   private Map<UUID, Content> arguments(List<UUID> ids) {

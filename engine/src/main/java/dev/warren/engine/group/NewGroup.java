@@ -51,4 +51,9 @@ public record NewGroup(
   public NewGroup tracedBy(@Nullable String parent) {
     return new NewGroup(task, queue, options.tracedBy(parent), star, chunkSize, end);
   }
+
+  /** Marks the group as a map that a Java program has stored. */
+  public NewGroup fromJava() {
+    return new NewGroup(task, queue, options.fromJava(), star, chunkSize, end);
+  }
 }

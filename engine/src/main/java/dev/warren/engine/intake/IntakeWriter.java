@@ -176,7 +176,8 @@ final class IntakeWriter {
       }
       Offer offer = offers.iterator().next();
       log.error("Failed to store task {}; it is refused", offer.id(), e);
-      Offer anonymous = new Offer(offer.id(), offer.entry(), offer.message(), null, null);
+      Offer anonymous =
+          new Offer(offer.id(), offer.entry(), offer.message(), null, null, offer.fromCelery());
       commit(
           offers,
           List.of(

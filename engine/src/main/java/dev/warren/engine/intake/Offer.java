@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param message the client that waits for the answer to the whole message, or null
  * @param recipient the Celery client that waits for the task's reply, or null
  * @param fault why the message is no task; null if it may be one
+ * @param fromCelery whether it came as a message of Celery, and not from a Java client
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record Offer(
@@ -18,7 +19,18 @@ record Offer(
     byte[] entry,
     @Nullable Recipient message,
     @Nullable Recipient recipient,
-    @Nullable String fault) {
+    @Nullable String fault,
+    boolean fromCelery) {
+  /** Creates the offer of a Java client. */
+  Offer(
+      UUID id,
+      byte[] entry,
+      @Nullable Recipient message,
+      @Nullable Recipient recipient,
+      @Nullable String fault) {
+    this(id, entry, message, recipient, fault, false);
+  }
+
   /** A mark of an {@link IntakeBarrier} takes the place of a call. */
   static Offer mark(UUID id) {
     return new Offer(id, new byte[0], null, null, null);

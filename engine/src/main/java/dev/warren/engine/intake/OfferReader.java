@@ -54,7 +54,7 @@ final class OfferReader {
     Recipient recipient =
         Boolean.TRUE.equals(message.headers().get("ignore_result")) ? null : sender;
     try {
-      return List.of(new Offer(id, entry(id, message), null, recipient, null));
+      return List.of(new Offer(id, entry(id, message), null, recipient, null, true));
     } catch (RuntimeException e) {
       byte[] kept =
           wire.ofAnySize()

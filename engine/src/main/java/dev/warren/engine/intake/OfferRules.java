@@ -132,8 +132,9 @@ final class OfferRules implements StepMachine.CallRules {
       Content content = task.content(json);
       requireSmall(content);
 
+      TaskOptions options = offer.fromCelery() ? task.options() : task.options().fromJava();
       StoredTask stored =
-          StoredTask.submitted(offer.id(), task.task(), task.queue(), task.options(), now, null);
+          StoredTask.submitted(offer.id(), task.task(), task.queue(), options, now, null);
       return new Arrival(
           NewRow.due(stored, content.args(), content.kwargs()), offer.recipient(), null);
     } catch (RefusalException e) {

@@ -66,7 +66,8 @@ public record FollowUp(
                 all.put(PARENT, failed.id().toString()).toString(),
                 null,
                 Objects.requireNonNullElse(flow, Flow.NONE),
-                Objects.requireNonNullElse(more, TaskOptions.More.NONE),
+                Objects.requireNonNullElse(more, TaskOptions.More.NONE)
+                    .withFromJava(failed.options().more().fromJava()),
                 TaskOrigin.CALL)
             .tracedBy(failed.options().origin().traceParent());
     return NewRow.due(

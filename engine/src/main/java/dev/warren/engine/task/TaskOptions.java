@@ -85,6 +85,11 @@ public record TaskOptions(
     return with(draft -> draft.flow = other);
   }
 
+  /** Marks the call as one from Java, whose values a worker must read and write in full. */
+  public TaskOptions fromJava() {
+    return with(draft -> draft.more = more.withFromJava(true));
+  }
+
   /** Returns the options of a task that the engine runs for this one: its labels and its trace. */
   public TaskOptions inherited(@Nullable String itsHeaders) {
     return NONE.with(
@@ -113,7 +118,7 @@ public record TaskOptions(
         draft.headers,
         draft.onFailure,
         draft.flow,
-        more,
+        draft.more,
         draft.origin);
   }
 
@@ -125,6 +130,7 @@ public record TaskOptions(
     public @Nullable String headers;
     public @Nullable FollowUp onFailure;
     public Flow flow;
+    public More more;
     public TaskOrigin origin;
 
     private Draft(TaskOptions of) {
@@ -134,23 +140,28 @@ public record TaskOptions(
       headers = of.headers;
       onFailure = of.onFailure;
       flow = of.flow;
+      more = of.more;
       origin = of.origin;
     }
   }
 
   /**
    * Further options, with the names and units of the REST API. The store keeps this record as JSON,
-   * and views show it as it is. So a new option needs no column, and every way of making a task
-   * passes it on.
+   * so a new option needs no column, and every way of making a task passes it on.
    *
    * @param retryDelay the seconds that each retry waits at least
+   * @param fromJava true if a Java program has made the call; else null. It is no option
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record More(@Nullable BigDecimal retryDelay) {
+  public record More(@Nullable BigDecimal retryDelay, @Nullable Boolean fromJava) {
     public static final More NONE = read("{}");
 
     public static More read(@Nullable String text) {
       return text == null ? NONE : JsonMapper.shared().readValue(text, More.class);
+    }
+
+    public More withFromJava(@Nullable Boolean other) {
+      return new More(retryDelay, other);
     }
 
     public @Nullable String text() {

@@ -4,9 +4,12 @@ import dev.warren.Calls;
 import dev.warren.TaskRef;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.worker.Stored;
+import dev.warren.worker.TaskContext;
 import dev.warren.worker.execute.DeclaredTask;
+import dev.warren.worker.execute.JsonFaults;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +30,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringValueResolver;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A method with {@link Stored}: the task that it declares, and what its declaration must not have.
@@ -57,9 +61,7 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
    * @throws ConfigurationException if the method cannot be stored
    */
   DeclaredTask task(@Nullable DeclaredTask known, StringValueResolver placeholders) {
-    requireProxyable();
-    requireReceivableResult();
-    requireCommitPhase();
+    requireSignature();
     if (known != null && known.isOnce()) {
       requireNoRetryable();
     }
@@ -141,6 +143,32 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
         return result.equals(ResolvableType.NONE.getType()) ? Object.class : result;
       }
     };
+  }
+
+  /** Checks what needs no other bean. */
+  void requireSignature() {
+    requireProxyable();
+    requireReceivableResult();
+    requireCommitPhase();
+  }
+
+  /** Checks that JSON can carry the types of the arguments and of the result. */
+  void requireJson(JsonMapper json) {
+    for (Parameter parameter : method.getParameters()) {
+      String fault =
+          parameter.getType() == TaskContext.class
+              ? null
+              : JsonFaults.ofArgument(
+                  json.constructType(resolved(parameter.getParameterizedType())), json);
+      if (fault != null) {
+        throw refused(
+            "its argument '%s' cannot travel as JSON: %s".formatted(parameter.getName(), fault));
+      }
+    }
+    String fault = JsonFaults.of(json.constructType(resultType()), json);
+    if (fault != null) {
+      throw refused("its result cannot travel as JSON: " + fault);
+    }
   }
 
   private void requireProxyable() {

@@ -1,15 +1,15 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.StoredTasks;
-import dev.warren.autoconfigure.ApplicationSettings;
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.DeclaredTask;
-import dev.warren.worker.execute.RoundTrip;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,8 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -26,6 +24,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -45,13 +44,11 @@ final class StoringProxies
         BeanFactoryPostProcessor,
         SmartInitializingSingleton {
 
-  private static final Logger log = LoggerFactory.getLogger(StoringProxies.class);
-
   private final ConfigurableListableBeanFactory beans;
   private final Environment environment;
   private final Supplier<StoredTasks> tasks;
   private final Supplier<JsonMapper> json;
-  private final Supplier<RoundTrip> roundTrip;
+
   private final Map<Class<?>, List<StoringAdvice>> byClass = new ConcurrentHashMap<>();
   private final Map<String, List<StoringAdvice>> byBean = new ConcurrentSkipListMap<>();
   private final Set<String> advisedEarly = ConcurrentHashMap.newKeySet();
@@ -64,13 +61,16 @@ final class StoringProxies
     this.environment = environment;
     this.tasks = SingletonSupplier.of(() -> beans.getBean(StoredTasks.class))::obtain;
     this.json = SingletonSupplier.of(() -> beans.getBean(WireFormat.class).mapper())::obtain;
-    this.roundTrip = SingletonSupplier.of(() -> new RoundTrip(json.get()))::obtain;
   }
 
   private List<StoringAdvice> adviceOf(Class<?> type) {
-    return AnnotatedMethods.isSprings(type)
-        ? List.of()
-        : byClass.computeIfAbsent(type, this::create);
+    try {
+      return AnnotatedMethods.isSprings(type)
+          ? List.of()
+          : byClass.computeIfAbsent(type, this::create);
+    } catch (ConfigurationException e) {
+      throw withOtherFaults(e);
+    }
   }
 
   private List<StoringAdvice> create(Class<?> type) {
@@ -81,11 +81,7 @@ final class StoringProxies
         .map(
             stored ->
                 new StoringAdvice(
-                    stored,
-                    Objects.requireNonNull(declared.get(stored.method())),
-                    tasks,
-                    json,
-                    roundTrip))
+                    stored, Objects.requireNonNull(declared.get(stored.method())), tasks))
         .toList();
   }
 
@@ -167,10 +163,11 @@ final class StoringProxies
       }
     }
     Map<String, String> owners = new HashMap<>();
-    byBean.forEach((bean, all) -> all.forEach(advice -> check(bean, advice, owners)));
-    byClass
-        .values()
-        .forEach(all -> SelfCalls.warn(all.stream().map(StoringAdvice::method).toList()));
+    try {
+      byBean.forEach((bean, all) -> all.forEach(advice -> check(bean, advice, owners)));
+    } catch (ConfigurationException e) {
+      throw withOtherFaults(e);
+    }
   }
 
   private void requireNoStoredMethod(String bean, Class<?> type) {
@@ -194,8 +191,8 @@ final class StoringProxies
                 .formatted(other, name));
       }
     }
-    advice.requireJson();
-    reportLosses(advice);
+    stored.requireJson(json.get());
+    SelfCalls.requireNone(stored);
     LocalScheduling.requireAlone(stored, beans);
     if (stored.transactionalListener() != null
         && beans.getBeanNamesForType(TransactionOutbox.class, true, false).length == 0) {
@@ -205,19 +202,26 @@ final class StoringProxies
     }
   }
 
-  private void reportLosses(StoringAdvice advice) {
-    String losses = String.join("\n  ", advice.losses());
-    if (losses.isEmpty()) {
-      return;
+  /** Adds the faults of all other stored methods, so that one start shows them all. */
+  private ConfigurationException withOtherFaults(ConfigurationException first) {
+    Set<String> faults = new LinkedHashSet<>(List.of(String.valueOf(first.getMessage())));
+    for (String name : beans.getBeanDefinitionNames()) {
+      Class<?> type = beans.getType(name, false);
+      if (type == null || AnnotatedMethods.isSprings(type)) {
+        continue;
+      }
+      for (StoredMethod stored : StoredMethod.of(ClassUtils.getUserClass(type))) {
+        try {
+          stored.requireSignature();
+          SelfCalls.requireNone(stored);
+          stored.requireJson(json.get());
+        } catch (ConfigurationException e) {
+          faults.add(String.valueOf(e.getMessage()));
+        } catch (BeansException e) { // the mapper cannot be created yet
+          first.addSuppressed(e);
+        }
+      }
     }
-    if (ApplicationSettings.of(environment).strictValues()) {
-      throw advice
-          .method()
-          .refused("warren.strict-values is true, and its values may change in JSON:\n  " + losses);
-    }
-    log.warn(
-        "The values of {} may change in JSON. Set warren.strict-values=true to refuse that:\n  {}",
-        advice.method(),
-        losses);
+    return faults.size() == 1 ? first : new ConfigurationException(String.join("\n", faults), null);
   }
 }

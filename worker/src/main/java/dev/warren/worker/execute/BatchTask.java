@@ -179,7 +179,9 @@ record BatchTask(
     if (thrown == null) {
       return item.hasSucceeded ? Outcome.succeeded(item.value) : null;
     }
-    if (thrown instanceof UndecodableException || !MapTask.isRetriedByItem(chunk)) {
+    if (thrown instanceof UndecodableException
+        || thrown instanceof UnknownTaskException
+        || !MapTask.isRetriedByItem(chunk)) {
       return null;
     }
     Outcome failed = Outcome.failed(thrown, null);
@@ -204,7 +206,7 @@ record BatchTask(
     for (Item item : items) {
       TaskHandler binding =
           (args, kwargs, context) -> {
-            item.binder = () -> bindCopy(args, kwargs);
+            item.binder = () -> bindCopy(args, kwargs, context);
             item.bound = item.binder.get();
             byKey.computeIfAbsent(rules.keyOf(args, kwargs), key -> new ArrayList<>()).add(item);
             return null;
@@ -229,8 +231,9 @@ record BatchTask(
   }
 
   /** A parameter that is a JSON tree gets the very node. */
-  private @Nullable Object[] bindCopy(List<JsonNode> args, Map<String, JsonNode> kwargs) {
-    @Nullable Object[] values = method.bind(args, kwargs);
+  private @Nullable Object[] bindCopy(
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) {
+    @Nullable Object[] values = method.bind(args, kwargs, context);
     for (int i = 0; i < values.length; i++) {
       if (values[i] instanceof JsonNode tree) {
         values[i] = tree.deepCopy();
@@ -288,7 +291,11 @@ record BatchTask(
   private void encode(Item item, @Nullable Object value) {
     try {
       item.value =
-          new EncodedTask((args, kwargs, context) -> value, SecretPlaces.NONE, payloads, isTyped)
+          new EncodedTask(
+                  (args, kwargs, context) -> method.checked(value, context),
+                  SecretPlaces.NONE,
+                  payloads,
+                  isTyped)
               .call(List.of(), Map.of(), item.context);
       item.hasSucceeded = true;
     } catch (Throwable e) {

@@ -108,7 +108,7 @@ public final class ChunkResults {
   }
 
   /** Returns the end after which the store sends the remaining items at once, using no retry. */
-  private static EarlyEnd full() {
+  static EarlyEnd full() {
     return new EarlyEnd(FULL, Duration.ZERO);
   }
 

@@ -133,6 +133,9 @@ final class MapTask implements TaskHandler {
           addOrSave(value, collected, checkpoint);
         }
       } catch (UnknownTaskException e) {
+        if (isStored && !results.isEmpty()) { // the finished items must not wait, and run again
+          throw new ChunkFailedException(ChunkResults.full(), results, false);
+        }
         throw e;
       } catch (Throwable e) {
         throw new ChunkFailedException(e, results, false);

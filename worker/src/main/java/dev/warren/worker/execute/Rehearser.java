@@ -274,7 +274,8 @@ public final class Rehearser {
             .formatted(
                 entry.has("args") ? entry.get("args") : "[]",
                 entry.has("kwargs") ? entry.get("kwargs") : "{}");
-    var call = new Unfinished.Call(of.id(), name, arguments, null, null, false, null, List.of());
+    var call =
+        new Unfinished.Call(of.id(), name, arguments, of.headers(), null, false, null, List.of());
     Verdict why =
         registry.rulesOf(name) == null
             ? new Verdict(Effect.FAILED, "this build has no such task")

@@ -73,7 +73,8 @@ public record RetryPolicy(
   }
 
   /**
-   * How long to wait before the next attempt. Arguments that do not fit are never retried.
+   * How long to wait before the next attempt. Arguments and results that do not fit are never
+   * retried.
    *
    * @param retries how often the task was retried already
    * @return null if the task has failed for good
@@ -81,7 +82,8 @@ public record RetryPolicy(
   @Nullable Duration before(Throwable thrown, int retries) {
     if (retries >= most
         || thrown instanceof DoNotRetry
-        || thrown instanceof TaskArgumentException) {
+        || thrown instanceof TaskArgumentException
+        || thrown instanceof ResultNotEncodable) {
       return null;
     }
     if (thrown instanceof RetryLater later) {

@@ -16,6 +16,8 @@ import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.CheckedValue;
+import dev.warren.wire.codec.DroppedFields;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
@@ -294,10 +296,12 @@ final class RunningSteps implements Steps {
     return step(name, retry, wire.mapper().constructType(type), true, body::call);
   }
 
-  private String written(String name, @Nullable Object value) {
+  private String written(String name, @Nullable Object value, JavaType type) {
     try {
       return values.write(
-          valueOf(name), value instanceof ReportedStatus<?> status ? status.json() : value, task);
+          valueOf(name),
+          value instanceof ReportedStatus<?> status ? status.json() : CheckedValue.of(value, type),
+          task);
     } catch (EncodingException e) {
       throw Payloads.mayPass(e) ? e : journal.refusal(String.valueOf(e.getMessage()));
     }
@@ -322,7 +326,7 @@ final class RunningSteps implements Steps {
       journal.enter(begun);
       INSIDE.set(new Inside(begun.name(), names.get(names.size() - 1), isOnce));
       try {
-        step = run(begun, retry, isOnce, code);
+        step = run(begun, retry, isOnce, type, code);
         UUID key = isOnce && names.size() > 1 ? UUID.fromString(idempotencyKey()) : null;
         journal.record(List.of(step.withMarker(key)));
       } finally {
@@ -349,7 +353,8 @@ final class RunningSteps implements Steps {
    * Tries the code until it returns. Throws the exception of its last try, or unwinds for a long
    * back-off.
    */
-  private StepRecord run(Begun step, Retry retry, boolean isOnce, Callable<@Nullable Object> code) {
+  private StepRecord run(
+      Begun step, Retry retry, boolean isOnce, JavaType type, Callable<@Nullable Object> code) {
     String name = step.name();
     Instant startedAt = wire.clock().now();
     for (int tries = journal.tried(name).tries() + 1; ; tries++) {
@@ -362,7 +367,7 @@ final class RunningSteps implements Steps {
         Callable<String> value =
             () -> {
               journal.requireNoUndoReplay();
-              String result = written(name, code.call());
+              String result = written(name, code.call(), type);
               running.requireNotStopped();
               running.output().succeeded();
               return result;
@@ -449,7 +454,15 @@ final class RunningSteps implements Steps {
   @SuppressWarnings("TypeParameterUnusedInFormals")
   private <T extends @Nullable Object> T read(StepRecord step, JavaType type) {
     try {
-      return readOrThrow(step, type);
+      if (step.kind() != Kind.STEP) { // it may come from REST or Celery, with extra fields
+        return readOrThrow(step, type);
+      }
+      List<DroppedFields.Dropped> dropped = new ArrayList<>();
+      T value = DroppedFields.<T>during(dropped::add, () -> readOrThrow(step, type));
+      if (!dropped.isEmpty()) {
+        throw journal.hold(valueOf(step.name()) + " does not fit: " + dropped.get(0).message());
+      }
+      return value;
     } catch (EncodingException e) {
       throw journal.unreadable(e);
     }
@@ -804,7 +817,11 @@ final class RunningSteps implements Steps {
           firstEnded(children)
               .orElseGet(() -> journal.suspend(null, Condition.ofChildren(open(children), 1)));
       choice =
-          journal.next(begun.name(), Kind.STEP, written(name, first.name()), wire.clock().now());
+          journal.next(
+              begun.name(),
+              Kind.STEP,
+              written(name, first.name(), wire.mapper().constructType(String.class)),
+              wire.clock().now());
       journal.record(List.of(choice));
     }
     String winner = read(choice, wire.mapper().constructType(String.class));

@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.Secret;
@@ -230,9 +231,17 @@ public final class SecretParameters {
           parts.add(mapper.constructType(field.getGenericType()));
         }
       }
-      Stream.concat(Stream.ofNullable(raw.getSuperclass()), RoundTrip.subtypes(raw))
+      Stream.concat(Stream.ofNullable(raw.getSuperclass()), subtypes(raw))
           .forEach(relative -> parts.add(mapper.constructType(relative)));
     }
     return parts.stream().anyMatch(part -> hasSecret(mapper, part, names, seen));
+  }
+
+  /** Returns the classes that a type permits, or names in {@code @JsonSubTypes}. */
+  private static Stream<Class<?>> subtypes(Class<?> type) {
+    JsonSubTypes named = type.getAnnotation(JsonSubTypes.class);
+    return Stream.concat(
+        type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty(),
+        named == null ? Stream.empty() : Stream.of(named.value()).map(JsonSubTypes.Type::value));
   }
 }

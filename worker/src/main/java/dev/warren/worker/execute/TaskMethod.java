@@ -6,8 +6,10 @@ import dev.warren.client.result.OpenHandles;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.SharedValues;
+import dev.warren.wire.codec.DroppedFields;
 import dev.warren.wire.codec.PlainValues;
 import dev.warren.wire.codec.SharedJson;
+import dev.warren.wire.codec.ValueCheck;
 import dev.warren.worker.Batch;
 import dev.warren.worker.BatchContext;
 import dev.warren.worker.Kwargs;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,6 +68,8 @@ final class TaskMethod implements TaskHandler {
   private final @Nullable KotlinFunction kotlin;
   private final JsonMapper mapper;
   private final PlainValues plain;
+  private final ValueCheck check;
+  private final @Nullable JavaType resultType; // of one call; null if its callers choose it
   private final SharedValues shared;
   private final List<Slot> slots;
   private final int contextIndex; // -1 for none
@@ -114,6 +119,8 @@ final class TaskMethod implements TaskHandler {
     invocable.setAccessible(true); // a public method of a package-private bean
     this.contextIndex = contextIndex(method);
     this.isBatch = method.isAnnotationPresent(Batch.class);
+    this.check = new ValueCheck(mapper);
+    this.resultType = resultType(resolve(method.getGenericReturnType(), variables));
     this.batchIndex = List.of(method.getParameterTypes()).indexOf(BatchContext.class);
     Parameter[] parameters = method.getParameters();
     this.kwargsIndex = kwargsIndex(parameters);
@@ -129,6 +136,26 @@ final class TaskMethod implements TaskHandler {
     if (kotlin != null && !KotlinFunction.isKnownTo(mapper)) {
       warnOfMissingKotlinModule();
     }
+  }
+
+  private @Nullable JavaType resultType(JavaType returned) {
+    JavaType type =
+        isBatch || isPromise(returned.getRawClass())
+            ? returned.containedTypeOrUnknown(0)
+            : returned;
+    return type.isJavaLangObject() ? null : type;
+  }
+
+  /** Returns the result of one call, unless it would change on its way to a caller in Java. */
+  @Nullable Object checked(@Nullable Object result, RunningTask context) {
+    String loss =
+        result != null && context.hasCaller() && ThreadExecutor.isReadInJava(context.message())
+            ? check.loss(result, resultType)
+            : null;
+    if (loss != null) {
+      throw new ResultNotEncodable("the task has run, but JSON would change its result: " + loss);
+    }
+    return result;
   }
 
   /** Only warns, because the worker's other tasks may work without the module. */
@@ -294,7 +321,58 @@ final class TaskMethod implements TaskHandler {
   @Override
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
-    return call(bind(args, kwargs), context);
+    return checked(call(bind(args, kwargs, context), context), context);
+  }
+
+  /**
+   * Binds the arguments of one call.
+   *
+   * @throws UnknownTaskException if a stored call from Java has a value for which this build has no
+   *     place. The build that made the call has one
+   */
+  @Nullable Object[] bind(List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) {
+    return context.hasCaller() && ThreadExecutor.isStoredByJava(context.message())
+        ? bindInFull(args, kwargs)
+        : bind(args, kwargs);
+  }
+
+  @Nullable Object[] bindInFull(List<JsonNode> args, Map<String, JsonNode> kwargs) {
+    int known = varargs ? args.size() : Math.min(args.size(), slots.size());
+    if (!args.subList(known, args.size()).stream().allMatch(JsonNode::isNull)) {
+      throw unreadable(
+          "it takes %d arguments (%s) but %d were given"
+              .formatted(known, signature(), args.size()));
+    }
+    Map<String, JsonNode> named = new LinkedHashMap<>(kwargs);
+    kwargs.forEach(
+        (name, value) -> {
+          if (otherKeywords == null && slots.stream().noneMatch(slot -> slot.name().equals(name))) {
+            if (!value.isNull()) {
+              throw unreadable(
+                  "it has no argument '%s'; it takes (%s)%s"
+                      .formatted(name, signature(), namesHint()));
+            }
+            named.remove(name);
+          }
+        });
+    List<DroppedFields.Dropped> dropped = new ArrayList<>();
+    try {
+      return DroppedFields.during(dropped::add, () -> bind(args.subList(0, known), named));
+    } finally {
+      requireNone(dropped);
+    }
+  }
+
+  /** A renamed field may also be why the arguments do not fit, so this comes first. */
+  private void requireNone(List<DroppedFields.Dropped> dropped) {
+    if (!dropped.isEmpty()) {
+      throw unreadable(dropped.get(0).message());
+    }
+  }
+
+  private UnknownTaskException unreadable(String why) {
+    return new UnknownTaskException(
+        "this build of %s cannot read the call in full: %s".formatted(this, why));
   }
 
   /** Calls the method of a batch with what {@link #bind} has returned for each of its calls. */

@@ -5,6 +5,7 @@ import dev.warren.TaskStream;
 import dev.warren.TaskValue;
 import dev.warren.WarrenException;
 import dev.warren.schedule.Hash;
+import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.step.StepValues;
 import dev.warren.wire.step.Writing;
 import dev.warren.worker.DoNotRetry;
@@ -18,6 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
 
 /**
  * The values and streams of one run. It knows which code a chunk comes from, so that the store can
@@ -82,7 +84,8 @@ final class TaskOutput {
   // --- what the task says ------------------------------------------------------------------------
 
   void publish(TaskValue<?> name, Object value) {
-    String json = isHeard(mayBeInAStep()) ? written("value '" + name + "'", value) : null;
+    String json =
+        isHeard(mayBeInAStep()) ? written("value '" + name + "'", value, name.type()) : null;
     say(json, (to, text) -> to.publish(name.name(), text));
   }
 
@@ -97,7 +100,9 @@ final class TaskOutput {
 
   private void append(@Nullable Try step, TaskStream<?> stream, Object chunk) {
     String json =
-        isHeard(step != null) ? written("a chunk of stream '" + stream + "'", chunk) : null;
+        isHeard(step != null)
+            ? written("a chunk of stream '" + stream + "'", chunk, stream.type())
+            : null;
     say(
         json,
         (to, text) -> {
@@ -166,13 +171,13 @@ final class TaskOutput {
   }
 
   /** A value that quotes a secret of the task is a secret as a whole. */
-  private String written(String what, Object value) {
+  private String written(String what, Object value, JavaType type) {
     Objects.requireNonNull(value, () -> what + " must not be null");
     String json =
         new StepValues(Objects.requireNonNull(line).wire())
             .write(
                 what,
-                quotesSecret(value) ? new Secret.Value(value) : value,
+                CheckedValue.of(quotesSecret(value) ? new Secret.Value(value) : value, type),
                 UUID.fromString(task),
                 Writing.MOST_BYTES);
     if (json.equals("null")) {

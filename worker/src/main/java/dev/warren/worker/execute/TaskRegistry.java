@@ -369,6 +369,9 @@ public final class TaskRegistry {
           if (takesResult) {
             values.set(0, MissingNode.getInstance());
           }
+          if (ThreadExecutor.isStoredByJava(task)) {
+            return method.bindInFull(values, kwargs);
+          }
           Set<DroppedFields.Dropped> dropped = new LinkedHashSet<>();
           DroppedFields.during(dropped::add, () -> method.bind(values, kwargs));
           values.addAll(kwargs.values());

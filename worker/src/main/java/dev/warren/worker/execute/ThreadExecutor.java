@@ -6,6 +6,7 @@ import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Causes;
@@ -262,6 +263,9 @@ public final class ThreadExecutor implements TaskExecutor {
     if (thrown == null) {
       return Outcome.succeeded(forCaller(call, item.value));
     }
+    if (thrown instanceof UnknownTaskException unknown) {
+      return Outcome.unknownTask(String.valueOf(unknown.getMessage()));
+    }
     if (thrown instanceof UndecodableException undecodable) {
       return undecodable.outcome();
     }
@@ -283,6 +287,19 @@ public final class ThreadExecutor implements TaskExecutor {
       queue = Step.of(chain.get(0)).replyTo(); // of the last step
     }
     return queue != null && !queue.startsWith("warren.");
+  }
+
+  /** Whether a Java program has made this stored call, and not REST or Celery. */
+  static boolean isStoredByJava(TaskMessage task) {
+    return task.headers().containsKey(CustomHeaders.FROM_JAVA);
+  }
+
+  /** Whether a Java program reads the result. REST and Celery take it as JSON. */
+  static boolean isReadInJava(TaskMessage task) {
+    String queue = task.replyTo();
+    return queue != null && queue.startsWith(WireFormat.STORE_REPLIES)
+        ? isStoredByJava(task)
+        : queue != null && queue.startsWith("warren.");
   }
 
   /** Whether the reply goes to a client or a producer of Warren, in whatever version. */

@@ -1,6 +1,6 @@
 package dev.warren.worker.execute;
 
-/** No task of that name is registered in this worker. */
+/** This worker has no task of that name, or cannot read all of the call. Another one may. */
 final class UnknownTaskException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

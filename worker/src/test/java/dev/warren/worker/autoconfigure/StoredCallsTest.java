@@ -3,7 +3,6 @@ package dev.warren.worker.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.warren.Secret;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
@@ -15,7 +14,6 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -114,48 +112,6 @@ class StoredCallsTest {
     start(Accounts.class);
     assertThatThrownBy(() -> beans.getBean(Accounts.class).book(new byte[1]))
         .hasMessageContaining("without toString()");
-    assertThat(enqueued).isEmpty();
-  }
-
-  static class User {
-    public String login = "";
-    @JsonIgnore public String activationKey = "";
-  }
-
-  static class Admin extends User {}
-
-  static class Mails {
-    @Stored
-    public void send(List<User> users, Map<String, Object> model) {}
-  }
-
-  @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void theStartWarnsOnceOfWhatMayBeLostAndCallsStillWork(CapturedOutput log) {
-    start(Mails.class);
-
-    beans.getBean(Mails.class).send(List.of(new User()), Map.of("order", 7L));
-
-    assertThat(enqueued).containsExactly("Mails.send");
-    assertThat(log.getAll())
-        .containsOnlyOnce("Mails.send(List, Map) may change")
-        .contains("'users': User.activationKey does not travel", "'model': it holds values");
-  }
-
-  @Test
-  void strictValuesMakeThatWarningARefusal() {
-    TestPropertyValues.of("warren.strict-values=true").applyTo(beans);
-
-    assertThatThrownBy(() -> start(Mails.class))
-        .hasMessageContainingAll("Mails.send", "User.activationKey");
-  }
-
-  @Test
-  void aCallWithASubclassInAListIsRefused() {
-    start(Mails.class);
-
-    assertThatThrownBy(() -> beans.getBean(Mails.class).send(List.of(new Admin()), Map.of()))
-        .hasMessageContaining("Admin would arrive as a plain");
     assertThat(enqueued).isEmpty();
   }
 

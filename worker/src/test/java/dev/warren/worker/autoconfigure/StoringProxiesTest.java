@@ -22,14 +22,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -392,13 +389,28 @@ class StoringProxiesTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void aCallThroughThisIsWarnedOf(CapturedOutput log) {
-    start(Caller.class);
+  void aCallThroughThisIsRefused() {
+    assertThatThrownBy(() -> start(Caller.class))
+        .hasMessageContaining("through this in [direct, byReference]");
+  }
 
-    assertThat(log)
-        .contains("but direct calls it through this", "but byReference calls it")
-        .doesNotContain("throughTheProxy");
+  static class Faulty {
+    @Stored
+    String render() {
+      return "";
+    }
+
+    @Stored
+    void send(Object anything) {}
+
+    @Stored
+    final void close() {}
+  }
+
+  @Test
+  void oneStartNamesAllFaultyMethods() {
+    assertThatThrownBy(() -> start(Faulty.class))
+        .hasMessageContainingAll("Faulty.render()", "Faulty.send(Object)", "Faulty.close()");
   }
 
   @Test

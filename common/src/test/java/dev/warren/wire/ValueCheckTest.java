@@ -1,30 +1,38 @@
-package dev.warren.worker.execute;
+package dev.warren.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.warren.wire.WireFormat;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
+import dev.warren.Droppable;
+import dev.warren.wire.codec.ValueCheck;
 import java.lang.reflect.Field;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Date;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What the check says of a value is what happens to it in JSON. */
 @NullMarked
-class RoundTripTest {
+class ValueCheckTest {
 
   private static final int CLASSES = 60;
 
@@ -49,7 +57,7 @@ class RoundTripTest {
           List.of("Instant", "Instant.ofEpochSecond(++Seed.last)"),
           List.of("List<Long>", "List.of(++Seed.last)"),
           List.of("Map<String, Point>", "Map.of(\"a\", new Point(++Seed.last))"),
-          List.of("Map<String, Object>", "Map.of(\"a\", ++Seed.last)"),
+          List.of("Map<String, Object>", "Map.of(\"a\", new Point(++Seed.last))"),
           List.of("Point", "new Point(++Seed.last)"));
 
   /** T is the type, V the value, and # the field's number. Accessors are also as Lombok's. */
@@ -70,10 +78,10 @@ class RoundTripTest {
           "@JsonProperty(access = JsonProperty.Access.READ_ONLY) public T f# = V;");
 
   private final JsonMapper mapper = new WireFormat(100_000).mapper();
-  private final RoundTrip check = new RoundTrip(mapper);
+  private final ValueCheck check = new ValueCheck(mapper);
 
   @Test
-  void exactlyTheFieldsAndConstantsThatChangeInGeneratedTypesAreReported(@TempDir Path folder)
+  void exactlyTheFieldsAndConstantsThatChangeInGeneratedTypesAreRefused(@TempDir Path folder)
       throws Exception {
     Random random = new Random(Long.getLong("warren.fuzz.seed", 69));
     StringBuilder source =
@@ -98,35 +106,34 @@ class RoundTripTest {
     try (URLClassLoader loader =
         new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
       for (int i = 0; i < CLASSES; i++) {
-        assertChangedFieldsAreReported(loader.loadClass("C" + i));
+        assertRefusedIfChanged(loader.loadClass("C" + i));
         Class<?> type = loader.loadClass("E" + i);
         for (Object constant : type.getEnumConstants()) {
-          assertThat(check.mismatch(constant, mapper.constructType(type)) == null)
+          assertThat(check.loss(constant, mapper.constructType(type)) == null)
               .isEqualTo(constant.equals(copy(constant, type)));
         }
       }
     }
   }
 
-  private void assertChangedFieldsAreReported(Class<?> type) throws ReflectiveOperationException {
+  private void assertRefusedIfChanged(Class<?> type) throws ReflectiveOperationException {
     var constructor = type.getDeclaredConstructor();
     constructor.setAccessible(true);
     Object sent = constructor.newInstance();
     Object received = copy(sent, type);
-    String losses = check.losses(mapper.constructType(type)).toString();
+    boolean isEqual = true;
     for (Field field : type.getDeclaredFields()) {
       field.setAccessible(true);
-      String number = field.getName().replaceAll("\\D", "");
-      assertThat(losses.matches(".*\\.(_?f|other)" + number + " .*"))
-          .as("%s in %s", field.toGenericString(), losses)
-          .isEqualTo(!Objects.equals(field.get(sent), field.get(received)));
+      isEqual &= Objects.equals(field.get(sent), field.get(received));
     }
-    assertThat(check.mismatch(sent, mapper.constructType(type))).isNull();
+    assertThat(check.loss(sent, mapper.constructType(type)) == null)
+        .as("%s", type)
+        .isEqualTo(isEqual);
   }
 
   private static String bean(int number, Random random) {
     StringBuilder source = new StringBuilder("class C" + number + " { public int f0;\n");
-    for (int i = 1; i < 6; i++) {
+    for (int i = 1; i < 3; i++) {
       List<String> value = pick(VALUES, random);
       source.append(
           pick(FIELDS, random)
@@ -189,10 +196,10 @@ class RoundTripTest {
   void aSubclassIsFoundAtAnyDepthUnlessItIsAnonymousAndAddsNothing() {
     JavaType bill = mapper.constructType(Bill.class);
 
-    assertThat(check.mismatch(Bill.of(new HalfPrice()), bill))
+    assertThat(check.loss(Bill.of(new HalfPrice()), bill))
         .contains("HalfPrice would arrive as a plain");
-    assertThat(check.mismatch(Bill.of(new Line() {}), bill)).isNull();
-    assertThat(check.mismatch(Bill.of(new Line()), bill)).isNull();
+    assertThat(check.loss(Bill.of(new Line() {}), bill)).isNull();
+    assertThat(check.loss(Bill.of(new Line()), bill)).isNull();
   }
 
   static class Invited {
@@ -209,10 +216,6 @@ class RoundTripTest {
     Invited read = mapper.readValue("{\"lines\":[{\"cents\":5}],\"clock\":{}}", Invited.class);
 
     assertThat(read.lines).singleElement().extracting(line -> line.cents).isEqualTo(5);
-    assertThat(check.losses(mapper.constructType(Invited.class)))
-        .singleElement()
-        .asString()
-        .startsWith("Invited.clock does not travel");
   }
 
   static final class Unit {
@@ -244,14 +247,13 @@ class RoundTripTest {
   record Tree(Code code, Node root, Set<String> tags, Bill bill) {}
 
   @Test
-  void aTypeThatChoosesItsOwnLayoutIsTrusted() {
+  void aTypeThatChoosesItsOwnLayoutPasses() {
     Node root = new Node();
     root.children.add(new Node());
     root.children.get(0).parent = root;
     JavaType tree = mapper.constructType(Tree.class);
 
-    assertThat(check.losses(tree)).isEmpty();
-    assertThat(check.mismatch(new Tree(new Code("a"), root, Set.of(), Bill.of(new Line())), tree))
+    assertThat(check.loss(new Tree(new Code("a"), root, Set.of(), Bill.of(new Line())), tree))
         .isNull();
   }
 
@@ -262,24 +264,109 @@ class RoundTripTest {
 
   @Test
   void anImplementationThatItsTypeNamesIsNoMismatch() {
-    assertThat(check.mismatch(new Euros(5), mapper.constructType(Money.class))).isNull();
+    assertThat(check.loss(new Euros(5), mapper.constructType(Money.class))).isNull();
   }
 
-  @Retention(RetentionPolicy.RUNTIME)
-  @interface Entity {}
+  record Login(String user, @JsonIgnore @Nullable String token) {}
 
-  @Entity
-  static class Owner {
-    public transient int visits;
-    public List<Line> lines = List.of(new HalfPrice());
+  static class Cached {
+    public int id;
+    @Droppable transient int hash = 0;
+  }
+
+  record Box<T>(T content) {}
+
+  record Facts(Map<String, Object> all) {}
+
+  record Priced(@JsonFormat(pattern = "uuuu-MM-dd HH:mm") LocalDateTime at) {}
+
+  /** Equal by its id, as many entities are. */
+  static final class Customer {
+    public int id;
+    @JsonIgnore public String mail = "";
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Customer customer && customer.id == id;
+    }
+
+    @Override
+    public int hashCode() {
+      return id;
+    }
+  }
+
+  static final class OnlyWritten {
+    private final int cents;
+
+    OnlyWritten(long euros, long cents) {
+      this.cents = (int) (100 * euros + cents);
+    }
+
+    OnlyWritten(int euros, int cents, int tax) {
+      this(euros, (long) cents + tax);
+    }
+
+    public int getCents() {
+      return cents;
+    }
   }
 
   @Test
-  void anEntityIsReportedWithItsFieldsAndItsAssociationsAreNotRead() {
-    JavaType owner = mapper.constructType(Owner.class);
+  void whatArrivesEqualPasses() {
+    Cached cached = new Cached();
+    cached.hash = 7;
+    List<Object> values =
+        List.of(
+            new Login("ada", null),
+            cached,
+            new Facts(Map.of("id", 7L, "rate", 0.1f, "none", Double.NaN, "tags", List.of("a"))),
+            new Box<>(new Box<>(LocalDate.of(2030, 3, 1))),
+            new Priced(LocalDateTime.of(2030, 3, 1, 0, 30)),
+            ZonedDateTime.parse("2030-03-01T00:30:00+01:00[Europe/Berlin]"),
+            new Tags(new HashSet<>(List.of(new Line(), new Line(), new Line()))),
+            new Date(5),
+            Map.of("day", LocalDate.of(2030, 3, 1)),
+            new OnlyWritten(1, 2));
 
-    assertThat(check.losses(owner).toString())
-        .contains("Owner is an entity", "Owner.visits does not travel", "remove transient");
-    assertThat(check.mismatch(new Owner(), owner)).isNull();
+    assertThat(values).allSatisfy(value -> assertThat(check.loss(value, null)).isNull());
+  }
+
+  record Tags(HashSet<Line> lines) {}
+
+  @Test
+  void whatWouldChangeIsRefusedAlsoAfterAValueOfItsClassHasPassed() {
+    Customer customer = new Customer();
+    customer.mail = "ada@example.org";
+    whatArrivesEqualPasses();
+
+    assertThat(check.loss(new Login("ada", "t-1"), null))
+        .startsWith("Login.token would arrive as null");
+    assertThat(check.loss(List.of(new Box<>(new Login("ada", "t-1"))), null))
+        .contains("Login.token");
+    assertThat(check.loss(customer, null)).startsWith("Customer.mail");
+    assertThat(check.loss(new Priced(LocalDateTime.of(2030, 3, 1, 0, 30, 15)), null))
+        .startsWith("Priced.at");
+    assertThat(check.loss(new Facts(Map.of("day", LocalDate.of(2030, 3, 1))), null))
+        .startsWith("in Facts.all, a java.time.LocalDate would arrive as a plain java.lang.String");
+    assertThat(check.loss(new Facts(Map.of("tags", Set.of("a"))), null)).contains("a plain List");
+    assertThat(check.loss(new OnlyWritten(1, 2), mapper.constructType(OnlyWritten.class)))
+        .contains("cannot be read back");
+  }
+
+  record Counted(String name) {
+    static final AtomicInteger MADE = new AtomicInteger();
+
+    Counted {
+      MADE.incrementAndGet();
+    }
+  }
+
+  @Test
+  void aRecordOfScalarsIsReadBackOnlyOnce() {
+    Stream.of("a", "b", "c")
+        .forEach(name -> assertThat(check.loss(new Counted(name), null)).isNull());
+
+    assertThat(Counted.MADE).hasValue(3 + 1);
   }
 }

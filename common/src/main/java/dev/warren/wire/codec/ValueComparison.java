@@ -1,0 +1,348 @@
+package dev.warren.wire.codec;
+
+import dev.warren.Droppable;
+import dev.warren.Shared;
+import dev.warren.TaskId;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.net.URL;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.type.TypeBindings;
+
+/**
+ * Compares one value with the copy that JSON gives, field by field. It does not ask a user's {@code
+ * equals}, which may be missing, or may compare only an id. Not thread-safe.
+ */
+@NullMarked
+final class ValueComparison {
+  private static final String KEEP_OR_DROP =
+      "give the field @JsonProperty, pass its value separately, or mark it @Droppable if no receiver needs it";
+
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          // Compilers and bytecode enhancers put a dollar sign in the names of their own fields.
+          return Stream.<Class<?>>iterate(
+                  type, one -> one != null && !ValueCheck.isJdk(one), Class::getSuperclass)
+              .flatMap(one -> Stream.of(one.getDeclaredFields()))
+              .filter(field -> !Modifier.isStatic(field.getModifiers()))
+              .filter(field -> !field.getName().contains("$") && field.trySetAccessible())
+              .toList();
+        }
+      };
+
+  private final ValueCheck check;
+  private final JsonMapper mapper;
+  private final Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>(4));
+  private @Nullable Field place; // the innermost field that is being compared
+
+  ValueComparison(ValueCheck check, JsonMapper mapper) {
+    this.check = check;
+    this.mapper = mapper;
+  }
+
+  /** Returns the fields that hold an object's state, without those of the JDK. */
+  static List<Field> fields(Class<?> type) {
+    return FIELDS.get(type);
+  }
+
+  /** Returns the first difference, with its remedy; null if there is none. */
+  @Nullable String difference(@Nullable Object sent, @Nullable Object copy, JavaType type) {
+    if (sent == null) {
+      return isEmpty(copy) ? null : changed("is null, and would arrive with a value", KEEP_OR_DROP);
+    }
+    if (copy instanceof JsonNode) {
+      return check.loss(sent, null);
+    }
+    if (copy == null) {
+      return isEmpty(sent) ? null : changed("would arrive as null", KEEP_OR_DROP);
+    }
+    if (Secrets.isIdentical(sent, copy)
+        || sent instanceof JsonNode
+        || sent instanceof Shared<?>
+        || sent.getClass().getName().contains("$HibernateProxy")) { // its fields are elsewhere
+      return null;
+    }
+    if (sent instanceof Number one
+        && copy instanceof Number other
+        && ValueCheck.isJdk(one.getClass())) {
+      return valueIf(one.equals(other) || isSameNumber(one, other));
+    }
+    if (sent instanceof Map<?, ?> one && copy instanceof Map<?, ?> other) {
+      return or(inMaps(one, other, type), () -> inExtension(sent, copy, type));
+    }
+    if (sent instanceof Collection<?> one
+        && copy instanceof Collection<?> other
+        && (!type.isJavaLangObject() || sent instanceof List<?>)) {
+      return or(inCollections(one, other, type), () -> inExtension(sent, copy, type));
+    }
+    if (sent instanceof Object[] one && copy instanceof Object[] other) {
+      return inOrder(Arrays.asList(one), Arrays.asList(other), content(type));
+    }
+    if (sent instanceof Optional<?> one && copy instanceof Optional<?> other) {
+      return difference(one.orElse(null), other.orElse(null), content(type));
+    }
+    if (sent instanceof AtomicReference<?> one && copy instanceof AtomicReference<?> other) {
+      return difference(one.get(), other.get(), content(type));
+    }
+    if (ValueCheck.isJdk(sent.getClass()) || sent instanceof Enum<?> || sent instanceof TaskId<?>) {
+      return inScalars(sent, copy, type);
+    }
+    if (!isSameClass(sent.getClass(), copy.getClass())) {
+      return otherClass(sent, copy, type);
+    }
+    String found = inFields(sent, copy, type);
+    // A class with its own serializer says itself what its state is.
+    return found != null && check.writtenProperties(copy.getClass()) < 0 && sent.equals(copy)
+        ? null
+        : found;
+  }
+
+  private static @Nullable String or(@Nullable String first, Supplier<@Nullable String> next) {
+    return first != null ? first : next.get();
+  }
+
+  private static boolean isEmpty(@Nullable Object value) {
+    return value == null
+        || (value instanceof Optional<?> optional && optional.isEmpty())
+        || (value instanceof JsonNode node && (node.isNull() || node.isMissingNode()))
+        || (value instanceof Collection<?> all && all.isEmpty())
+        || (value instanceof Map<?, ?> map && map.isEmpty());
+  }
+
+  private JavaType content(JavaType type) {
+    return Objects.requireNonNullElseGet(
+        type.getContentType(), () -> mapper.constructType(Object.class));
+  }
+
+  private static boolean isSameNumber(Number one, Number other) {
+    return Double.isFinite(one.doubleValue()) && Double.isFinite(other.doubleValue())
+        ? new BigDecimal(one.toString()).compareTo(new BigDecimal(other.toString())) == 0
+        : one.toString().equals(other.toString());
+  }
+
+  private @Nullable String inScalars(Object sent, Object copy, JavaType type) {
+    if (sent instanceof Date one && copy instanceof Date other) {
+      // The text of a java.sql.Date has only its day, and that of a Timestamp has its nanoseconds.
+      return valueIf(
+          one.getClass() == other.getClass() && one.getClass() != Date.class
+              ? one.toString().equals(other.toString())
+              : other.equals(one));
+    }
+    if (sent instanceof Calendar one && copy instanceof Calendar other) {
+      return valueIf(one.compareTo(other) == 0);
+    }
+    if (sent instanceof ZonedDateTime one && copy instanceof ZonedDateTime other) {
+      return valueIf(one.toOffsetDateTime().equals(other.toOffsetDateTime()));
+    }
+    if (sent instanceof CharSequence || sent instanceof AtomicBoolean || sent instanceof URL) {
+      return valueIf(sent.toString().equals(copy.toString())); // a URL's equals asks the DNS
+    }
+    if (Objects.deepEquals(sent, copy)) {
+      return null;
+    }
+    if (sent instanceof Enum<?> constant && copy instanceof Enum<?>) {
+      return "%s.%s would arrive as another constant; give each one its own toString() or @JsonProperty"
+          .formatted(constant.getDeclaringClass().getName(), constant.name());
+    }
+    return sent.getClass() != copy.getClass()
+        ? otherClass(sent, copy, type)
+        : valueIf(!sent.getClass().isArray() && !hasEquals(sent.getClass()));
+  }
+
+  private static boolean hasEquals(Class<?> type) {
+    return Stream.of(type.getMethods())
+        .anyMatch(one -> one.getName().equals("equals") && one.getDeclaringClass() != Object.class);
+  }
+
+  /** An anonymous class that only fills the fields of its superclass counts as that class. */
+  private static boolean isSameClass(Class<?> sent, Class<?> copy) {
+    return sent == copy
+        || (sent.isAnonymousClass()
+            && sent.getSuperclass() == copy
+            && Stream.<Member[]>of(sent.getDeclaredFields(), sent.getDeclaredMethods())
+                .flatMap(Stream::of)
+                .allMatch(Member::isSynthetic));
+  }
+
+  private @Nullable String inFields(Object sent, Object copy, JavaType type) {
+    if (!entered.add(sent)) {
+      return null; // a cycle
+    }
+    Field outer = place;
+    JavaType own =
+        type.isTypeOrSuperTypeOf(copy.getClass())
+            ? mapper.getTypeFactory().constructSpecializedType(type, copy.getClass(), true)
+            : mapper.constructType(copy.getClass());
+    try {
+      for (Field field : fields(copy.getClass())) {
+        place = field;
+        String found =
+            field.isAnnotationPresent(Droppable.class)
+                ? null
+                : difference(field.get(sent), field.get(copy), typeOf(field, own));
+        if (found != null) {
+          return found;
+        }
+      }
+      return null;
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    } finally {
+      place = outer;
+      entered.remove(sent);
+    }
+  }
+
+  private JavaType typeOf(Field field, JavaType owner) {
+    JavaType declaring = owner.findSuperType(field.getDeclaringClass());
+    return mapper
+        .getTypeFactory()
+        .resolveMemberType(
+            field.getGenericType(),
+            declaring == null ? TypeBindings.emptyBindings() : declaring.getBindings());
+  }
+
+  /** Compares the fields that a user's class adds to one of the JDK's collections. */
+  private @Nullable String inExtension(Object sent, Object copy, JavaType type) {
+    Class<?> base = sent.getClass();
+    while (!ValueCheck.isJdk(base)) {
+      base = base.getSuperclass();
+    }
+    if (base == Object.class
+        || Modifier.isAbstract(base.getModifiers())
+        || fields(sent.getClass()).isEmpty()) {
+      return null;
+    }
+    return sent.getClass() == copy.getClass()
+        ? inFields(sent, copy, type)
+        : otherClass(sent, copy, type);
+  }
+
+  private @Nullable String inCollections(Collection<?> sent, Collection<?> copy, JavaType type) {
+    if (sent instanceof SortedSet<?> one
+        && copy instanceof SortedSet<?> other
+        && (one.comparator() == null) != (other.comparator() == null)) {
+      return lostComparator();
+    }
+    JavaType content =
+        type.hasRawClass(Iterable.class) ? type.containedTypeOrUnknown(0) : content(type);
+    return sent instanceof List<?>
+        ? inOrder(sent, copy, content)
+        : inAnyOrder(sent, copy, one -> one, (one, other) -> difference(one, other, content));
+  }
+
+  private @Nullable String inMaps(Map<?, ?> sent, Map<?, ?> copy, JavaType type) {
+    if (sent instanceof SortedMap<?, ?> one
+        && copy instanceof SortedMap<?, ?> other
+        && (one.comparator() == null) != (other.comparator() == null)) {
+      return lostComparator();
+    }
+    JavaType keys =
+        Objects.requireNonNullElseGet(type.getKeyType(), () -> mapper.constructType(Object.class));
+    return this.<Map.Entry<?, ?>>inAnyOrder(
+        sent.entrySet(),
+        copy.entrySet(),
+        Map.Entry::getKey,
+        (one, other) ->
+            or(
+                difference(one.getKey(), other.getKey(), keys),
+                () -> difference(one.getValue(), other.getValue(), content(type))));
+  }
+
+  private String lostComparator() {
+    return changed(
+        "would arrive without its comparator",
+        "declare a List, a Set or a Map, which keep their order");
+  }
+
+  private @Nullable String inOrder(Collection<?> sent, Collection<?> copy, JavaType content) {
+    String found = valueIf(sent.size() == copy.size());
+    Iterator<?> others = copy.iterator();
+    for (Iterator<?> all = sent.iterator(); found == null && all.hasNext(); ) {
+      found = difference(all.next(), others.next(), content);
+    }
+    return found;
+  }
+
+  /** Tries the element with an equal key, or else that in the same place, and then all others. */
+  private <T extends @Nullable Object> @Nullable String inAnyOrder(
+      Collection<? extends T> sent,
+      Collection<? extends T> copy,
+      Function<T, @Nullable Object> key,
+      BiFunction<T, T, @Nullable String> compare) {
+    if (sent.size() != copy.size()) {
+      return valueIf(false);
+    }
+    List<T> others = new ArrayList<>(copy);
+    Map<@Nullable Object, Integer> places = new HashMap<>();
+    for (int i = 0; i < others.size(); i++) {
+      places.put(key.apply(others.get(i)), i);
+    }
+    int next = 0;
+    for (T one : sent) {
+      String found = compare.apply(one, others.get(places.getOrDefault(key.apply(one), next++)));
+      if (found != null && others.stream().allMatch(other -> compare.apply(one, other) != null)) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  private String otherClass(Object sent, Object copy, JavaType type) {
+    String as =
+        copy instanceof Map<?, ?>
+            ? "Map"
+            : copy instanceof List<?> ? "List" : copy.getClass().getName();
+    return "%sa %s would arrive as a plain %s; %s"
+        .formatted(
+            place == null ? "" : "in " + name(place) + ", ",
+            sent.getClass().getName(),
+            as,
+            type.isJavaLangObject()
+                ? "declare its class instead of Object, as in a record, or declare a JsonNode"
+                : "annotate the declared class with @JsonTypeInfo, and seal it or name its @JsonSubTypes");
+  }
+
+  private @Nullable String valueIf(boolean isSame) {
+    return isSame ? null : changed("would arrive with another value", KEEP_OR_DROP);
+  }
+
+  private String changed(String how, String remedy) {
+    return "%s %s; %s".formatted(place == null ? "a value" : name(place), how, remedy);
+  }
+
+  private static String name(Field field) {
+    return field.getDeclaringClass().getSimpleName() + "." + field.getName();
+  }
+}
