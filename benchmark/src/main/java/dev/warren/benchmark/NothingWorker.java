@@ -15,7 +15,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
 /** A worker whose tasks do nothing, one of them for a while. */
 @EnableAutoConfiguration
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class NothingWorker {
 
   /** The argument with which this program is this worker. */
@@ -106,7 +105,7 @@ public class NothingWorker {
     return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
   }
 
-  @Task(value = "bench.three_steps", durable = true)
+  @Durable("bench.three_steps")
   public long[] threeSteps(String text, TaskContext c) {
     long began = nanosSince1970();
     for (String step : STEPS) {
@@ -116,7 +115,7 @@ public class NothingWorker {
   }
 
   /** Takes steps, and then waits for a signal, for a month at most. */
-  @Task(value = "bench.await", durable = true)
+  @Durable("bench.await")
   public int await(int steps, TaskContext c) {
     for (int i = 0; i < steps; i++) {
       c.step("step-" + i, Integer.class, () -> steps);

@@ -7,6 +7,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.test.WarrenProbe;
 import dev.warren.test.WarrenTest;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -30,7 +31,6 @@ import org.springframework.context.annotation.Import;
     webEnvironment = SpringBootTest.WebEnvironment.NONE,
     properties = {"spring.config.name=none", "logging.level.root=warn"})
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class KitBenchmark {
   private static final int ROUNDS = 31;
   private static final int MONTHS = 120;
@@ -46,7 +46,7 @@ class KitBenchmark {
       return value;
     }
 
-    @Task(value = "subscription", durable = true)
+    @Durable("subscription")
     public void subscription(TaskContext c) {
       for (int month = 0; month < MONTHS; month++) {
         c.step("bill-" + month, String.class, () -> "paid");

@@ -86,8 +86,7 @@ public final class IntakeFormat {
     SIGNAL,
     /** A {@code request} of a durable task's run. */
     STEP,
-    /** As STEP, for a task with {@code @Durable}. An engine that would not hold it refuses this. */
-    STRICT_STEP,
+
     /**
      * The unfinished tasks of {@code queues} behind a {@code cursor}, or a {@code request} that
      * only reads steps.

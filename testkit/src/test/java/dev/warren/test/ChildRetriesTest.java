@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator retries a failed child, and then what it belongs to. */
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class ChildRetriesTest {
   private static final TaskRef<String> PAY = TaskRef.of("pay", String.class);
   private static final TaskRef<String> SLOW = TaskRef.of("slow", String.class);
@@ -49,7 +48,7 @@ class ChildRetriesTest {
       return what;
     }
 
-    @Task(value = "slow", durable = true)
+    @Durable(value = "slow", failOn = IllegalStateException.class)
     public String slow(String what, TaskContext context) {
       String paid = context.step("pay", String.class, () -> pay(what));
       context.sleep("settle", Duration.ofHours(1));
@@ -190,14 +189,14 @@ class ChildRetriesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"pay,resume", "slow,resume", "pay,retry", "slow,retry"})
+  @CsvSource({"pay,resume", "pay,retry", "slow,retry"})
   void aParentTakesOrAwaitsTheRetryOfItsChild(String child, String repair) {
     TaskId<String> id = runBroken(ORDER.with(child));
     retryOne(child);
     if (repair.equals("resume")) {
       assertThat(tasks.resume(id)).isTrue();
     } else {
-      tasks.fail(id, true);
+ tasks.fail(id, true);
       id = tasks.retry(id);
     }
     probe.advance(Duration.ofHours(2));

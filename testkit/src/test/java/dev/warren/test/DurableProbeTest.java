@@ -9,10 +9,12 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,7 +22,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Durable tasks in memory. */
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class DurableProbeTest {
   private static final Signal<String> PAID = Signal.of("paid", String.class);
   private static final TaskRef<String> FULFIL = TaskRef.of("fulfil", String.class);
@@ -32,12 +33,7 @@ class DurableProbeTest {
   private final StoredTasks tasks = probe.warren().stored();
 
   final class Orders {
-    @Task(value = "fulfil", durable = true)
-    public String fulfil(TaskContext c) {
-      c.step(
-          "charge",
-          () -> {
-            keys.add(c.idempotencyKey());
+    @Durable(value = "fulfil", failOn = NoSuchElementException.class) public String fulfil(TaskContext c) { c.step( "charge", () -> { keys.add(c.idempotencyKey());
             effects.add("charge");
           });
       c.undoWith("refund", NOTE.with("refund"));
@@ -94,7 +90,7 @@ class DurableProbeTest {
   }
 
   static final class WithAParameter {
-    @Task(value = "fulfil", durable = true)
+    @Durable("fulfil")
     public String fulfil(int order) {
       return "done";
     }

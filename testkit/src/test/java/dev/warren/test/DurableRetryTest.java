@@ -101,14 +101,14 @@ class DurableRetryTest extends UndoFixture {
     "order, CHILD, twice",
     "order, GROUP, retry",
     "order, WORKFLOW, retry",
-    "lenient, CHILD, retry",
-    "lenient, WORKFLOW, twice"
+    "failing, CHILD, retry",
+    "failing, WORKFLOW, twice"
   })
   void aChildDoesNotRunBesideItsFallback(String task, Work work, String repair) {
     broken = List.of("ship");
     TaskId<Object> id =
         start(
-            task.equals("order") ? ORDER : LENIENT,
+            task.equals("order") ? ORDER : FAILING,
             c -> {
               try {
                 work(c, work);
@@ -737,7 +737,7 @@ class DurableRetryTest extends UndoFixture {
   void aChildRunsAgainIfItsHandlerHasAwaitedAnotherAndThenThrown(boolean keepsCause) {
     TaskId<Object> id =
         start(
-            LENIENT,
+            FAILING,
             c -> {
               try {
                 work(c, Work.CHILD);
@@ -751,21 +751,6 @@ class DurableRetryTest extends UndoFixture {
     assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
 
     assertThat(ledger).containsExactly("alert", "work");
-  }
-
-  @Test
-  void theRetryOfATaskWithoutDurableWarnsIfItsUndoHasFailed() {
-    broken = List.of("refund");
-    TaskId<Object> id =
-        start(
-            LENIENT,
-            c -> {
-              book(c, "charge");
-              c.undoWith("refund", BOOK.with("refund"));
-              work(c, Work.DECLINED_STEP);
-            });
-
-    assertThat(warnings(retry(id))).singleElement().asString().contains("what is not undone");
   }
 
   @ParameterizedTest

@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** Progress, values, streams and labels of a running task, with encryption. */
 @Tag("slow")
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class OutputProbeTest {
   private static final TaskStream<String> LOG = TaskStream.of("log", String.class);
   private static final TaskValue<String> STAGE = TaskValue.of("stage", String.class);
@@ -73,7 +72,8 @@ class OutputProbeTest {
       codes.get(code).accept(c);
     }
 
-    @Task(value = "durable", durable = true, backoff = "1m")
+    @Durable("durable")
+    @Task(backoff = "1m")
     public void durable(int code, TaskContext c) {
       codes.get(code).accept(c);
     }

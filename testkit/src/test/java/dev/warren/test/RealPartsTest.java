@@ -17,6 +17,7 @@ import dev.warren.TaskStatus;
 import dev.warren.TaskStatus.State;
 import dev.warren.WarrenException;
 import dev.warren.WorkerPool;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** The kit gives the results of a real engine and worker, by the test's time. */
 @Tag("slow")
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class RealPartsTest {
   private static final TaskRef<String> NOTE = TaskRef.of("note", String.class);
   private static final Signal<String> PAID = Signal.of("paid", String.class);
@@ -95,13 +95,13 @@ class RealPartsTest {
       return "got " + pool.apply(NOTE.with("inner"));
     }
 
-    @Task(value = "trial", durable = true)
+    @Durable("trial")
     public void trial(TaskContext c) {
       c.sleep("month", ofDays(30));
       c.apply("remind", NOTE.with("remind").countdown(ofHours(1)));
     }
 
-    @Task(value = "subscription", durable = true)
+    @Durable("subscription")
     public void subscription(TaskContext c) {
       for (int month = 0; month < 120; month++) {
         c.step("bill-" + month, () -> journal.add("bill"));

@@ -446,22 +446,6 @@ class ResumeChildrenTest extends UndoFixture {
     assertSucceeded(failAndRetry(id), "a");
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 3})
-  void aRetryWithoutTheAnnotationKeepsTheMembersOfAChildWorkflowToo(int depth) {
-    broken = List.of("a");
-    TaskId<Object> id = start(LENIENT, c -> c.apply("chain", nested(depth)));
-    ledger.clear();
-    id = tasks.retry(id);
-    probe.drain();
-
-    broken = List.of();
-    id = tasks.retry(id);
-    probe.drain();
-
-    assertSucceeded(id, "a", "a");
-  }
-
   @Test
   void aChordThatRunsAgainGetsItsWholeTimeAgain() {
     var members = Group.of(List.of(BOOK.with("ok"), BOOK.with("a")));

@@ -190,10 +190,10 @@ class StoppedKeyTest extends UndoFixture {
     TaskId<Object> id =
         start(
             c -> {
-              if (c.name().equals("lenient")) {
+              if (c.name().equals("failing")) {
                 c.awaitAll(List.of(c.start("c", strict("c"))));
               } else {
-                c.apply("tolerant", LENIENT.with());
+                c.apply("tolerant", FAILING.with());
                 c.apply("later", strict("later"));
               }
             });

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** A durable task whose code a test supplies, and a ledger of its effects. */
 abstract class UndoFixture {
   static final TaskRef<Object> ORDER = TaskRef.of("order", Object.class);
-  static final TaskRef<Object> LENIENT = TaskRef.of("lenient", Object.class);
+  static final TaskRef<Object> FAILING = TaskRef.of("failing", Object.class);
   static final TaskRef<Object> INNER = TaskRef.of("inner", Object.class);
   static final TaskRef<Object> BOOK = TaskRef.of("book", Object.class);
   static final TaskRef<Object> COUNT = TaskRef.of("count", Object.class);
@@ -49,12 +49,13 @@ abstract class UndoFixture {
       innerCode.accept(c);
     }
 
-    @Task(value = "lenient", durable = true)
-    public void lenient(TaskContext c) throws Throwable {
+    @Durable(value = "failing", tries = 1, failOn = RuntimeException.class)
+    public void failing(TaskContext c) throws Throwable {
       code.accept(c);
     }
 
-    @Task(value = "slow", durable = true, softTimeLimit = "2s")
+    @Durable("slow")
+    @Task(softTimeLimit = "2s")
     public void slow(TaskContext c) throws InterruptedException {
       c.step("charge", () -> {});
       Thread.sleep(30_000);

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
 /**
- * The steps of a task with {@link Durable} or {@link Task#durable}; a part of {@link TaskContext}.
- * In any other task, these methods throw {@link IllegalStateException}.
+ * The steps of a task with {@link Durable}; a part of {@link TaskContext}. In any other task, these
+ * methods throw {@link IllegalStateException}.
  *
  * <p>The store records each step under its name. After a wait, a crash or a retry, the method is
  * called again, and recorded steps return their values without running. So code outside steps runs
@@ -24,8 +24,7 @@ import tools.jackson.core.type.TypeReference;
  * the run then neither succeeds nor begins another step.
  *
  * <p>A task has at most 10,000 steps, of 256 KiB each and 16 MiB in all. Beyond that, and for a
- * repeated name, a task with {@link Durable} is held; in any other, these methods throw {@link
- * DoNotRetry}. Each durable task is held if its code does not fit its recorded steps.
+ * repeated name, it is held, as it is if its code does not fit its recorded steps.
  */
 public interface Steps {
   /** The code of a step with a value. */
@@ -137,7 +136,7 @@ public interface Steps {
   /**
    * Drops all steps, and lets this task go on as another call: under the same id, with the same
    * options and untaken signals. Its handles wait on. Undo calls are dropped, and children that
-   * still run go on by themselves. Never returns; needs {@link Durable}.
+   * still run go on by themselves. Never returns.
    *
    * @param call has arguments of at most 256 KiB, and no options
    */
@@ -241,7 +240,6 @@ public interface Steps {
   }
 
   private static IllegalStateException notDurable() {
-    return new IllegalStateException(
-        "only a task with @Durable, or with @Task(durable = true), has steps");
+    return new IllegalStateException("only a task with @Durable has steps");
   }
 }

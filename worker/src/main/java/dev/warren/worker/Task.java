@@ -126,15 +126,4 @@ public @interface Task {
    * chunk of a map, a task with followers, or a replacement.
    */
   String[] limits() default {};
-
-  /**
-   * Whether the method has {@link Steps}: it can then resume after a crash, sleep, and wait for
-   * signals and for other tasks. A durable task must be a stored one, and its method must not be
-   * {@code @Transactional}. Time limits apply to each run, and not to the waits between runs.
-   *
-   * @deprecated Use {@link Durable}, which holds a task after a bug. With this form alone, any
-   *     exception fails the task for good and undoes it, once its retries are used.
-   */
-  @Deprecated
-  boolean durable() default false;
 }

@@ -6,10 +6,8 @@ import org.jspecify.annotations.Nullable;
  * The code that runs a durable task.
  *
  * @param build differs between any two builds of an application
- * @param isStrict whether the task has {@code @Durable}, so that only its code can make it fail
  */
-public record CodeVersion(
-    String build, @Nullable String application, @Nullable String version, boolean isStrict) {
+public record CodeVersion(String build, @Nullable String application, @Nullable String version) {
   /** The member of a heartbeat with the worker's {@code build} and its durable {@code tasks}. */
   public static final String ANNOUNCED = "durable";
 

@@ -169,16 +169,10 @@ public final class DurableTasks {
     return new UntakenSignal(signal, wait == null ? Set.of() : wait.awaitedSignals());
   }
 
-  /**
-   * A task with {@code @Durable} that waits for the signal knows its shape. Any other sets a wrong
-   * one aside.
-   */
+  /** A task that waits for the signal knows its shape. Any other sets a wrong one aside. */
   private static void requireFitting(StoredTask task, String name, JsonNode value) {
     StepState.Wait wait = task.waitsFor();
-    String schema =
-        wait == null || wait.signals() == null || !task.steps().durable().holdsFailures()
-            ? null
-            : wait.signals().get(name);
+    String schema = wait == null || wait.signals() == null ? null : wait.signals().get(name);
     if (schema == null) {
       return;
     }

@@ -26,7 +26,7 @@ record OpenUndos(StepTables tables) {
     if (!task.steps().isDurable() || task.state() == TaskState.SUCCEEDED) {
       return null;
     }
-    boolean counts = isBelowDurable || task.steps().durable().holdsFailures();
+    boolean counts = isBelowDurable || !PlanFormat.is(task.task());
     if (!task.state().isFinished()) {
       return counts
           ? "its descendant %s has not ended yet; first wait for it".formatted(task.id())

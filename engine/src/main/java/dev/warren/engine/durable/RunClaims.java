@@ -121,13 +121,7 @@ final class RunClaims {
           "task %s is durable, and cannot replace another task; enqueue it instead"
               .formatted(claim.name()));
     }
-    DurableState durable = task.steps().durable();
-    if (claim.attempt() == null
-        && claim.code() == null
-        && (durable.holdsFailures() || durable.round() > 0)) {
-      return StepAnswer.of(
-          Verdict.SILENT, "only an upgraded worker can run this task"); // it would fail it
-    }
+
     StepAnswer refusal = unproven(task, claim);
     if (refusal != null) {
       return refusal;

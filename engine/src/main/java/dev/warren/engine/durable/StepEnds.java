@@ -392,16 +392,6 @@ public final class StepEnds {
             .isPresent();
     if (isSameCall && keepsSteps(earlier, outline)) {
       inherit(retry, RetrySteps.plain(earlier, outline));
-      return;
-    }
-    StoredTask undo = new OpenUndos(tables).ownUndo(earlier);
-    if (undo != null && undo.state() == TaskState.FAILED) {
-      tables.noted(retry.task().with(retry.task().steps().with(Run.NONE))); // so it can warn
-      warn(
-          retry.task(),
-          List.of(
-              "this retry begins anew although the earlier undo, task %s, has failed, so it repeats what is not undone. Reverse the surplus effect yourself, because that undo could now reverse this retry. With @Durable, such a retry is refused"
-                  .formatted(undo.id())));
     }
   }
 

@@ -190,7 +190,7 @@ public final class StepMachine {
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
-    if (wrongUndo != null && task.steps().durable().holdsFailures()) {
+    if (wrongUndo != null) {
       return StepAnswer.of(verdict, wrongUndo);
     }
     String openUndo = childCalls.openUndo(task, children);
@@ -209,13 +209,13 @@ public final class StepMachine {
         .filter(name -> children.stream().noneMatch(child -> child.name().equals(name)))
         .forEach(name -> tables.removeFailed(task.id(), name));
     own.forEach(step -> tables.add(task.id(), step));
-    StoredTask warned = wrongUndo == null ? task : warned(task, List.of(wrongUndo));
+
     if (request.advances()) {
-      advanced(warned);
+      advanced(task);
     }
     List<StepRecord> refused = children.isEmpty() ? List.of() : childCalls.start(task, children);
     loosen(task, request);
-    return new StepAnswer(verdict, null, refused, false, wrongUndo);
+    return new StepAnswer(verdict, null, refused, false, null);
   }
 
   /** A worker that records a failed try anew does not know the child that is to be continued. */

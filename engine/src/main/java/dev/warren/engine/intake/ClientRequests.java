@@ -174,8 +174,7 @@ record ClientRequests(
           case REHEARSE -> Optional.of(rehearse(request));
           case FIND, CANCEL, RETRY, RETRY_UNLESS_RETRIED, SIGNAL, RESUME, FAIL ->
               helpers.tasks.answer(to, operation, request.body);
-          case STEP, STRICT_STEP, WATCH ->
-              throw new IllegalStateException(operation + " is answered elsewhere");
+          case STEP, WATCH -> throw new IllegalStateException(operation + " is answered elsewhere");
 
           case MANAGE -> helpers.actions.answer(to, request.body);
           case MAP -> helpers.maps.answer(to, request.body);

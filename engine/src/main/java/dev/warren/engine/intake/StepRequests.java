@@ -22,8 +22,7 @@ import tools.jackson.databind.util.RawValue;
 record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease, EagerStart eager) {
   static boolean is(Request request) {
     String operation = request.body().path("operation").asString("");
-    return IntakeFormat.Operation.STEP.name().equals(operation)
-        || IntakeFormat.Operation.STRICT_STEP.name().equals(operation);
+    return IntakeFormat.Operation.STEP.name().equals(operation);
   }
 
   /** A valid request, and its answer. */

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  * What a durable task keeps from run to run. The store has this record as JSON, so its components
  * are only ever added to.
  *
- * @param code of the last run; null if its worker did not say
+ * @param code of the last run; null for a workflow, and before the first run
  * @param round how often the task has continued as another call; of an undo, how often it was held
  * @param retriesBefore how many of its retries came before the last new step
  * @param heldBy the builds that have held it since then
@@ -57,9 +57,9 @@ public record DurableState(
     return equals(NONE) ? null : JsonMapper.shared().writeValueAsString(this);
   }
 
-  /** Whether only its code or an operator can make the task fail. */
+  /** Whether a method with steps has run the task, so only that or an operator can fail it. */
   public boolean holdsFailures() {
-    return code != null && code.isStrict();
+    return code != null;
   }
 
   public @Nullable String application() {

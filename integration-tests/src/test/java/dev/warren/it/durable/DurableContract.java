@@ -503,7 +503,7 @@ abstract class DurableContract {
   void stepsNeedADurableTaskAndThatNeedsAStore() {
     assertThatThrownBy(
             () -> result(tasks.enqueue(plain(c -> c.step("a", String.class, () -> "a")))))
-        .hasMessageContaining("durable = true");
+        .hasMessageContaining("@Durable");
     assertThatThrownBy(() -> warren.pool().applyAsync(durable(c -> 1)).get(Deadline.TASK))
         .hasMessageContaining("must be a stored task");
   }

@@ -14,7 +14,6 @@ import org.springframework.stereotype.Component;
 
 /** Tasks whose code a test supplies, for a worker in the tests' own JVM. */
 @Component
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class DurableWork {
   static final TaskRef<Object> RUN = TaskRef.of("d.run", Object.class);
   static final TaskRef<Object> STRICT = TaskRef.of("d.strict", Object.class);
@@ -66,7 +65,8 @@ class DurableWork {
     return key;
   }
 
-  @Task(value = "d.run", durable = true, backoff = "10ms")
+  @Durable(value = "d.run", tries = 1)
+  @Task(backoff = "10ms")
   public @Nullable Object run(String code, TaskContext context) throws Exception {
     return CODE.get(code).run(context);
   }

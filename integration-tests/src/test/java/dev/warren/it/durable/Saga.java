@@ -24,7 +24,6 @@ import org.springframework.stereotype.Component;
  * own journal. A line has a word, the task's number, and more.
  */
 @Component
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class Saga {
   static final TaskRef<String> RUN = TaskRef.of("saga.run", String.class);
   static final Signal<Integer> GO = Signal.of("go", Integer.class);
@@ -41,7 +40,7 @@ class Saga {
     return number % 5 == 0;
   }
 
-  @Task(value = "saga.run", durable = true)
+  @Durable("saga.run")
   public String run(String journal, int number, TaskContext c) throws Exception {
     String run = number + " " + UUID.randomUUID();
     write(journal, "run " + run + " " + c.attempt());
@@ -89,7 +88,8 @@ class Saga {
   /**
    * Ends its process after each of three steps: as often as a task may lose its worker without one.
    */
-  @Task(value = HALT, durable = true, isolation = Isolation.PROCESS)
+  @Durable(HALT)
+  @Task(isolation = Isolation.PROCESS)
   public int halt(String journal, TaskContext c) throws IOException {
     for (int i = 0; i < 3; i++) {
       AtomicBoolean isNew = new AtomicBoolean();

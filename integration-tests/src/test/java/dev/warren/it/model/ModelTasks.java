@@ -8,6 +8,7 @@ import dev.warren.it.model.Program.Kind;
 import dev.warren.worker.Batch;
 import dev.warren.worker.BatchContext;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import javax.sql.DataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The tasks of all programs. Each returns the tick at which its run began. */
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class ModelTasks {
   static final TaskRef<Long> ECHO = TaskRef.of("m.echo", Long.class);
   static final Signal<Integer> GO = Signal.of("go", Integer.class);
@@ -76,7 +76,8 @@ public class ModelTasks {
     return results;
   }
 
-  @Task(value = "m.DURABLE", backoff = "30ms", durable = true)
+  @Durable(value = "m.DURABLE", tries = 1)
+  @Task(backoff = "30ms")
   public long durable(String program, int number, Object payload, TaskContext context) {
     Long run = context.step("run", Long.class, () -> plain(program, number, payload, context));
     context.awaitSignal("wait", GO);
@@ -92,7 +93,7 @@ public class ModelTasks {
   }
 
   /** Leaves an address wherever a durable task can. */
-  @Task(value = "m.signUp", durable = true)
+  @Durable("m.signUp")
   public String signUp(String address, TaskContext steps) {
     steps.renamed("card", "wallet");
     steps.stepOnce("wallet", String.class, () -> address);

@@ -11,6 +11,7 @@ import dev.warren.WorkerPool;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.sql.Connection;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.core.env.Environment;
 
 /** Tasks with once whose transaction cannot begin. */
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class BlockedOnceTest {
   private final String database = TestPostgres.shared().newDatabase();
 
@@ -42,7 +42,7 @@ class BlockedOnceTest {
       return "successor";
     }
 
-    @Task(value = "step", durable = true)
+    @Durable("step")
     public String step(TaskContext context) throws InterruptedException {
       return context.stepOnce("work", String.class, this::once);
     }

@@ -4,6 +4,7 @@ import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
 import dev.warren.autoconfigure.EmbeddedSettings;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -16,7 +17,6 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tasks that note what they do in the application's table {@code effect}. Each returns its tag. */
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class Chores {
   static final String TABLE =
       "create table if not exists effect (tag varchar(99), what varchar(99))";
@@ -69,14 +69,14 @@ public class Chores {
     return note(tag, "once");
   }
 
-  @Task(value = "one.journey", durable = true)
+  @Durable("one.journey")
   public String journey(String tag, long sleepMillis, TaskContext context) {
     context.stepOnce("book", String.class, () -> note(tag, "once"));
     context.sleep("sleep", Duration.ofMillis(sleepMillis));
     return context.apply("child", PLAIN.with(tag));
   }
 
-  @Task(value = "one.approval", durable = true)
+  @Durable("one.approval")
   public String approval(String tag, TaskContext context) {
     context.stepOnce("ask", String.class, () -> note(tag, "once"));
     return context.awaitSignal("approval", APPROVED);

@@ -37,7 +37,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** What an application declares at its start, and what its stop interrupts. */
 @Tag(Ci.IN_PROCESS)
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class StartAndStopTest {
   private final String database = Instance.newH2();
 
@@ -65,7 +64,7 @@ class StartAndStopTest {
       return plain(context);
     }
 
-    @Task(value = "step", durable = true)
+    @Durable("step")
     public String step(TaskContext context) {
       return context.step("work", String.class, () -> plain(context));
     }

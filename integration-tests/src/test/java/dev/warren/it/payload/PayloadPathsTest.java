@@ -38,6 +38,7 @@ import dev.warren.payload.BlobCodec;
 import dev.warren.payload.BlobStore;
 import dev.warren.payload.FolderBlobStore;
 import dev.warren.test.WarrenProbe;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.plain.Worker;
@@ -64,7 +65,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each value here is encrypted, and each long one is a blob. The engine has neither codec. */
-@SuppressWarnings({"try", "deprecation"}) // a worker only has to run
+@SuppressWarnings("try") // a worker only has to run
 @Tag(Ci.IN_PROCESS)
 class PayloadPathsTest {
 
@@ -200,10 +201,10 @@ class PayloadPathsTest {
     }
   }
 
-  public static final class Durable {
+  public static final class WithSteps {
     private static final Signal<String> MORE = Signal.of("more", String.class);
 
-    @Task(value = "durable", durable = true)
+    @Durable("durable")
     public String run(String text, TaskContext steps) {
       String twice = steps.step("twice", String.class, () -> text + text);
       return twice + steps.awaitSignal("wait", MORE);
@@ -214,12 +215,12 @@ class PayloadPathsTest {
   void theValuesOfStepsAndSignalsAreEncodedInTheStore() throws Exception {
     try (Worker worker =
         Worker.builder(uri)
-            .register(new Durable())
+            .register(new WithSteps())
             .codec(FIRST_KEY)
             .codec(blobs(Duration.ofDays(1)))
             .start()) {
       TaskId<String> id = warren.stored().enqueue(TaskRef.of("durable", String.class).with(LONG));
-      warren.stored().signal(id, Durable.MORE, "signalled");
+      warren.stored().signal(id, WithSteps.MORE, "signalled");
 
       assertThat(get(warren.stored().result(id))).isEqualTo(LONG + LONG + "signalled");
       assertThat(producer.rest().get("/api/v1/tasks/" + id + "/steps").body())

@@ -26,7 +26,6 @@ import org.springframework.stereotype.Component;
 
 /** The tasks of a small store, for a worker in the tests' own JVM. */
 @Component
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class Store {
   static final TaskRef<String> MAIL = TaskRef.of("store.mail", String.class);
   static final TaskRef<String> WAIT = TaskRef.of("store.wait", String.class);
@@ -59,7 +58,7 @@ class Store {
     return "sent to " + address;
   }
 
-  @Task(value = "store.order", durable = true)
+  @Durable("store.order")
   public String order(String address, boolean refunds, TaskContext steps) {
     steps.step(
         "charge",

@@ -2,6 +2,7 @@ package dev.warren.it.upgrade;
 
 import dev.warren.Signal;
 import dev.warren.TaskRef;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
@@ -15,7 +16,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * A user's stored tasks, which link against every release that has them. Each returns its tag, and
  * notes what it does in the {@link SiteJournal}.
  */
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class SiteTasks implements TaskInterceptor {
 
   static final TaskRef<String> JOURNEY = TaskRef.of("site.journey", String.class);
@@ -33,7 +33,7 @@ public class SiteTasks implements TaskInterceptor {
   }
 
   /** Has four runs, which may each be on another worker: a sleep, a retry and a child part them. */
-  @Task(value = "site.journey", durable = true, maxRetries = 1, backoff = "100ms")
+  @Durable(value = "site.journey", backoff = "100ms")
   public String journey(String tag, long sleepSeconds, TaskContext context) {
     context.step("before", () -> journal.note(tag, "before"));
     context.stepOnce("booked", Integer.class, () -> journal.note(tag, "booked"));
@@ -51,7 +51,7 @@ public class SiteTasks implements TaskInterceptor {
   }
 
   /** Waits for a signal. */
-  @Task(value = "site.approval", durable = true)
+  @Durable("site.approval")
   public String approval(String tag, TaskContext context) {
     context.step("before", () -> journal.note(tag, "before"));
     String result = context.awaitSignal("approval", APPROVED);

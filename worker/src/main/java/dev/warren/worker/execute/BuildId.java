@@ -58,8 +58,8 @@ public final class BuildId {
     return application;
   }
 
-  synchronized CodeVersion code(boolean isStrict) {
-    return new CodeVersion(id(), application, version, isStrict);
+  synchronized CodeVersion code() {
+    return new CodeVersion(id(), application, version);
   }
 
   /**

@@ -208,32 +208,28 @@ public record DeclaredTask(
     registerTurn(registry);
     registerSlots(registry);
     DeclaredBatch.register(this, registry);
-    if (isDurable()) {
+    if (durable != null) {
       if (isOnce()) {
         throw new ConfigurationException(
-            "@Task(\"%s\") cannot have both durable and once; use stepOnce in it".formatted(name()),
+            "@Task(\"%s\") cannot have both @Durable and once; use stepOnce in it"
+                .formatted(name()),
             null);
       }
       names.forEach(
           name ->
               registry.makeDurable(
-                  name, durableRules(), callable.beanClass(), () -> required(once.get())));
+                  name, durableRules(durable), callable.beanClass(), () -> required(once.get())));
     }
   }
 
-  @SuppressWarnings("deprecation") // released programs use it
   public boolean isDurable() {
-    return durable != null || (annotation != null && annotation.durable());
+    return durable != null;
   }
 
-  private DurableRules durableRules() {
+  private DurableRules durableRules(Durable durable) {
     try {
-      return durable == null
-          ? DurableRules.LENIENT
-          : new DurableRules(
-              true,
-              Retry.times(durable.tries()).backoff(durable.backoff()),
-              List.of(durable.failOn()));
+      return new DurableRules(
+          Retry.times(durable.tries()).backoff(durable.backoff()), List.of(durable.failOn()));
     } catch (IllegalArgumentException e) {
       throw new ConfigurationException("@Durable(\"%s\"): %s".formatted(name(), e.getMessage()), e);
     }

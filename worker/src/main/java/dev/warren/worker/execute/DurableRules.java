@@ -14,12 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the annotations of a durable task say.
  *
- * @param isStrict whether it has {@link dev.warren.worker.Durable}
  * @param ofSteps the tries of a step without its own
  */
-record DurableRules(boolean isStrict, Retry ofSteps, List<Class<? extends Throwable>> failOn) {
-  /** Those of {@code @Task(durable = true)}. */
-  static final DurableRules LENIENT = new DurableRules(false, Retry.times(1), List.of());
+record DurableRules(Retry ofSteps, List<Class<? extends Throwable>> failOn) {
 
   private static final double JITTER = 0.2;
 

@@ -204,7 +204,7 @@ public final class Rehearser {
         task == null ? "its arguments cannot be read" : registry.misfit(task, takesResult, risks);
     if (misfit != null) {
       return new Verdict(
-          call.shape() != null || registry.holdsFailures(call.task()) ? Effect.HELD : Effect.FAILED,
+          call.shape() != null || registry.isDurable(call.task()) ? Effect.HELD : Effect.FAILED,
           misfit);
     }
     return risks.isEmpty() ? null : new Verdict(Effect.WARNED, risks.get(0));
@@ -297,7 +297,7 @@ public final class Rehearser {
             : error.type() + ": " + error.message();
     boolean isHeld =
         outcome.isHeld()
-            || (registry.holdsFailures(task.task()) && EndNote.in(outcome.value()) == null);
+            || (registry.isDurable(task.task()) && EndNote.in(outcome.value()) == null);
     return new Verdict(
         outcome.isTimeLimitExceeded() ? Effect.UNKNOWN : isHeld ? Effect.HELD : Effect.FAILED,
         OneLine.of(cause));

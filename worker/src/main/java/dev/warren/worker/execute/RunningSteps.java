@@ -121,7 +121,7 @@ final class RunningSteps implements Steps {
   private Begun begin(String name, Supplier<Begun> ask) {
     requireOutside();
     if (OpenTransaction.exists()) {
-      journal.object(
+      throw journal.hold(
           "step '%s' is inside a transaction, which could roll back after the step is recorded; open transactions inside steps, or use stepOnce alone"
               .formatted(name));
     }
@@ -155,7 +155,7 @@ final class RunningSteps implements Steps {
   private void requireOutside() {
     Inside step = INSIDE.get();
     if (step != null) {
-      throw journal.refusal(
+      throw journal.hold(
           "the code of step '%s' cannot have steps or waits, because a later run skips it; move them out"
               .formatted(step.name));
     }
@@ -170,7 +170,9 @@ final class RunningSteps implements Steps {
   /** The task's thread is about to send something. */
   void sends(String what) {
     if (INSIDE.get() == null) {
-      journal.sends(what);
+      throw journal.hold(
+          "the task %s outside a step, so each of its runs would; put that into a step"
+              .formatted(what));
     }
   }
 
@@ -185,7 +187,7 @@ final class RunningSteps implements Steps {
   @Override
   public void renamed(String before, String now) {
     if (before.endsWith("*") != now.endsWith("*")) {
-      throw journal.refusal(
+      throw journal.hold(
           "renamed('%s', '%s') needs a star at the end of both names, or of neither"
               .formatted(before, now));
     }
@@ -200,9 +202,7 @@ final class RunningSteps implements Steps {
   @Override
   public <R> R continueAs(TaskCall<R> call) {
     requireOutside();
-    if (!rules.isStrict()) {
-      throw journal.refusal("continueAs needs a task with @Durable");
-    }
+
     boolean hasOptions =
         !call.storedOptions().isEmpty()
             || !call.headers().isEmpty()
@@ -218,7 +218,7 @@ final class RunningSteps implements Steps {
                     call.followUp())
                 .anyMatch(Objects::nonNull);
     if (hasOptions || PlanFormat.is(call.task().name())) {
-      throw journal.refusal(
+      throw journal.hold(
           "a task keeps its queue and its options, so continueAs takes the plain call of a method");
     }
     stored(TaskOutput::succeeded);
@@ -291,7 +291,7 @@ final class RunningSteps implements Steps {
     try {
       var unused = once.get();
     } catch (DoNotRetry e) {
-      throw journal.refusal(String.valueOf(e.getMessage()));
+      throw journal.hold(String.valueOf(e.getMessage()));
     }
     return step(name, retry, wire.mapper().constructType(type), true, body::call);
   }
@@ -303,7 +303,10 @@ final class RunningSteps implements Steps {
           value instanceof ReportedStatus<?> status ? status.json() : CheckedValue.of(value, type),
           task);
     } catch (EncodingException e) {
-      throw Payloads.mayPass(e) ? e : journal.refusal(String.valueOf(e.getMessage()));
+      if (Payloads.mayPass(e)) {
+        throw e;
+      }
+      throw journal.hold(String.valueOf(e.getMessage()));
     }
   }
 
@@ -534,7 +537,10 @@ final class RunningSteps implements Steps {
       return StepValues.small(
           what, new EntryWriter(wire, journal.queue()).writeChild(id, call, span).bytes());
     } catch (EncodingException e) {
-      throw Payloads.mayPass(e) ? e : journal.refusal(String.valueOf(e.getMessage()));
+      if (Payloads.mayPass(e)) {
+        throw e;
+      }
+      throw journal.hold(String.valueOf(e.getMessage()));
     }
   }
 

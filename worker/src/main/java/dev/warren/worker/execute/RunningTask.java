@@ -325,7 +325,7 @@ final class RunningTask implements TaskContext {
     }
     if (this.steps != NO_STEPS) {
       throw Objects.requireNonNull(journal)
-          .refusal(
+          .hold(
               "a durable task cannot be replaced; return the result of apply or continueAs instead");
     }
     ReplacedException replacement = new ReplacedException(steps);

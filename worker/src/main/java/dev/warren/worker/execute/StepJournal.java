@@ -21,8 +21,6 @@ import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Condition;
 import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.wire.step.UndoOwner;
-import dev.warren.worker.DoNotRetry;
-import dev.warren.worker.Rehearsal;
 import dev.warren.worker.RetryLater;
 import dev.warren.worker.Snooze;
 import java.time.Duration;
@@ -425,39 +423,6 @@ final class StepJournal {
     return unwind();
   }
 
-  /** For a mistake in the code: holds a task with {@code @Durable}, and fails any other. */
-  RuntimeException refusal(String why) {
-    if (rules.isStrict()) {
-      throw hold(why);
-    }
-    return new DoNotRetry(why);
-  }
-
-  /** For a risk in the code: holds a task with {@code @Durable}, and gives any other a warning. */
-  synchronized void object(String why) {
-    if (rules.isStrict()) {
-      throw hold(why);
-    }
-    if (line instanceof RehearsalLine rehearsal) {
-      rehearsal.found(Rehearsal.Effect.WARNED, why);
-      throw release();
-    }
-    warnings.add(why);
-    warn(why);
-  }
-
-  /** The code does something outside a step that each run would repeat. */
-  synchronized void sends(String what) {
-    String why =
-        "the task %s outside a step, so each of its runs would; put that into a step"
-            .formatted(what);
-    if (!rules.isStrict() && line instanceof RehearsalLine rehearsal) {
-      rehearsal.found(Rehearsal.Effect.UNKNOWN, why);
-      throw release();
-    }
-    object(why);
-  }
-
   private void warn(String why) {
     if (WARNED.tryAcquire(why)) {
       log.warn("Durable task {}: {}", task, why);
@@ -553,7 +518,7 @@ final class StepJournal {
       requireNoUndoReplay();
     }
     if (history.isFull()) {
-      throw refusal(
+      throw hold(
           "a task has at most %d steps, and '%s' is one more; use continueAs, or let children do parts of the work"
               .formatted(StepRecord.MOST, name));
     }
@@ -569,16 +534,11 @@ final class StepJournal {
       }
     }
     if (missed != null) {
-      object(
+      throw hold(
           "step '%s' is no longer asked for, and '%s' would begin in its place; declare the change with renamed, dropped or since"
               .formatted(missed.name(), name));
-      history.dropped("*"); // one warning is enough
     }
-    if (deferredProbe == null
-        && step != null
-        && rules.isStrict()
-        && !site.isLoose()
-        && history.mayHaveCleanUp(step)) {
+    if (deferredProbe == null && step != null && !site.isLoose() && history.mayHaveCleanUp(step)) {
       deferredProbe = step;
     }
     if (deferredProbe != null
@@ -600,9 +560,9 @@ final class StepJournal {
     return new Begun(name, null, site, followsInterrupt && !site.isLoose());
   }
 
-  synchronized RuntimeException repeatedName(String name) {
+  synchronized Unwinding repeatedName(String name) {
     ChildTry its = history.tryOf(name);
-    return refusal(
+    return hold(
         "two steps are named '%s'; give each its own name, in a loop as \"%s-\" + i"
                 .formatted(name, its.step())
             + (its.number() > 1
@@ -664,7 +624,7 @@ final class StepJournal {
     String name = history.recordedAs(StepRecord.requireName("step", given), Kind.UNDO);
     StepRecord step = history.get(name);
     if (step != null && step.kind() != Kind.UNDO) {
-      throw refusal("two steps are named '%s'; give each its own name".formatted(name));
+      throw hold("two steps are named '%s'; give each its own name".formatted(name));
     }
     boolean isFirstCall = history.ask(name);
     loose.add(name);
@@ -768,7 +728,7 @@ final class StepJournal {
     if (size > 0
         && (history.bytes() + size > StepRecord.MOST_BYTES_IN_ALL
             || (kind == Kind.UNDO && history.undoBytes() + size > MOST_UNDO_BYTES))) {
-      throw refusal(
+      throw hold(
           "with '%s', the steps of this task have more than %d bytes, or its undo calls more than %d; keep the data elsewhere, and pass its address"
               .formatted(name, StepRecord.MOST_BYTES_IN_ALL, MOST_UNDO_BYTES));
     }
@@ -789,7 +749,7 @@ final class StepJournal {
       List<StepRecord> some = steps.subList(from, to);
       StepAnswer answer = ask(Verb.RECORD, replaced(some), some, null);
       if (answer.detail() != null) {
-        object(answer.detail());
+        throw hold(answer.detail());
       }
       some.forEach(step -> history.know(step.kind() == Kind.CHILD ? step.with(null) : step));
       answer.steps().forEach(history::know); // children that were refused
@@ -1001,7 +961,7 @@ final class StepJournal {
     }
     requireLive();
     CallSite site = CallSite.here(own);
-    if (line instanceof RehearsalLine && rules.isStrict() && !site.isLoose()) {
+    if (line instanceof RehearsalLine && !site.isLoose()) {
       // A rehearsal ends here, before the next new step would notice the gap.
       StepRecord skipped = history.missedBeforeOpenStep();
       if (skipped != null) {
@@ -1081,13 +1041,10 @@ final class StepJournal {
     }
     StepRecord missed = thrown == null && !isUnwinding ? history.missed() : null;
     if (missed != null) {
-      try {
-        object(
-            "step '%s' is no longer asked for, and the task would return without it; declare the change with dropped"
-                .formatted(missed.name()));
-      } catch (Unwinding held) {
-        thrown = held;
-      }
+      thrown =
+          hold(
+              "step '%s' is no longer asked for, and the task would return without it; declare the change with dropped"
+                  .formatted(missed.name()));
     }
     boolean isUnwound = isUnwinding;
     if (!isUnwound && thrown == null) {
@@ -1184,13 +1141,10 @@ final class StepJournal {
     if (causes.stream().anyMatch(LinkageError.class::isInstance)
         || (thrown instanceof TaskArgumentException && hasHistory)) {
       note = EndNote.HELD;
-    } else if (rules.isStrict()
-        && (rules.isFinal(thrown)
-            || (direct != null
-                && direct.step.kind() == Kind.CHILD
-                && rules.isFinal(direct.step)))) {
+    } else if (rules.isFinal(thrown)
+        || (direct != null && direct.step.kind() == Kind.CHILD && rules.isFinal(direct.step))) {
       note = EndNote.FINAL;
-    } else if (rules.isStrict() && !out.isEmpty()) {
+    } else if (!out.isEmpty()) {
       note = EndNote.HELD; // it has had its tries
     }
     boolean isOwnFailure =
@@ -1203,10 +1157,7 @@ final class StepJournal {
     }
     if (line instanceof RehearsalLine rehearsal) {
       boolean restartsChild =
-          note == null
-              && rules.isStrict()
-              && rehearsal.isFailing()
-              && !lastFailedChildren().isEmpty();
+          note == null && rehearsal.isFailing() && !lastFailedChildren().isEmpty();
       if (!isChanged && (!out.isEmpty() || rules.isFinal(thrown) || restartsChild)) {
         rehearsal.reachesItsEnd();
       } // any build would end so
@@ -1223,7 +1174,7 @@ final class StepJournal {
   private void restartLastFailedChildren() {
     List<Failure> last =
         lastFailedChildren().stream().filter(failure -> isCoveredByResume(failure.step)).toList();
-    if (rules.isStrict() && note == null && !last.isEmpty()) {
+    if (note == null && !last.isEmpty()) {
       note = EndNote.HELD;
       runAgain(last);
       return;
@@ -1262,9 +1213,7 @@ final class StepJournal {
     for (Failure failure : out) {
       if (failure.step.kind() != Kind.CHILD) {
         again.put(failure.step.name(), attempt(failure.step, 0));
-      } else if (rules.isStrict()
-          && note == EndNote.HELD
-          && !again.containsKey(nextTryName(failure.step))) {
+      } else if (note == EndNote.HELD && !again.containsKey(nextTryName(failure.step))) {
         failedBeside(failure.step).forEach(child -> again.put(child.name(), child));
       }
     }

@@ -218,11 +218,6 @@ public final class TaskRegistry {
     return durable.containsKey(name);
   }
 
-  /** Whether the task of this name has {@code @Durable}. */
-  public boolean holdsFailures(String name) {
-    return durable.getOrDefault(name, DurableRules.LENIENT).isStrict();
-  }
-
   /** The names of the tasks that have steps, sorted. */
   public Set<String> durableNames() {
     return Collections.unmodifiableSet(durable.keySet());
@@ -235,7 +230,7 @@ public final class TaskRegistry {
 
   /** The code of a durable task; null for any other. */
   public @Nullable CodeVersion codeOf(String name) {
-    return isDurable(name) ? build.code(holdsFailures(name)) : null;
+    return isDurable(name) ? build.code() : null;
   }
 
   /** As below, inside the context that carriers restore. */

@@ -195,19 +195,15 @@ public final class DurableRuns implements AutoCloseable {
     return registry.isDurable(task.task()) ? run.counted(task) : task;
   }
 
-  /** An engine of an earlier release cannot judge a part of a group. Another engine will. */
   private StepAnswer ask(@Nullable String intake, TaskMessage task, StepRequest request) {
-    StepAnswer answer =
-        engine.ask(
-            intake,
-            registry.holdsFailures(task.task()) ? Operation.STRICT_STEP : Operation.STEP,
-            request);
+    StepAnswer answer = engine.ask(intake, Operation.STEP, request);
     if (answer.verdict() == Verdict.UNFIT && request.verb() == StepRequest.Verb.WRITE) {
       return StepAnswer.of(
           Verdict.GO_ON, String.valueOf(answer.detail())); // the task's code gets the reason
     }
     return answer.verdict() == Verdict.UNFIT && !registry.isDurable(task.task())
-        ? StepAnswer.of(Verdict.SILENT, String.valueOf(answer.detail()))
+        ? StepAnswer.of(
+            Verdict.SILENT, String.valueOf(answer.detail())) // another store may have it
         : answer;
   }
 
@@ -253,7 +249,7 @@ public final class DurableRuns implements AutoCloseable {
       return null;
     }
     delivery.forgive(run.grant().forgiven());
-    if (registry.holdsFailures(task.task())) {
+    if (registry.isDurable(task.task())) {
       delivery.holdsFailures();
     }
     if (delivery.countCharged() >= properties.maxLostAttempts()) {

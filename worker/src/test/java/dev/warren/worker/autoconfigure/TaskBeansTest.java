@@ -8,6 +8,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Kwargs;
 import dev.warren.worker.Snooze;
 import dev.warren.worker.Task;
@@ -59,7 +60,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** However a bean is declared, its tasks run correctly, or the start refuses them by name. */
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 class TaskBeansTest {
   private static final JsonMapper JSON = new WireFormat(10_000).mapper();
   private static final ScheduledExecutorService TIMER = Executors.newScheduledThreadPool(1);
@@ -480,7 +480,7 @@ class TaskBeansTest {
   }
 
   static class DurableInTransaction {
-    @Task(value = "t", durable = true)
+    @Durable("t")
     @Transactional
     public void run() {}
   }

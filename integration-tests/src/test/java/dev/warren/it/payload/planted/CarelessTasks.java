@@ -3,6 +3,7 @@ package dev.warren.it.payload.planted;
 import dev.warren.Secret;
 import dev.warren.Signal;
 import dev.warren.TaskRef;
+import dev.warren.worker.Durable;
 import dev.warren.worker.PythonException;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -15,7 +16,6 @@ import org.springframework.stereotype.Component;
 
 /** Tasks that quote each secret that they get, in an error or in their log. */
 @Component
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public class CarelessTasks {
   /** The beginning of each secret. */
   public static final String SECRET = "xyzzy-";
@@ -64,12 +64,12 @@ public class CarelessTasks {
     }
   }
 
-  @Task(value = "careless.counted", durable = true)
+  @Durable(value = "careless.counted", failOn = IllegalStateException.class)
   public void counted(String order, @Secret String pin, TaskContext steps) {
     throw new IllegalStateException("drawn " + steps.step("draw", UUID.class, UUID::randomUUID));
   }
 
-  @Task(value = "careless.saga", durable = true)
+  @Durable(value = "careless.saga", failOn = RuntimeException.class)
   public void saga(String order, @Secret String pin, TaskContext steps) {
     Card loaded = steps.step("load", Card.class, () -> new Card(order, SECRET + "step"));
     steps.undoWith("refund", FAIL.with(order, SECRET + "undo"));

@@ -6,6 +6,7 @@ import dev.warren.Secret;
 import dev.warren.Signal;
 import dev.warren.TaskApi;
 import dev.warren.TaskKey;
+import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.lang.reflect.ParameterizedType;
@@ -26,7 +27,6 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.type.TypeReference;
 
 /** Tasks that return what they get, for each of many types. */
-@SuppressWarnings("deprecation") // @Task(durable = true) keeps working
 public final class Echoes {
 
   private Echoes() {}
@@ -92,7 +92,7 @@ public final class Echoes {
     }
 
     @Override
-    @Task(durable = true)
+    @Durable
     public List<T> relay(T value) {
       TaskContext context = TaskContext.current();
       return List.of(
