@@ -177,27 +177,6 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Compares the Java API with that of the releases. -->
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>0.23.1</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- Only for its reports in XML. Applications in the JVM of the tests would find them. -->
-        <exclusion>
-          <groupId>org.glassfish.jaxb</groupId>
-          <artifactId>jaxb-runtime</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- The annotations on japicmp's classes: without them, the compiler warns. -->
-    <dependency>
-      <groupId>javax.xml.bind</groupId>
-      <artifactId>jaxb-api</artifactId>
-      <version>2.3.1</version>
-      <scope>test</scope>
-    </dependency>
     <!-- The console's tests: an installed Chromium, and rules for accessible pages. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>

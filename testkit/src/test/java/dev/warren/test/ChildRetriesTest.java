@@ -196,7 +196,7 @@ class ChildRetriesTest {
     if (repair.equals("resume")) {
       assertThat(tasks.resume(id)).isTrue();
     } else {
- tasks.fail(id, true);
+      tasks.fail(id, true);
       id = tasks.retry(id);
     }
     probe.advance(Duration.ofHours(2));

@@ -33,7 +33,12 @@ class DurableProbeTest {
   private final StoredTasks tasks = probe.warren().stored();
 
   final class Orders {
-    @Durable(value = "fulfil", failOn = NoSuchElementException.class) public String fulfil(TaskContext c) { c.step( "charge", () -> { keys.add(c.idempotencyKey());
+    @Durable(value = "fulfil", failOn = NoSuchElementException.class)
+    public String fulfil(TaskContext c) {
+      c.step(
+          "charge",
+          () -> {
+            keys.add(c.idempotencyKey());
             effects.add("charge");
           });
       c.undoWith("refund", NOTE.with("refund"));

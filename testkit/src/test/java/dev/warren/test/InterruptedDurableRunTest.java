@@ -185,10 +185,11 @@ class InterruptedDurableRunTest extends UndoFixture {
   }
 
   @Test
-  void aTaskThatFailsAtItsTimeLimitAfterAStepWarns() {
+  void aTaskIsHeldAtItsTimeLimit() {
     TaskId<Object> id = tasks.enqueue(TaskRef.of("slow", Object.class).with());
+    probe.drain();
 
-    assertEnded(id, 1);
+    assertThat(stored(id).isHeld()).isTrue();
   }
 
   @Test

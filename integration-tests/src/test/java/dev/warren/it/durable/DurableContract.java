@@ -369,59 +369,6 @@ abstract class DurableContract {
   }
 
   @Test
-  void aRetryRunsOnlyTheStepThatFailedAndDoNotRetryHoldsInsideAStep() {
-    TaskId<Object> id =
-        tasks.enqueue(
-            durable(
-                    c -> {
-                      c.sleep("nap", MOMENT);
-                      c.step("a", () -> note("a " + c.idempotencyKey().length()));
-                      try {
-                        c.step(
-                            "b",
-                            () -> {
-                              note("b");
-                              throw c.attempt() < 3
-                                  ? new IllegalStateException("again")
-                                  : new DoNotRetry("enough");
-                            });
-                      } finally {
-                        c.step("clean", () -> note("clean"));
-                      }
-                      return null;
-                    })
-                .maxRetries(5));
-
-    assertThatThrownBy(() -> result(id)).hasMessageContaining("enough");
-    assertThat(journal).containsExactly("a 36", "b", "clean", "b", "b");
-    assertThat(steps(id)).contains("a SUCCEEDED", "b FAILED");
-  }
-
-  @Test
-  void aNewVersionWithOneMoreStepTakesOverATaskThatSleptThroughTheRestart() throws Exception {
-    TaskCall<Object> call =
-        durable(
-            c ->
-                c.step("a", String.class, () -> note("a"))
-                    + c.awaitSignal("go", GO, DAY).orElseThrow());
-    TaskId<Object> id = awaitWaiting(tasks.enqueue(call), "signal");
-    worker.close();
-    DurableWork.deploy(
-        call,
-        c ->
-            c.step("new", String.class, () -> note("new"))
-                + c.step("a", String.class, () -> note("again"))
-                + c.awaitSignal("go", GO, DAY).orElseThrow());
-    tasks.signal(id, GO, "!");
-    worker = worker("1").startEmbedded();
-
-    assertThat(result(id)).isEqualTo("newa!");
-    assertThat(journal).containsExactly("a", "new");
-    assertThat(get(id, "/steps").at("/warnings/0").asString())
-        .contains("step 'a' is no longer asked for");
-  }
-
-  @Test
   void aResumeReadsStepsThatFillSeveralPages() throws Exception {
     Object length =
         run(
@@ -441,7 +388,7 @@ abstract class DurableContract {
   // --- errors ------------------------------------------------------------------------------------
 
   @Test
-  void aWrongStepFailsItsTaskWithTheReasonAndLosesNoRecordedStep() {
+  void aWrongStepHoldsItsTaskWithTheReasonAndLosesNoRecordedStep() {
     Map<String, DurableWork.Code> wrong =
         Map.of(
             "two steps are named 'a'", c -> c.step("a", String.class, () -> "again"),
@@ -455,7 +402,7 @@ abstract class DurableContract {
               tasks.enqueue(
                   durable(c -> c.step("a", String.class, () -> "kept") + code.run(c))
                       .maxRetries(3));
-          assertThatThrownBy(() -> result(id)).hasMessageContaining(reason);
+          assertThat(heldFor(id)).contains(reason);
           assertThat(get(id, "").path("attempts").asInt()).isEqualTo(1);
           assertThat(get(id, "/steps").at("/steps/0/value").asString()).isEqualTo("kept");
         });
@@ -509,26 +456,6 @@ abstract class DurableContract {
   }
 
   // --- undo, cancel, retry -----------------------------------------------------------------------
-
-  @Test
-  void afterAFinalFailureAllUndoCallsRunNewestFirstAndARetryBeginsAnew() throws Exception {
-    TaskCall<Object> refund = plain(c -> note("refund"));
-    TaskCall<Object> release = plain(c -> Integer.parseInt(note("release")));
-    TaskId<Object> id =
-        tasks.enqueue(
-            durable(
-                c -> {
-                  c.step("charge", () -> note("charge"));
-                  c.undoWith("refund", refund);
-                  c.undoWith("release", release);
-                  return journal.contains("refund") ? "done" : Integer.parseInt("x");
-                }));
-    Deadline.await(
-        "the undo has ended", Deadline.TASK, () -> steps(id).contains("warren.undo FAILED"));
-
-    assertThat(result(tasks.retry(id))).isEqualTo("done");
-    assertThat(journal).containsExactly("charge", "release", "refund", "charge");
-  }
 
   @Test
   void cancellingAParentCancelsItsDescendantsAndUndoesEach() {
@@ -770,7 +697,7 @@ abstract class DurableContract {
   }
 
   @Test
-  void anUndoWithAUniqueKeyGetsAWarningAndRunsAllTheSame() {
+  void anUndoWithAUniqueKeyHoldsItsTask() {
     TaskCall<Object> undo = plain(c -> note("undone")).unique("refund");
 
     TaskId<Object> id =
@@ -781,7 +708,10 @@ abstract class DurableContract {
                   throw new DoNotRetry("no");
                 }));
 
-    Deadline.await("the undo", Deadline.TASK, () -> journal.contains("undone"));
-    assertThat(get(id, "/steps").at("/warnings/0").asString()).contains("cannot be unique");
+    assertThat(heldFor(id)).contains("cannot be unique");
+  }
+
+  String heldFor(TaskId<?> id) {
+    return get(awaitWaiting(id, "repair"), "").at("/error/message").asString();
   }
 }

@@ -65,7 +65,7 @@ class DurableWork {
     return key;
   }
 
-  @Durable(value = "d.run", tries = 1)
+  @Durable(value = "d.run", tries = 1, failOn = NumberFormatException.class)
   @Task(backoff = "10ms")
   public @Nullable Object run(String code, TaskContext context) throws Exception {
     return CODE.get(code).run(context);

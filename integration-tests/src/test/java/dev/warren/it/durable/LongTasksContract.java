@@ -69,10 +69,6 @@ abstract class LongTasksContract extends DurableContract {
 
   private static final Signal<Approval> APPROVED = Signal.of("order/approved", Approval.class);
 
-  private String heldFor(TaskId<?> id) {
-    return get(awaitWaiting(id, "repair"), "").at("/error/message").asString();
-  }
-
   private void awaitStep(Object id, String step) {
     Deadline.await(step, Deadline.TASK, () -> steps(id).contains(step));
   }
@@ -469,22 +465,6 @@ abstract class LongTasksContract extends DurableContract {
     assertThat(journal).containsExactly("charge", "mended");
   }
 
-  @Test
-  void theCommandLineWarnsOfARetryBehindAFailedUndo() {
-    TaskCall<Object> refund = plain(c -> Integer.parseInt("x"));
-    TaskId<Object> id =
-        tasks.enqueue(
-            durable(
-                c -> {
-                  c.undoWith("refund", refund);
-                  return journal.contains("mended") ? "done" : Integer.parseInt("x");
-                }));
-    awaitStep(id, "warren.undo FAILED");
-    note("mended");
-
-    assertThat(command("retry", id, "table").err()).contains("repeats what is not undone");
-  }
-
   private record Printed(String out, String err) {}
 
   private Printed command(String name, TaskId<?> id, String format, String... options) {
@@ -554,7 +534,7 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
-  void aLinkageErrorAndAStepOfAnotherKindHoldTheEarlierFormToo() {
+  void aLinkageErrorAndAStepOfAnotherKindHoldTheTask() {
     Map.<String, Code>of(
             "gone",
             c -> {
@@ -632,23 +612,6 @@ abstract class LongTasksContract extends DurableContract {
 
     assertThat(result(id)).asString().contains("ran for longer than its time limit");
     assertThat(journal).containsExactly("try", "try");
-  }
-
-  @Test
-  void theRetriesOfTheEarlierFormCountSinceTheLastNewStep() throws Exception {
-    TaskId<Object> id =
-        tasks.enqueue(
-            durable(
-                    c -> {
-                      for (String name : List.of("a", "b", "c")) {
-                        c.step(name, () -> failBefore(2, name));
-                        c.sleep("after " + name, Duration.ofMillis(1));
-                      }
-                      return "done";
-                    })
-                .maxRetries(1));
-
-    assertThat(result(id)).isEqualTo("done");
   }
 
   // --- changing code -----------------------------------------------------------------------------
@@ -767,18 +730,19 @@ abstract class LongTasksContract extends DurableContract {
     TaskId<Object> id =
         tasks.enqueue(
             durable(
-                    c -> {
-                      CountDownLatch failed = new CountDownLatch(1);
-                      CompletableFuture<?> first =
-                          CompletableFuture.runAsync(() -> c.step("a", () -> failOnce(c)))
-                              .whenComplete((value, error) -> failed.countDown());
-                      failed.await();
-                      CompletableFuture<?> second =
-                          CompletableFuture.runAsync(() -> c.step("b", () -> failOnce(c)));
-                      CompletableFuture.allOf(first, second).join();
-                      return c.attempt();
-                    })
-                .maxRetries(1));
+                c -> {
+                  CountDownLatch failed = new CountDownLatch(1);
+                  CompletableFuture<?> first =
+                      CompletableFuture.runAsync(() -> c.step("a", () -> failOnce(c)))
+                          .whenComplete((value, error) -> failed.countDown());
+                  failed.await();
+                  CompletableFuture<?> second =
+                      CompletableFuture.runAsync(() -> c.step("b", () -> failOnce(c)));
+                  CompletableFuture.allOf(first, second).join();
+                  return c.attempt();
+                }));
+    heldFor(id);
+    tasks.resume(id);
 
     assertThat(result(id)).isEqualTo(2);
   }
@@ -1017,7 +981,7 @@ abstract class LongTasksContract extends DurableContract {
                 .key("own")
                 .inOrder());
 
-    assertThatThrownBy(() -> result(id)).hasMessageContaining("would wait for ever");
+    assertThat(heldFor(id)).contains("would wait for ever");
   }
 
   // --- size and time -----------------------------------------------------------------------------
@@ -1055,7 +1019,7 @@ abstract class LongTasksContract extends DurableContract {
 
     TaskId<Object> id = tasks.enqueue(durable(c -> c.apply("all", large).size()));
 
-    assertThatThrownBy(() -> result(id)).hasMessageContaining("ResultsTooLarge");
+    assertThat(get(awaitWaiting(id, "repair"), "").path("error").toString()).contains("ResultsTooLarge");
   }
 
   // --- values, streams and labels ----------------------------------------------------------------

@@ -12,7 +12,7 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.TestPrometheus;
 import dev.warren.it.kit.WorkerProcess;
-import dev.warren.it.released.Release;
+import dev.warren.it.released.Baseline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +151,7 @@ class MetricsTest {
 
     awaitScrape(
         scrape ->
-            Release.assertAllKept(
+            Baseline.assertAllKept(
                 "metrics.txt", type.matcher(scrape).results().map(line -> line.group(1)).toList()));
   }
 

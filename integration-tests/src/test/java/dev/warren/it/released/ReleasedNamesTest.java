@@ -1,13 +1,10 @@
 package dev.warren.it.released;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.cli.Main;
-import dev.warren.it.kit.AppJar;
 import dev.warren.it.kit.ProjectFiles;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +16,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Settings, commands and options only grow. {@code MetricsTest} says the same of metrics. */
+/** Documented settings, commands and options stay. {@code MetricsTest} says the same of metrics. */
 class ReleasedNamesTest {
 
   /** The type of a map or list whose values have settings of their own. */
@@ -41,7 +38,7 @@ class ReleasedNamesTest {
       }
     }
 
-    Release.assertAllKept("settings.txt", settings);
+    Baseline.assertAllKept("settings.txt", settings);
   }
 
   private static void addSetting(JsonNode property, List<String> settings)
@@ -58,18 +55,11 @@ class ReleasedNamesTest {
   }
 
   @Test
-  void theDemoWorkerIsStillAtItsFirstPath() throws IOException {
-    Path released = ProjectFiles.module("worker/target/warren-worker-app.jar");
-
-    assertThat(Files.mismatch(released, AppJar.WORKER.file())).isEqualTo(-1);
-  }
-
-  @Test
   void everyReleasedCommandAndOptionIsStillKnown() throws IOException {
     List<String> words = new ArrayList<>();
     addWords("", Main.commandLine(), words);
 
-    Release.assertAllKept("commands.txt", words);
+    Baseline.assertAllKept("commands.txt", words);
   }
 
   private static void addWords(String before, CommandLine command, List<String> words) {
