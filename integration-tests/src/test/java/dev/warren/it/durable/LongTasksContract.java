@@ -1019,7 +1019,8 @@ abstract class LongTasksContract extends DurableContract {
 
     TaskId<Object> id = tasks.enqueue(durable(c -> c.apply("all", large).size()));
 
-    assertThat(get(awaitWaiting(id, "repair"), "").path("error").toString()).contains("ResultsTooLarge");
+    assertThat(get(awaitWaiting(id, "repair"), "").path("error").toString())
+        .contains("ResultsTooLarge");
   }
 
   // --- values, streams and labels ----------------------------------------------------------------

@@ -1,6 +1,5 @@
 package dev.warren.it.released;
 
-
 import dev.warren.cli.Main;
 import dev.warren.it.kit.ProjectFiles;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.warren.it.released;
 
-
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;

@@ -209,32 +209,6 @@ class DeadLettersApiTest {
   }
 
   @Test
-  void theRoutesOfTheQuarantineReachTheSameMessages() throws Exception {
-    String quarantine = "/api/v1/queues/" + QUEUE + "/quarantine";
-    for (int i = 0; i < 4; i++) {
-      producer.tasks().accepted("text.word_count", "text " + i);
-      moveToDeadLetters(QUEUE);
-    }
-    JsonNode listed = rest().get(quarantine).json();
-    String first = "/" + listed.at("/messages/0/key").asString();
-    String second = "/" + listed.at("/messages/1/key").asString();
-
-    assertThat(listed).isEqualTo(rest().get(PATH).json());
-    assertThat(rest().get(quarantine + first).json()).isEqualTo(rest().get(PATH + first).json());
-    assertThat(rest().post(quarantine + first + "/requeue", "application/json", "null").body())
-        .isEqualTo("{\"requeued\":1}");
-    assertThat(delete(quarantine + second)).isEqualTo("{\"dropped\":1}");
-    assertThat(rest().post(quarantine + "/requeue?limit=1", Map.of()).body())
-        .isEqualTo("{\"requeued\":1,\"left\":1}");
-    assertThat(delete(quarantine)).isEqualTo("{\"dropped\":1,\"left\":0}");
-    assertThat(amqp.count(QUEUE + ".due")).isEqualTo(2);
-    try (PlainAmqp other = PlainAmqp.to(TestBroker.shared().uri())) {
-      other.hold(DEAD);
-      assertThat(rest().get(quarantine).problem()).isEqualTo("quarantine-busy");
-    }
-  }
-
-  @Test
   void whatIsNotKnownIsAProblem() {
     assertThat(rest().get("/api/v1/dead-letters/nowhere").problem()).isEqualTo("queue-not-found");
     assertThat(rest().get(PATH + "/x").problem()).isEqualTo("message-not-found");

@@ -176,10 +176,7 @@ public final class DeadLetterController {
   @JsonBody(value = CallBody.class, required = false)
   DoneView requeue(
       @PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
-    return requeueWith(body.read(request, CallBody.class), queue, key, request);
-  }
-
-  DoneView requeueWith(JsonNode change, String queue, String key, HttpServletRequest request) {
+    JsonNode change = body.read(request, CallBody.class);
     if (!change.isEmpty() && !Scope.ADMIN.isGranted()) {
       RequiredScope.require(Scope.SUBMIT); // another call is another task
     }

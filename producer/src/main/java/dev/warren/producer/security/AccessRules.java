@@ -42,7 +42,6 @@ public final class AccessRules {
   private static final List<Rule> RULES =
       List.of(
           Rule.ofAny(null, API + "/dead-letters/**", Scope.OPERATE, Scope.ADMIN),
-          Rule.ofAny(null, API + "/queues/*/quarantine/**", Scope.OPERATE, Scope.ADMIN),
           new Rule(HttpMethod.POST, API + "/workers/*/commands", Scope.ADMIN),
           new Rule(null, API + "/audit", Scope.ADMIN),
           new Rule(HttpMethod.POST, API + "/queues/*/pause", Scope.OPERATE),

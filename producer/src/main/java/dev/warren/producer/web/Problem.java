@@ -45,7 +45,6 @@ public enum Problem {
   NOT_STOPPED(409, "not-stopped", "The task has stopped no key"),
   NOT_STORED(409, "not-stored", "The task was only observed"),
   DEAD_LETTERS_BUSY(409, "dead-letters-busy", "Another call reads the queue's dead letters"),
-  QUARANTINE_BUSY(409, "quarantine-busy", "Another call reads the queue's quarantine"),
   COMMAND_REFUSED(409, "command-refused", "The worker refuses the command"),
   NOT_DECLARED(409, "not-declared", "No code declares the schedule"),
   MANAGED_BY_CODE(409, "managed-by-code", "The code of workers declares the schedule"),
@@ -112,7 +111,6 @@ public enum Problem {
     return switch (this) {
       case IN_PROGRESS,
           DEAD_LETTERS_BUSY,
-          QUARANTINE_BUSY,
           QUEUE_FULL,
           OVERLOADED,
           NO_SUCH_QUEUE,

@@ -39,8 +39,6 @@ class AccessRulesTest {
     "POST, /api/v1/workers/1/commands, admin",
     "GET, /api/v1/dead-letters/tasks, operate",
     "GET, /api/v1/dead-letters, operate",
-    "GET, /api/v1/queues/tasks/quarantine, operate",
-    "POST, /api/v1/queues/tasks/quarantine/1/requeue, operate",
     "GET, /api/v1/audit, admin",
     "DELETE, /api/v1/dead-letters/tasks, operate",
     "GET, /api/v1/dead-letters/tasks/1, operate",

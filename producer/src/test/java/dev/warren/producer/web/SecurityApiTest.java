@@ -145,8 +145,6 @@ class SecurityApiTest {
     "POST, " + NOWHERE + "/cancel, cancel",
     "DELETE, " + NOWHERE + ", cancel",
     "GET, /api/v1/dead-letters/tasks, operate",
-    "GET, /api/v1/queues/tasks/quarantine, operate",
-    "DELETE, /api/v1/queues/tasks/quarantine, operate",
     "DELETE, /api/v1/dead-letters/tasks, operate"
   })
   void whatAKeyMayNotDoIs403AndNamesTheScope(String method, String path, String scope)

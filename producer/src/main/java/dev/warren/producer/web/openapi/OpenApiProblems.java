@@ -126,7 +126,6 @@ final class OpenApiProblems {
               Problem.BROKER_UNAVAILABLE,
               Problem.WORKER_SILENT),
           new Rule(".*/dead-letters.*", Problem.DEAD_LETTERS_BUSY),
-          new Rule(".*/quarantine.*", Problem.QUARANTINE_BUSY),
           new Rule(".*/\\{key}.*", Problem.MESSAGE_NOT_FOUND),
           new Rule("POST .*/requeue", Problem.BROKER_BLOCKED),
           new Rule("POST .*/\\{key}/requeue", Problem.CANNOT_RUN_AGAIN, Problem.DB_UNAVAILABLE),

@@ -133,14 +133,6 @@ class OpenApiTest {
   }
 
   @Test
-  void theSixOperationsOfTheQuarantineAreDeprecated() throws Exception {
-    assertThat(operations())
-        .filteredOn(one -> one.node.path("deprecated").asBoolean(false))
-        .hasSize(6)
-        .allMatch(one -> one.path.contains("/quarantine"));
-  }
-
-  @Test
   void anOperationThatCanWaitDeclaresItsFinishedAnswer() throws Exception {
     assertThat(operations())
         .filteredOn(one -> one.node.path("parameters").findValuesAsString("name").contains("wait"))
