@@ -10,7 +10,8 @@
 
 {{- $_ = set $part "settings" $settings -}}
 {{- $_ = set $part "accounts" (dict "SPRING_RABBITMQ" $.Values.broker.workerSecret) -}}
-{{- $_ = set $part "grace" (add (int $pool.drainSeconds) 15) -}}
+{{- /* A web application first gives its open requests 30 s. */ -}}
+{{- $_ = set $part "grace" (add 30 (int $pool.drainSeconds) 15) -}}
 {{- if not $pool.autoscaling.enabled -}}
 {{- $_ = set $part "replicas" $pool.replicas -}}
 {{- end -}}

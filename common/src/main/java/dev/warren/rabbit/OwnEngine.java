@@ -57,7 +57,7 @@ public final class OwnEngine {
   private volatile boolean hasStopped;
   private volatile boolean lacksWorker; // written before the engine starts
   private volatile boolean givesWay; // written by one thread of the engine
-  private volatile boolean isIntakeForeign; // written by the thread that claims the intake
+  private volatile @Nullable String foreignIntake; // written by the thread that claims the intake
   private volatile Deadline rests = Deadline.in(Duration.ZERO); // written by any caller
 
   /**
@@ -106,9 +106,13 @@ public final class OwnEngine {
   /**
    * Call it before a message to any engine, on the caller's thread.
    *
-   * @throws EngineUnavailableException if none can come any more
+   * @throws EngineUnavailableException if none can come any more, or another store's would get it
    */
   public void needsAny() {
+    String foreign = foreignIntake;
+    if (foreign != null) {
+      throw new EngineUnavailableException(foreign);
+    }
     if (isOnlyOne) {
       needsThis();
     }
@@ -136,21 +140,18 @@ public final class OwnEngine {
     givesWay = does;
   }
 
-  /**
-   * Notes whether the intake is another store's. Some calls always take the intake, so then all do:
-   * otherwise the application's tasks would be split between two stores.
-   */
-  public void isIntakeForeign(boolean is) {
-    isIntakeForeign = is;
+  /** Notes why the intake is another store's; null if it is this engine's. */
+  public void foreignIntake(@Nullable String why) {
+    foreignIntake = why;
   }
 
-  public boolean isIntakeForeign() {
-    return isIntakeForeign;
+  public @Nullable String foreignIntake() {
+    return foreignIntake;
   }
 
-  /** As {@link #door}, but null while the engine {@link #givesWay} or the intake is foreign. */
+  /** As {@link #door}, but null while the engine {@link #givesWay}. */
   public @Nullable Door workingDoor() {
-    return givesWay || isIntakeForeign ? null : door;
+    return givesWay ? null : door;
   }
 
   /** Notes that the engine has not done such work, perhaps because it alone lacks the database. */

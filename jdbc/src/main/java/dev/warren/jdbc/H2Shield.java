@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /**
- * Keeps interrupts out of the application's H2 file. H2 runs in its caller's thread, where an
+ * Keeps the application's H2 open for its tasks, and interrupts out of its file. H2 runs in its caller's thread, where an
  * interrupt can close the database or end a commit halfway. The pool's bean stays as it is: only
  * the driver's objects below it get proxies.
  */
@@ -31,7 +31,14 @@ final class H2Shield implements BeanPostProcessor {
         && pool.getHikariPoolMXBean() == null // it has not started
         && pool.getDataSource() == null
         && pool.getDataSourceClassName() == null
-        && JdbcTables.isH2File(String.valueOf(pool.getJdbcUrl()))) {
+        && String.valueOf(pool.getJdbcUrl()).matches("jdbc:h2:(?!tcp:|ssl:).*")) {
+      // H2's shutdown hook would close the database under the tasks that a worker drains.
+      if (!pool.getJdbcUrl().matches("(?i).*;(DB_CLOSE_ON_EXIT|AUTO_SERVER)=.*")) {
+        pool.setJdbcUrl(pool.getJdbcUrl().replaceFirst(";?$", ";DB_CLOSE_ON_EXIT=FALSE"));
+      }
+      if (!JdbcTables.isH2File(pool.getJdbcUrl())) {
+        return bean;
+      }
       DataSource driver =
           new DriverDataSource(
               pool.getJdbcUrl(),

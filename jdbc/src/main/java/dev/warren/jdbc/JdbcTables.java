@@ -57,10 +57,7 @@ final class JdbcTables {
     String vendor = vendor(database);
     if (isH2File(database.getURL())) {
       warnOfDelayedWrites(connection);
-      if (!database.getURL().matches(".*:(async|retry):.*")) {
-        log.warn(
-            "The interrupt of a cancelled task can close your H2 for the whole application. Begin its URL with jdbc:h2:async: in place of jdbc:h2:file:, which opens the same file");
-      } else if (!connection.isWrapperFor(H2Shield.Shielded.class)) {
+      if (!connection.isWrapperFor(H2Shield.Shielded.class)) {
         log.warn(
             "The interrupt of a cancelled task can close your H2, or leave a part of a transaction. Let Spring Boot create the pool from spring.datasource.url, with HikariCP, or use PostgreSQL");
       }

@@ -1,5 +1,8 @@
 package dev.warren.test;
 
+import org.springframework.core.Ordered;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import dev.warren.CallInterceptor;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
@@ -147,11 +150,24 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
           if (event instanceof ContextRefreshedEvent started
               && started.getApplicationContext().equals(beans)) {
             beans.getBean(Rig.class).begin();
-          } else if (event instanceof ContextClosedEvent closed
-              && closed.getApplicationContext().equals(beans)) {
-            beans.getBean(Rig.class).empty();
           }
         });
+    beans.addApplicationListener(new EmptyBeforeDrain(beans));
+  }
+
+  private record EmptyBeforeDrain(ApplicationContext beans)
+      implements ApplicationListener<ContextClosedEvent>, Ordered {
+    @Override
+    public void onApplicationEvent(ContextClosedEvent closed) {
+      if (closed.getApplicationContext().equals(beans)) {
+        beans.getBean(Rig.class).empty();
+      }
+    }
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
   }
 
   /**

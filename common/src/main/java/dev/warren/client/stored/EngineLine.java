@@ -191,10 +191,6 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     return broker.ownEngine().exists() && !isInProcess();
   }
 
-  boolean hasForeignIntake() {
-    return broker.ownEngine().isIntakeForeign();
-  }
-
   private boolean askedOwnEngine(Operation operation, Map<String, ?> members, String id) {
     OwnEngine.Door door = doorFor(operation);
     if (door != null) {

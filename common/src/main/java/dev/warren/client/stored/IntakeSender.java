@@ -184,11 +184,6 @@ final class IntakeSender {
 
   /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
   CompletableFuture<Void> send(Intake.Entry entry, Origin origin) {
-    if (line.hasForeignIntake() && logLimit.tryAcquire("foreign")) {
-      log.error(
-          "This application's tasks go to another store than its own engine's, because queue '{}' belongs to that store. Give this store its own warren.intake, or set warren.engine.enabled=false",
-          settings.intake());
-    }
     boolean isOrdered = !entry.series().isEmpty();
     boolean isPlain = !isOrdered && !entry.changesSchedule();
     Waiting one =

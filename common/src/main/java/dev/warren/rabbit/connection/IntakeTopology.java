@@ -78,7 +78,7 @@ public final class IntakeTopology {
           || !QueueInspection.counts(connection, List.of(intake))
               .equals(List.of(new QueueInspection.Count(0, 0)))) {
         throw new TopologyMismatchException(
-            "queue '%s' belongs to another store. Give this store an intake of its own (warren.intake=%s.<name>, in its clients too), or delete queue '%s' if the other store is gone"
+            "queue '%s' belongs to another store. Give this store its own virtual host, or its own intake and queue (warren.intake=%s.<name> and warren.default-queue, in its clients too). Or delete queue '%s' if the other store is gone"
                 .formatted(intake, intake, owner(intake)));
       }
       Channels.delete(connection, owner(intake));

@@ -1,5 +1,7 @@
 package dev.warren.rabbit.reply;
 
+import dev.warren.rabbit.connection.QueueInspection;
+import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.AlreadyClosedException;
 import dev.warren.QueueType;
 import dev.warren.WarrenException;
@@ -46,7 +48,17 @@ public final class IntakeQueues {
 
   /** As {@link IntakeTopology#claim}. Blocks and throws as {@link #declare}. */
   public void claim(String store, boolean mayTakeOver) {
-    onTheBroker(connection -> IntakeTopology.claim(connection, intake, store, mayTakeOver));
+    onTheBroker(
+        connection ->
+            IntakeTopology.claim(
+                connection, intake, store, mayTakeOver && !wouldInheritTasks(connection)));
+  }
+
+  /** An application's worker would run the tasks that another store has left in its queue. */
+  private boolean wouldInheritTasks(Connection connection) throws IOException, TimeoutException {
+    return broker.ownEngine().exists()
+        && QueueInspection.counts(connection, List.of(broker.settings().defaultQueue())).stream()
+            .anyMatch(count -> count.ready() > 0);
   }
 
   private void onTheBroker(BrokerLink.Opener declaration) {

@@ -68,6 +68,12 @@ final class ScheduleView {
     view.putIfAbsent("dialect", view.nullNode());
     if (!showsArguments) {
       view.putNull("args").putNull("kwargs").put("redacted", true);
+      if (view.path("options").deepCopy() instanceof ObjectNode options) {
+        view.set("options", options.without("headers"));
+        if (options.path("onFailure") instanceof ObjectNode followUp) {
+          followUp.retain("task", "queue");
+        }
+      }
     }
     Progress progress = schedule.progress();
     view.put("status", schedule.status().name()).put("note", schedule.note());

@@ -249,6 +249,10 @@ public final class PlanMachine {
     }
     String refusal = StepMachine.refusal(outcome);
     if (refusal != null) {
+      if (receiver != null && outcome != StepMachine.Signalled.NO_SUCH_TASK) {
+        // Without a value, this only lets an erasure of the receiver find this task.
+        tables.addSignal(receiver, task.id(), tables.inbox(receiver, task.id()).next(), name, null);
+      }
       return end(
           task, TaskStatus.FAILURE, null, new TaskError("SignalNotDelivered", refusal, null));
     }

@@ -1,5 +1,7 @@
 package dev.warren.engine.embed;
 
+import org.springframework.boot.context.properties.bind.Binder;
+import dev.warren.WarrenSettings;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.EarlyEngine;
@@ -93,7 +95,13 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
           .getBeanProvider(WarrenTelemetry.class)
           .ifUnique(
               telemetry -> context.getBeanFactory().registerSingleton("telemetry", telemetry));
+      requireOwnQueue(broker);
       context.refresh();
+      String foreign = broker.ownEngine().foreignIntake();
+      if (foreign != null) {
+        context.close();
+        throw new ConfigurationException(foreign, null);
+      }
       running = new Running(database, context);
       broker.ownEngine().started(context.getBean(OwnEngine.Door.class));
       if (broker.inProcess() != null && database.pool().getJdbcUrl().startsWith("jdbc:h2:mem:")) {
@@ -103,6 +111,20 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     } catch (RuntimeException | Error e) {
       database.close();
       throw e;
+    }
+  }
+
+  /** A named intake means several stores, whose workers would all consume the default queue. */
+  private void requireOwnQueue(Broker broker) {
+    if (broker.inProcess() == null
+        && !broker.settings().intake().equals(WarrenSettings.DEFAULT_INTAKE)
+        && !Binder.get(application.getEnvironment())
+            .bind("warren.default-queue", String.class)
+            .isBound()) {
+      throw new ConfigurationException(
+          "this store has its own intake, but the workers of other stores would run its tasks. Set warren.default-queue to a name of its own, or to '%s' if you mean to share that queue"
+              .formatted(broker.settings().defaultQueue()),
+          null);
     }
   }
 

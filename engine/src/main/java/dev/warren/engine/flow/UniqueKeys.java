@@ -64,8 +64,6 @@ public final class UniqueKeys {
   /** After this time, the store knows whether a task has begun. */
   private static final Duration START_IS_HEARD = Duration.ofSeconds(5);
 
-  private static final OncePerMinute WARNINGS = new OncePerMinute();
-  private static final Logger log = LoggerFactory.getLogger(UniqueKeys.class);
 
   private final Database database;
   private final TaskReads reads;
@@ -125,7 +123,6 @@ public final class UniqueKeys {
           for (NewRow call : calls.subList(isHeld ? 0 : 1, calls.size())) {
             kept.remove(call.task().id());
             duplicates.put(call.task().id(), winner);
-            warnOfOtherContext(call.task(), target);
           }
           if (!isHeld) {
             taken.put(key, holder(winner, first));
@@ -163,32 +160,10 @@ public final class UniqueKeys {
         .toList();
   }
 
-  /** Only the caller knows whether a header is a tenant or the id of a request. */
-  private static void warnOfOtherContext(StoredTask duplicate, StoredTask holder) {
-    Flow.Uniqueness unique = duplicate.options().flow().unique();
-    String own = Objects.requireNonNullElse(duplicate.options().headers(), "{}");
-    String held = Objects.requireNonNullElse(holder.options().headers(), "{}");
-    if (unique == null || unique.key() != null || own.equals(held)) {
-      return;
-    }
-    JsonNode one = ExactJson.read(own);
-    JsonNode other = ExactJson.read(held);
-    Set<String> names = new TreeSet<>(one.propertyNames());
-    names.addAll(other.propertyNames());
-    names.removeIf(name -> one.path(name).equals(other.path(name)));
-    if (!names.isEmpty() && WARNINGS.tryAcquire(holder.task())) {
-      log.warn(
-          "A call of {} is a duplicate of task {} by its arguments, and does not run, although their headers {} differ. Use unique(key), with all that tells such calls apart",
-          holder.task(),
-          holder.id(),
-          names);
-    }
-  }
-
   /**
    * Finds the holder of a key under the hashes of earlier releases, and adds its task to the
    * others. Format 3 has a series under its debounce key alone, and format 4 has all workflows
-   * under one name.
+   * under one name. Up to 048412c6, headers were left out.
    */
   private Optional<Holder> formerHolder(UUID key, NewRow call, Map<UUID, StoredTask> tasks) {
     Set<UUID> former = new HashSet<>();
@@ -196,6 +171,10 @@ public final class UniqueKeys {
     Flow.Debounce debounce = call.task().options().flow().debounce();
     if (debounce != null) {
       former.add(hash("debounce", call.task().task(), debounce.key()));
+    }
+    Flow.Uniqueness unique = call.task().options().flow().unique();
+    if (unique != null && unique.key() == null && call.task().options().headers() != null) {
+      former.add(ofArguments(call, unique));
     }
     former.remove(key);
     if (former.isEmpty()) {
@@ -209,7 +188,7 @@ public final class UniqueKeys {
             .list()) {
       StoredTask task = reads.find(holder.id).orElse(null);
       String args = reads.content(holder.id).map(Content::args).orElse(call.args());
-      if (task != null && hash(NewRow.due(task, args, "{}")).equals(key)) {
+      if (task != null && hash(NewRow.due(task, args, call.kwargs())).equals(key)) {
         tasks.put(task.id(), task);
         return Optional.of(holder);
       }
@@ -260,6 +239,14 @@ public final class UniqueKeys {
     if (unique.key() != null) {
       return hash("key", task, unique.key());
     }
+    // A header may name a tenant, who must not get another's result.
+    String headers = row.task().options().headers();
+    return headers == null
+        ? ofArguments(row, unique)
+        : hash("headers", ofArguments(row, unique).toString(), canonical(headers));
+  }
+
+  private static UUID ofArguments(NewRow row, Flow.Uniqueness unique) {
     return unique.digest() != null
         ? unique.digest()
         : ofArguments(row.task().task(), row.content());
@@ -276,14 +263,12 @@ public final class UniqueKeys {
 
   /** The same for two calls of a task with equal arguments. */
   public static UUID ofArguments(String task, Content arguments) {
-    return hash(
-        "arguments",
-        task,
-        CANONICAL.writeValueAsString(
-            CANONICAL
-                .reader()
-                .with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                .readTree(ExactJson.write(arguments.asMeant(task)))));
+    return hash("arguments", task, canonical(ExactJson.write(arguments.asMeant(task))));
+  }
+
+  private static String canonical(String json) {
+    return CANONICAL.writeValueAsString(
+        CANONICAL.reader().with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json));
   }
 
   /** Neither a kind nor a task's name has a line break. */

@@ -124,9 +124,9 @@ public final class IntakeConsumers implements AutoCloseable {
     try {
       // A store without tasks may replace one that is gone.
       queues.claim(store, refusal == null && rows.isEmpty());
-      own.isIntakeForeign(false);
+      own.foreignIntake(null);
     } catch (TopologyMismatchException e) {
-      own.isIntakeForeign(true);
+      own.foreignIntake(e.getMessage());
       throw e;
     }
   }

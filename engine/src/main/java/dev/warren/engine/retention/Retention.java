@@ -56,6 +56,11 @@ public final class Retention {
           + "' then substring(task.result from 2 for 36) end as uuid)"
           + " and s.signal_key = task.id and s.signal_value is not null and r.finished_at is null) else false end)";
 
+  /** Of a task: it has failed, and nobody has retried it, or resolved or ignored its error. */
+  static final String IS_OPEN_FAILURE =
+      " (task.state = 'FAILED' and task.retried_as is null and not exists (select 1 from error_group e"
+          + " where e.fingerprint = task.error_fingerprint and (e.status = 'RESOLVED' or e.status = 'IGNORED' and e.ignored_until is null)))";
+
   private final Database database;
   private final AfterCommit afterCommit;
   private final int slice;
@@ -77,19 +82,19 @@ public final class Retention {
   }
 
   /**
-   * Deletes tasks that finished before a timestamp, with their attempts, idempotency keys and
+   * Deletes unneeded tasks that finished before a timestamp, with their attempts, idempotency keys and
    * groups, and groups that were opened before a timestamp and never sealed.
    *
    * @param limit the most tasks to delete
    * @return how many tasks were deleted, or {@code limit} if more may be left: call again then
    */
   public int prune(Instant finishedBefore, Instant openBefore, int limit) {
-    return prune(finishedBefore, finishedBefore, openBefore, limit);
+    return prune(finishedBefore, finishedBefore, openBefore, finishedBefore, limit);
   }
 
   /** As above, with another timestamp for the tasks that belong to no group. */
-  int prune(Instant singleBefore, Instant finishedBefore, Instant openBefore, int limit) {
-    int pruned = database.write(() -> pruneTasks(singleBefore, limit));
+  int prune(Instant singleBefore, Instant finishedBefore, Instant openBefore, Instant now, int limit) {
+    int pruned = database.write(() -> pruneTasks(singleBefore, now, limit));
     database.write(() -> dropOpenGroups(openBefore));
     Place checked = new Place(Instant.EPOCH, new UUID(0, 0));
     while (pruned < limit) {
@@ -99,7 +104,7 @@ public final class Retention {
         pruned += parts;
       } else {
         Place after = checked;
-        checked = database.<@Nullable Place>write(() -> dropGroups(finishedBefore, after));
+        checked = database.<@Nullable Place>write(() -> dropGroups(finishedBefore, now, after));
         if (checked == null) {
           break;
         }
@@ -165,6 +170,8 @@ public final class Retention {
             "select id, finished_at, content_bytes + result_bytes as bytes from task"
                 + " where finished_at >= :from and content_bytes + result_bytes > 0 and not"
                 + IS_STILL_NEEDED
+                + " and not"
+                + IS_OPEN_FAILURE
                 + " order by finished_at limit :limit for update skip locked")
         .param("from", emptyBefore)
         .param("limit", limit)
@@ -256,7 +263,7 @@ public final class Retention {
    *
    * @return the last group that was checked; null if none was left
    */
-  private @Nullable Place dropGroups(Instant finishedBefore, Place after) {
+  private @Nullable Place dropGroups(Instant finishedBefore, Instant now, Place after) {
     List<OldGroup> next =
         database
             .sql(
@@ -288,11 +295,12 @@ public final class Retention {
             .sql(
                 """
                 select g.id from task_group g
-                where g.id = any(:ids) and not exists (
+                where g.id = any(:ids) and not %s and not exists (
                   select 1 from task where group_id = g.id
-                    and (finished_at is null or finished_at >= :before or %s))
+                    and (finished_at is null or finished_at >= :before or %s or %s))
                 """
-                    .formatted(IS_STILL_NEEDED))
+                    .formatted(holdsKey("g.id", ":now"), IS_STILL_NEEDED, IS_OPEN_FAILURE))
+.param("now", SqlValues.time(now))
             .param("before", SqlValues.time(finishedBefore))
             .param("ids", SqlValues.ids(ids))
             .query(UUID.class)
@@ -301,13 +309,13 @@ public final class Retention {
     return next.get(ids.size() - 1).place();
   }
 
-  private int pruneTasks(Instant finishedBefore, int limit) {
+  private int pruneTasks(Instant finishedBefore, Instant now, int limit) {
     return removeSlice(
         database
             .sql(
-                "select id from task where finished_at < :before and group_id is null and not"
-                    + IS_STILL_NEEDED
-                    + " order by finished_at limit :limit for update skip locked")
+                "select id from task where finished_at < :before and group_id is null and not %s and not %s and not %s order by finished_at limit :limit for update skip locked"
+                    .formatted(IS_STILL_NEEDED, IS_OPEN_FAILURE, holdsKey("task.id", ":now")))
+            .param("now", SqlValues.time(now))
             .param("before", SqlValues.time(finishedBefore))
             .param("limit", limit)
             .query(UUID.class)
@@ -347,6 +355,12 @@ public final class Retention {
       remove(groups);
     }
     return remove(parts);
+  }
+
+  /** Returns the condition that a task or group has a unique key whose window has not ended. */
+  static String holdsKey(String id, String now) {
+    return "exists (select 1 from task_key k where k.task_id = %s and k.held_until > %s)"
+        .formatted(id, now);
   }
 
   private int update(String sql, List<UUID> ids) {

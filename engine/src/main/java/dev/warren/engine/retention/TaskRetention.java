@@ -22,7 +22,7 @@ import java.util.UUID;
 
 /**
  * How long finished tasks stay, by their name and outcome. It deletes those that go before the
- * longest time; {@link Retention} deletes the rest. Thread-safe.
+ * longest time; {@link Retention} deletes the rest. An open failure goes only by a configured rule. Thread-safe.
  *
  * <p>Each shorter time has a cursor that walks through the finished tasks, so a turn reads only
  * those that have reached its age since the last one.
@@ -55,9 +55,9 @@ public final class TaskRetention {
     this.store = store;
     this.general = general;
     rules.addAll(byName);
-    rules.add(new RetentionRule(TaskProperties.ALL_NAMES, TaskProperties.ANY_OUTCOME, general));
     rules.sort(Comparator.comparingInt(TaskRetention::vagueness));
     rules.forEach(rule -> times.add(rule.time()));
+    times.add(general);
   }
 
   /** A name counts more than an outcome. */
@@ -93,8 +93,8 @@ public final class TaskRetention {
       walkAgain();
     }
     boolean hasMore =
-        store.prune(now.minus(times.last()), now.minus(general), openBefore, limit) == limit;
-    for (Duration time : times.headSet(times.last())) {
+        store.prune(now.minus(times.last()), now.minus(general), openBefore, now, limit) == limit;
+    for (Duration time : times.headSet(times.last(), !rules.isEmpty())) {
       hasMore |= walk(time, now, limit);
     }
     return hasMore;
@@ -124,14 +124,14 @@ public final class TaskRetention {
             .optional()
             .map(OffsetDateTime::toInstant);
     Instant to = sliceEnd.orElse(end);
-    if (database.write(() -> store.removeSlice(lockOld(time, from, to, limit), limit)) == limit) {
+    if (database.write(() -> store.removeSlice(lockOld(time, from, to, now, limit), limit)) == limit) {
       return true;
     }
     cursors.put(time, sliceEnd.orElse(Collections.min(List.of(end, now.minus(UNSETTLED)))));
     return sliceEnd.isPresent();
   }
 
-  private List<UUID> lockOld(Duration time, Instant from, Instant to, int limit) {
+  private List<UUID> lockOld(Duration time, Instant from, Instant to, Instant now, int limit) {
     List<Object> values = new ArrayList<>(List.of(SqlValues.time(from), SqlValues.time(to)));
     StringBuilder cases = new StringBuilder();
     for (RetentionRule rule : rules) {
@@ -146,10 +146,13 @@ public final class TaskRetention {
       }
       cases.append(" then ").append(rule.time().compareTo(time) <= 0);
     }
+    cases.append(
+        general.compareTo(time) <= 0 ? " else not" + Retention.IS_OPEN_FAILURE : " else false");
+    values.add(SqlValues.time(now));
     return database
         .sql(
-            "select id from task where finished_at > ? and finished_at <= ? and group_id is null and case%s end and not%s order by finished_at limit %d for update skip locked"
-                .formatted(cases, Retention.IS_STILL_NEEDED, limit))
+            "select id from task where finished_at > ? and finished_at <= ? and group_id is null and case%s end and not%s and not %s order by finished_at limit %d for update skip locked"
+                .formatted(cases, Retention.IS_STILL_NEEDED, Retention.holdsKey("task.id", "?"), limit))
         .params(values)
         .query(UUID.class)
         .list();

@@ -49,7 +49,7 @@ class H2FileTest {
   @Test
   void aTaskThatIsCancelledWhileItWritesLeavesTheFileOpen(@TempDir Path folder) throws Exception {
     try (Instance one =
-        new Instance("jdbc:h2:async:" + folder + "/app;WRITE_DELAY=0").start(Imports.class)) {
+        new Instance("jdbc:h2:file:" + folder + "/app;WRITE_DELAY=0").start(Imports.class)) {
       TaskId<Void> id = one.tasks().enqueue(TaskRef.of("import", Void.class).with());
       one.awaitEffects("import", "began", 1);
       one.tasks().cancel(id);
@@ -79,7 +79,7 @@ class H2FileTest {
 
       assertThat(one.jdbc.queryForObject("select count(*) from line", Integer.class))
           .isEqualTo(5000);
-      assertThat(log.all.toString()).contains("Begin its URL with jdbc:h2:async:");
+      assertThat(log.all.toString()).doesNotContain("interrupt");
     }
   }
 
@@ -113,7 +113,7 @@ class H2FileTest {
   void anInterruptReachesTheTaskButNotH2(String cause, @TempDir Path folder) throws Exception {
     Queries.SEEN.clear();
     try (Instance one =
-        new Instance("jdbc:h2:async:" + folder + "/app;WRITE_DELAY=0").start(Queries.class)) {
+        new Instance("jdbc:h2:file:" + folder + "/app;WRITE_DELAY=0").start(Queries.class)) {
       TaskCall<Void> call = TaskRef.of("query", Void.class).with();
       TaskId<Void> id =
           one.tasks()

@@ -125,22 +125,10 @@ class OwnEngineTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void anApplicationWhoseIntakeIsAnotherStoresKeepsAllItsTasksThereAndSaysSo(
-      CapturedOutput output) {
-    try (ConfigurableApplicationContext second =
-        withANewStore(uri, PoolWorker.class, Tasks.class)) {
-      StoredTasks its = second.getBean(StoredTasks.class);
-      TaskCall<Object> later = NOTE.with().countdown(Duration.ofDays(1));
-
-      for (TaskCall<Object> call : List.of(later, later.unique(id), later)) {
-        TaskId<Object> task = its.enqueue(call);
-
-        assertThat(its.find(task)).isPresent();
-        assertThat(tasks.cancel(task)).isTrue();
-      }
-      assertThat(output).contains("tasks go to another store");
-    }
+  void aSecondApplicationStartsOnlyWithItsOwnIntakeAndQueue() {
+    assertThatThrownBy(() -> withANewStore(uri, PoolWorker.class, Tasks.class))
+        .rootCause()
+        .hasMessageContainingAll("belongs to another store", "warren.default-queue");
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.warren.producer.embed;
 
+import org.springframework.core.Ordered;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.ApplicationListener;
 import dev.warren.engine.embed.EmbeddedEngine;
 import dev.warren.engine.result.Watch;
 import dev.warren.producer.console.SessionController;
@@ -38,7 +41,7 @@ import org.springframework.web.servlet.DispatcherServlet;
  * The REST API and the console inside an application. They have a private context and a servlet of
  * their own, and so their own controllers, JSON settings and error answers.
  */
-final class EmbeddedConsole implements SmartLifecycle {
+final class EmbeddedConsole implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
   private static final String SECURITY = "springSecurityFilterChain";
   private static final Logger log = LoggerFactory.getLogger(EmbeddedConsole.class);
 
@@ -124,10 +127,17 @@ final class EmbeddedConsole implements SmartLifecycle {
   }
 
   /** Answers the requests that wait, so that the web server's shutdown need not wait for them. */
-  void endWaits() {
-    if (running != null) {
+  @Override
+  public void onApplicationEvent(ContextClosedEvent event) {
+    if (running != null && application.equals(event.getApplicationContext())) {
       engine().getBeansOfType(Watch.class).values().forEach(watch -> watch.stop());
     }
+  }
+
+  /** Comes before the worker, which waits for the web server. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
   }
 
   /** The servlet for the base path. The server creates it before the console starts. */

@@ -53,14 +53,4 @@ public class WarrenConsoleAutoConfiguration {
     registration.setOrder(Math.max(security, Integer.MIN_VALUE + 1) - 1);
     return registration;
   }
-
-  @Bean
-  ApplicationListener<ContextClosedEvent> warrenConsoleShutdown(
-      WebApplicationContext context, EmbeddedConsole console) {
-    return event -> {
-      if (context.equals(event.getApplicationContext())) {
-        console.endWaits();
-      }
-    };
-  }
 }

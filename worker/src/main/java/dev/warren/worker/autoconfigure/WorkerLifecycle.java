@@ -1,5 +1,12 @@
 package dev.warren.worker.autoconfigure;
 
+import org.springframework.core.Ordered;
+import org.springframework.context.ApplicationContext;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.process.ProcessOrders;
@@ -15,11 +22,12 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Starts the worker when the application is complete. When the application stops, drains the worker
- * as soon as the web server has finished its requests, which may wait for tasks.
+ * Starts the worker when the application is complete. When the application closes, drains the web
+ * server, whose requests may wait for tasks, and then the worker. Both end before Spring stops any
+ * bean that a task may need.
  */
 final class WorkerLifecycle
-    implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ContextClosedEvent> {
+    implements SmartLifecycle, BeanFactoryAware, ApplicationListener<ContextClosedEvent>, Ordered {
   private static final String WEB_SHUTDOWN = "webServerGracefulShutdown";
 
   private final WorkerRuntime runtime;
@@ -85,9 +93,31 @@ final class WorkerLifecycle
   @Override
   public void onApplicationEvent(ContextClosedEvent event) {
     // The events of child contexts arrive here, too.
-    if (event.getApplicationContext().getAutowireCapableBeanFactory().equals(beans)) {
+    if (running && event.getApplicationContext().getAutowireCapableBeanFactory().equals(beans)) {
       runtime.expectStop();
+      drainWebServer(event.getApplicationContext());
+      stop();
     }
+  }
+
+  private static void drainWebServer(ApplicationContext application) {
+    if (application.containsLocalBean(WEB_SHUTDOWN)
+        && application.getBean(WEB_SHUTDOWN) instanceof SmartLifecycle web
+        && web.isRunning()) {
+      Duration timeout =
+          Binder.get(application.getEnvironment())
+              .bindOrCreate("spring.lifecycle", LifecycleProperties.class)
+              .getTimeoutPerShutdownPhase();
+      CompletableFuture<Boolean> drained = new CompletableFuture<>();
+      web.stop(() -> drained.complete(true));
+      drained.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+    }
+  }
+
+  /** Spring's executors refuse work once they have heard of the close. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE + 1;
   }
 
   @Override
@@ -113,16 +143,5 @@ final class WorkerLifecycle
   @Override
   public void setBeanFactory(BeanFactory factory) {
     beans = factory;
-  }
-
-  /** The start stays in the last phase, after all beans that tasks may need. */
-  @Override
-  public int getPhase() {
-    return running
-            && beans != null
-            && beans.containsBean(WEB_SHUTDOWN)
-            && beans.getBean(WEB_SHUTDOWN) instanceof SmartLifecycle web
-        ? web.getPhase() - 1
-        : DEFAULT_PHASE;
   }
 }
