@@ -13,7 +13,8 @@ import org.springframework.util.unit.DataSize;
  * invalid value stops the start with an error that names the property.
  *
  * @param retention how long the engine keeps a finished task, its result and its idempotency key.
- *     After that the id is unknown (404). Unfinished tasks and unresolved failures are kept. At most 366d. Default: 7d
+ *     After that the id is unknown (404). Unfinished tasks and unresolved failures are kept. At
+ *     most 366d. Default: 7d
  * @param maxFinishedBytes the size of the arguments, results, streams and traces of all finished
  *     tasks in the database. Above it, the engine removes them, those of the oldest tasks first;
  *     the tasks remain, with resultRemoved. The engine checks the size every 30 s, or less often if

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /**
- * Keeps the application's H2 open for its tasks, and interrupts out of its file. H2 runs in its caller's thread, where an
- * interrupt can close the database or end a commit halfway. The pool's bean stays as it is: only
- * the driver's objects below it get proxies.
+ * Keeps the application's H2 open for its tasks, and interrupts out of its file. H2 runs in its
+ * caller's thread, where an interrupt can close the database or end a commit halfway. The pool's
+ * bean stays as it is: only the driver's objects below it get proxies.
  */
 @NullMarked
 final class H2Shield implements BeanPostProcessor {

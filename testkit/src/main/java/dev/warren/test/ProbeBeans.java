@@ -1,8 +1,5 @@
 package dev.warren.test;
 
-import org.springframework.core.Ordered;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import dev.warren.CallInterceptor;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
@@ -19,10 +16,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;

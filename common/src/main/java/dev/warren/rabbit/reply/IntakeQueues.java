@@ -1,8 +1,7 @@
 package dev.warren.rabbit.reply;
 
-import dev.warren.rabbit.connection.QueueInspection;
-import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.AlreadyClosedException;
+import com.rabbitmq.client.Connection;
 import dev.warren.QueueType;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
@@ -12,6 +11,7 @@ import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.IntakeTopology;
+import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.util.List;

@@ -9,6 +9,7 @@ import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.TaskCapacity;
+import dev.warren.rabbit.connection.Gathering;
 import dev.warren.wire.codec.Causes;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,13 @@ public final class AsyncSubmissionStore implements AutoCloseable {
     this.queries = queries;
     this.capacity = capacity;
     this.blocking = blocking;
-    this.adding = new GroupCommit<>("warren-store-add", BATCH, this::addAll);
+    this.adding =
+        new GroupCommit<>(
+            "warren-store-add",
+            BATCH,
+            row -> (long) row.args().length() + row.kwargs().length(),
+            Gathering.FOR_CALLERS,
+            this::addAll);
     this.withdrawing = new GroupCommit<>("warren-store-withdraw", BATCH, this::withdrawAll);
     this.accepting = new GroupCommit<>("warren-store-accept", BATCH, this::acceptAll);
   }

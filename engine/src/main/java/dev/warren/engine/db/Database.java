@@ -33,6 +33,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.PreparedStatementCreator;
 import org.springframework.jdbc.core.PreparedStatementSetter;
 import org.springframework.jdbc.core.ResultSetExtractor;
+import org.springframework.jdbc.core.SqlProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.CannotCreateTransactionException;
@@ -51,6 +52,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  *   <li><b>I3</b> A statement takes at most 3 s.
  *   <li><b>I4</b> PostgreSQL ends a transaction that stands still for 8 s.
  *   <li><b>I5</b> A file of H2 has one writer at a time; see {@link WriteTurns}.
+ *   <li><b>I6</b> On PostgreSQL no commit is cancelled, and none begins while commits hang; see
+ *       {@link CommitGate}.
  * </ol>
  */
 public final class Database {
@@ -65,6 +68,7 @@ public final class Database {
   /** SQL states for wrong values, constraints, a read-only server, conflicts, rights and limits. */
   private static final Pattern REFUSED = Pattern.compile("0A|22|23|25006|40001|40P01|42|53|54");
 
+  private static final Pattern WRITES = Pattern.compile("update|insert|delete");
   private static final String NO_CONNECTION = "there is no connection to the database";
   private static final String NO_ANSWER = "the database does not answer, or refuses";
   private static final int MOST_RETRIES = 3;
@@ -81,6 +85,7 @@ public final class Database {
   private final RowCache rowCache = new RowCache();
   private final @Nullable PostgresConnections postgres;
   private final WriteTurns turns;
+  private final CommitGate gate;
   private final FailingJobs jobs = new FailingJobs(System::nanoTime);
   private final JdbcTemplate jdbc;
   private final JdbcClient client;
@@ -93,6 +98,7 @@ public final class Database {
     this.postgres =
         pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
     this.turns = new WriteTurns(pool);
+    this.gate = new CommitGate(source);
     this.jdbc = new StoreTemplate(source);
     this.client = JdbcClient.create(jdbc);
     this.standalone = JdbcClient.create(new StandaloneTemplate(source));
@@ -192,6 +198,7 @@ public final class Database {
 
   /** Only the server's own error proves that a statement which was sent has not committed. */
   private boolean commit(OptimisticWrite write, boolean autoCommit) {
+    gate.requireOpen();
     boolean isConnected = false;
     boolean mayHaveCommitted = false;
     try (Connection connection = Objects.requireNonNull(jdbc.getDataSource()).getConnection()) {
@@ -208,6 +215,9 @@ public final class Database {
       return true;
     } catch (SQLException e) {
       rowCache.clear();
+      if (mayHaveCommitted) {
+        gate.commitFailed(e);
+      }
       String state = String.valueOf(e.getSQLState());
       if (isConnected && REFUSED.matcher(state).lookingAt()) {
         log.debug("The database has refused an optimistic write; a transaction follows", e);
@@ -290,6 +300,10 @@ public final class Database {
     }
   }
 
+  CommitGate gate() {
+    return gate;
+  }
+
   WriteTurns turns() {
     return turns;
   }
@@ -303,6 +317,7 @@ public final class Database {
     if (AFTER_COMMIT.get() != null) {
       return once(work); // joins the open transaction
     }
+    gate.requireOpen();
     List<Runnable> actions = new ArrayList<>();
     AFTER_COMMIT.set(actions);
     T done;
@@ -321,7 +336,7 @@ public final class Database {
       return transactions.execute(
           status -> {
             if (postgres != null && !postgres.areSessionsLimited()) {
-              client.sql(PostgresConnections.LIMIT_TRANSACTION).query(row -> {});
+              jdbc.execute(PostgresConnections.BEGIN_TRANSACTION);
             }
             T done = work.get();
             committing[0] = true;
@@ -335,6 +350,9 @@ public final class Database {
     } catch (DataIntegrityViolationException e) {
       throw e; // a retry would fail as well
     } catch (DataAccessException | TransactionException e) {
+      if (committing[0] && postgres != null) {
+        gate.commitFailed(e);
+      }
       throw unavailable(e, !committing[0]);
     }
   }
@@ -420,11 +438,45 @@ public final class Database {
     @Override
     protected int update(
         PreparedStatementCreator statement, @Nullable PreparedStatementSetter values) {
-      int rows = turns.take(() -> super.update(statement, values));
+      int rows = turns.take(() -> writing(values, setter -> super.update(statement, setter)));
       if (rows != 0) {
         noteChange();
       }
       return rows;
+    }
+
+    @Override
+    public <T extends @Nullable Object> T query(
+        PreparedStatementCreator statement,
+        @Nullable PreparedStatementSetter values,
+        ResultSetExtractor<T> rows) {
+      return statement instanceof SqlProvider text
+              && text.getSql() != null
+              && WRITES.matcher(text.getSql()).lookingAt()
+          ? writing(values, setter -> super.query(statement, setter, rows))
+          : super.query(statement, values, rows);
+    }
+
+    /** Holds I6 for a write that commits by itself. */
+    private <T extends @Nullable Object> T writing(
+        @Nullable PreparedStatementSetter values,
+        Function<@Nullable PreparedStatementSetter, T> write) {
+      if (postgres == null || AFTER_COMMIT.get() != null) {
+        return write.apply(values);
+      }
+      gate.requireOpen();
+      try {
+        return write.apply(
+            statement -> {
+              CommitGate.limitWithoutCancel(statement);
+              if (values != null) {
+                values.setValues(statement);
+              }
+            });
+      } catch (DataAccessException e) {
+        gate.commitFailed(e);
+        throw e;
+      }
     }
 
     @Override

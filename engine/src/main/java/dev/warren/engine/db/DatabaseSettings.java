@@ -2,18 +2,24 @@ package dev.warren.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.DriverDataSource;
+import dev.warren.WarrenException.ConfigurationException;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -40,6 +46,7 @@ public final class DatabaseSettings {
       List.of("WRITE_DELAY=0", "MODE=PostgreSQL", "DATABASE_TO_LOWER=TRUE", "LOCK_TIMEOUT=3000");
 
   private static final String POSTGRESQL = "jdbc:postgresql:";
+  private static final Pattern SCHEMA = Pattern.compile(".*[?&]currentSchema=([^&]+)");
   private static final String SECONDS = "3";
   private static final String CONNECT_SECONDS = "2";
 
@@ -55,21 +62,25 @@ public final class DatabaseSettings {
     if (url == null) {
       return;
     }
-    if (url.startsWith(H2_FILE)) {
-      pool.setJdbcUrl(prepared(withNeeded(url)));
+    if (url.startsWith("jdbc:h2:")) {
+      pool.setJdbcUrl(url.startsWith(H2_FILE) ? prepared(withNeeded(url)) : url);
+      pool.setDataSource(new LocalLoginTimeout(driver(pool, pool.getDataSourceProperties())));
     } else if (url.startsWith(POSTGRESQL)) {
       setDefault(pool, url, "tcpKeepAlive", "true");
       setDefault(pool, url, "connectTimeout", CONNECT_SECONDS);
+      setDefault(pool, url, "loginTimeout", CONNECT_SECONDS);
       setDefault(pool, url, "socketTimeout", SECONDS);
       setDefault(pool, url, "cancelSignalTimeout", CONNECT_SECONDS);
       setDefault(pool, url, "ApplicationName", APPLICATION_NAME);
       setDefault(pool, url, "reWriteBatchedInserts", "true");
+      pool.setTransactionIsolation(null); // each connection has the store's own
       pool.setDataSource(
           new PostgresConnections(
               driver(pool, pool.getDataSourceProperties()),
               pool.getConnectionInitSql() == null
                   ? List.of(PostgresConnections.ALWAYS_BY_INDEX, PostgresConnections.LIMIT_SESSION)
-                  : List.of()));
+                  : List.of(),
+              schemaOf(url)));
     }
   }
 
@@ -88,7 +99,38 @@ public final class DatabaseSettings {
     properties.putAll(pool.getDataSourceProperties());
     properties.remove("socketTimeout");
     return PoolCredentials.appliedTo(
-        new PostgresConnections(driver(pool, properties), List.of()), pool);
+        new PostgresConnections(driver(pool, properties), List.of(), schemaOf(url)), pool);
+  }
+
+  /** The driver takes the last value of a parameter. */
+  private static @Nullable String schemaOf(String url) {
+    Matcher last = SCHEMA.matcher(url);
+    return last.lookingAt()
+        ? URLDecoder.decode(last.group(1), StandardCharsets.UTF_8).replaceAll("[\" ]", "")
+        : null;
+  }
+
+  /**
+   * Stops the start if a pooler refuses or drops the schema of the URL. Any other failure to
+   * connect may pass.
+   */
+  public static void requireSchema(HikariDataSource pool) {
+    String schema = schemaOf(String.valueOf(pool.getJdbcUrl()));
+    DataSource direct = withoutTimeout(pool);
+    if (schema == null || direct == null) {
+      return;
+    }
+    try {
+      direct.getConnection().close();
+    } catch (SQLException e) {
+      if (PostgresConnections.WRONG_SCHEMA.equals(e.getSQLState())
+          || String.valueOf(e.getMessage()).contains("unsupported startup parameter")) {
+        throw new ConfigurationException(
+            "the engine cannot reach its schema '%s' through a pooler such as PgBouncer (%s). Give the engine PostgreSQL's own address; in an application, set warren.engine.datasource.url, .username and .password"
+                .formatted(schema, e.getMessage()),
+            e);
+      }
+    }
   }
 
   private static DataSource driver(HikariDataSource pool, Properties properties) {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * Group commit: all requests that arrive while a transaction runs share the next one. Thread-safe;
@@ -22,10 +23,15 @@ import java.util.function.Function;
 public final class GroupCommit<T, R> implements AutoCloseable {
 
   private static final int MOST_WAITING = 20_000;
+
+  /** A driver copies the values of a transaction several times. A single request may be larger. */
+  static final long MAX_BYTES = 4 * 1024 * 1024;
+
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
   private final String name;
   private final int most;
+  private final ToLongFunction<T> bytes;
   private final Function<List<T>, List<R>> work;
   private final BlockingQueue<Entry<T, R>> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
   private final BackgroundLoop loop;
@@ -41,11 +47,22 @@ public final class GroupCommit<T, R> implements AutoCloseable {
    * @param work performs requests, and returns the outcome of each in the same order
    */
   public GroupCommit(String name, int most, Function<List<T>, List<R>> work) {
-    this(name, most, Gathering.FOR_CALLERS, work);
+    this(name, most, request -> 0, Gathering.FOR_CALLERS, work);
   }
 
-  /** As above, with the longest time for which a request waits for others. */
-  public GroupCommit(String name, int most, Duration linger, Function<List<T>, List<R>> work) {
+  /**
+   * As above, for requests that carry values.
+   *
+   * @param bytes the size of a request
+   * @param linger the longest time for which a request waits for others
+   */
+  public GroupCommit(
+      String name,
+      int most,
+      ToLongFunction<T> bytes,
+      Duration linger,
+      Function<List<T>, List<R>> work) {
+    this.bytes = bytes;
     this.gathering = new Gathering(linger);
     this.name = name;
     this.most = most;
@@ -125,7 +142,12 @@ public final class GroupCommit<T, R> implements AutoCloseable {
     try {
       gathering.fill(batch, waiting);
       waiting.drainTo(batch, most - batch.size());
-      perform(batch);
+      while (!batch.isEmpty()) {
+        int fitting =
+            SqlValues.fitting(batch, entry -> bytes.applyAsLong(entry.item), MAX_BYTES).size();
+        perform(batch.subList(0, fitting));
+        batch.subList(0, fitting).clear();
+      }
     } finally {
       turn.unlock();
     }

@@ -112,12 +112,7 @@ public final class OptimisticWrite {
     String sql =
         SQL.computeIfAbsent(parts.values().stream().map(Part::sql).toList(), OptimisticWrite::sql);
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      // A query timeout wakes the driver's timer each time, so the socket's serves if it is as
-      // short.
-      int socketMillis = connection.getNetworkTimeout();
-      if (socketMillis == 0 || socketMillis > 1000 * Database.STATEMENT_SECONDS) {
-        statement.setQueryTimeout(Database.STATEMENT_SECONDS);
-      }
+      CommitGate.limitWithoutCancel(statement);
       statement.setInt(1, versions.size());
       statement.setObject(2, versions.keySet().stream().map(UUID::toString).toArray(String[]::new));
       statement.setObject(3, versions.values().toArray(String[]::new));

@@ -11,15 +11,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /**
  * Connections to PostgreSQL that keep state in their session only if the session is their own.
  * Behind a pooler such as PgBouncer, each transaction may get a session that others use, too.
  */
-final class PostgresConnections extends DelegatingDataSource {
+final class PostgresConnections extends LocalLoginTimeout {
 
   /**
    * Begins each transaction. The server ends a transaction whose producer has stopped, so that its
@@ -27,7 +27,7 @@ final class PostgresConnections extends DelegatingDataSource {
    * exists from PostgreSQL 17 on, and also covers a producer that stops in the middle of a
    * statement.
    */
-  static final String LIMIT_TRANSACTION =
+  private static final String LIMIT_TRANSACTION =
       """
       select set_config('idle_in_transaction_session_timeout', '8s', true),
         set_config('lock_timeout', '2500ms', true),
@@ -35,8 +35,15 @@ final class PostgresConnections extends DelegatingDataSource {
           then set_config('transaction_timeout', '12s', true) end
       """;
 
+  /** The store's locking needs this isolation, whatever the database's default is. */
+  static final String BEGIN_TRANSACTION =
+      "set transaction isolation level read committed; " + LIMIT_TRANSACTION;
+
   /** The same for a session that is the store's own, whose transactions then need none. */
   static final String LIMIT_SESSION = LIMIT_TRANSACTION.replace("s', true)", "s', false)");
+
+  /** The SQL state with which a connection is refused that would use another schema. */
+  static final String WRONG_SCHEMA = "3F000";
 
   /**
    * PostgreSQL keeps a plan that it made for an empty table, which reads all of it, until the table
@@ -58,14 +65,17 @@ final class PostgresConnections extends DelegatingDataSource {
   private static final String PATH_OF_TRANSACTION = "SELECT set_config('search_path', ?, true)";
 
   private final List<String> sessionSettings;
+  private final @Nullable String schema;
   private final Map<Connection, Integer> processes = new WeakHashMap<>(); // guarded by itself
   private volatile boolean isPooled; // written by the threads that connect
 
   /**
    * @param sessionSettings statements for a connection whose session is its own
+   * @param schema the one that the URL chooses, or null
    */
-  PostgresConnections(DataSource driver, List<String> sessionSettings) {
+  PostgresConnections(DataSource driver, List<String> sessionSettings, @Nullable String schema) {
     super(driver);
+    this.schema = schema;
     this.sessionSettings = sessionSettings;
   }
 
@@ -104,18 +114,33 @@ final class PostgresConnections extends DelegatingDataSource {
         synchronized (processes) {
           processes.put(connection, (Integer) announced);
         }
+        statement.execute("set default_transaction_isolation = 'read committed'");
         statement.execute(KEEP_ALIVE);
         for (String setting : sessionSettings) {
           statement.execute(setting);
         }
         return connection;
       }
+      requireSchema(statement);
       isPooled = true;
       driver.setPropertyValue("prepareThreshold", 0); // no statement is kept, and so no plan
       return withLocalSettings(connection);
     } catch (SQLException | RuntimeException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  /** A pooler may drop the URL's schema, and the store would then use the application's tables. */
+  private void requireSchema(Statement statement) throws SQLException {
+    try (ResultSet path = statement.executeQuery("show search_path")) {
+      if (schema != null
+          && path.next()
+          && !(path.getString(1).replaceAll("[\" ]", "") + ",").startsWith(schema + ",")) {
+        throw new SQLException(
+            "the pooler has replaced the search path %s by %s".formatted(schema, path.getString(1)),
+            WRONG_SCHEMA);
+      }
     }
   }
 

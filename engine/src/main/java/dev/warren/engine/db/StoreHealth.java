@@ -38,13 +38,15 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
 
   private final HikariDataSource pool;
   private final IdleState idle;
+  private final CommitGate gate;
   private final Periodic timer = new Periodic("warren-store-check");
   private final OncePerMinute logLimit = new OncePerMinute();
   private volatile @Nullable String refusal; // written by the one thread that asks
   private volatile @Nullable Deadline due; // the same; null between checks
 
-  public StoreHealth(HikariDataSource pool, IdleState idle) {
-    this.idle = idle;
+  public StoreHealth(HikariDataSource pool, Database database) {
+    this.idle = database.idle();
+    this.gate = database.gate();
     this.pool = pool;
     this.jdbc = new JdbcTemplate(pool);
   }
@@ -108,6 +110,10 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
     due = Deadline.in(Duration.ofMillis(ANSWER_MILLIS));
     try {
       jdbc.update("update task_group set items = items where 1 = 0");
+      gate.requireOpen();
+    } catch (StoreUnavailableException e) {
+      refused(e);
+      throw e;
     } catch (DataAccessException e) {
       refused(e.getMostSpecificCause());
       throw e;

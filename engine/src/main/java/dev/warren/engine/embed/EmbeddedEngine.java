@@ -1,9 +1,8 @@
 package dev.warren.engine.embed;
 
-import org.springframework.boot.context.properties.bind.Binder;
-import dev.warren.WarrenSettings;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.EarlyEngine;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.IdleWorker;
@@ -22,6 +21,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;

@@ -14,7 +14,6 @@ import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
-import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.step.PlanFormat;
 import java.sql.ResultSet;
@@ -35,8 +34,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -63,7 +60,6 @@ public final class UniqueKeys {
 
   /** After this time, the store knows whether a task has begun. */
   private static final Duration START_IS_HEARD = Duration.ofSeconds(5);
-
 
   private final Database database;
   private final TaskReads reads;

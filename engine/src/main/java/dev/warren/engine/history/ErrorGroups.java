@@ -66,7 +66,8 @@ public final class ErrorGroups {
       values (?, ?, ?, ?, 'OPEN', ?, ?) on conflict do nothing
       """;
 
-  private static final String FORGET_OLD = "delete from error_group where last_seen < :before and not exists (select 1 from task where error_fingerprint = fingerprint)";
+  private static final String FORGET_OLD =
+      "delete from error_group where last_seen < :before and not exists (select 1 from task where error_fingerprint = fingerprint)";
 
   private static final String FORGET_MANY =
       """

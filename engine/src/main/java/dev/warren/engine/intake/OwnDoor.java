@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -63,16 +64,30 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
         together(
             "warren-own-intake",
             MOST_MESSAGES,
+            entries -> entries.stream().mapToLong(offer -> offer.entry().length).sum(),
             all -> writer.write(all.stream().flatMap(List::stream).toList()));
-    this.steps = together("warren-own-steps", MOST_STEPS, requests.runs().steps()::commit);
-    this.replies = together("warren-own-replies", MAX_REPLY_MESSAGES, results::record);
+    this.steps =
+        together("warren-own-steps", MOST_STEPS, OwnDoor::bytes, requests.runs().steps()::commit);
+    this.replies =
+        together(
+            "warren-own-replies",
+            MAX_REPLY_MESSAGES,
+            message -> message.body().length,
+            results::record);
+  }
+
+  private static long bytes(StepRequests.Call call) {
+    return call.request().steps().stream()
+        .mapToLong(step -> step.value() == null ? 0 : step.value().length())
+        .sum();
   }
 
   private static <T> GroupCommit<T, Boolean> together(
-      String name, int most, Consumer<List<T>> work) {
+      String name, int most, ToLongFunction<T> bytes, Consumer<List<T>> work) {
     return new GroupCommit<>(
         name,
         most,
+        bytes,
         Duration.ZERO,
         all -> {
           work.accept(all);

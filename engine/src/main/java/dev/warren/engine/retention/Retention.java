@@ -82,8 +82,8 @@ public final class Retention {
   }
 
   /**
-   * Deletes unneeded tasks that finished before a timestamp, with their attempts, idempotency keys and
-   * groups, and groups that were opened before a timestamp and never sealed.
+   * Deletes unneeded tasks that finished before a timestamp, with their attempts, idempotency keys
+   * and groups, and groups that were opened before a timestamp and never sealed.
    *
    * @param limit the most tasks to delete
    * @return how many tasks were deleted, or {@code limit} if more may be left: call again then
@@ -93,7 +93,8 @@ public final class Retention {
   }
 
   /** As above, with another timestamp for the tasks that belong to no group. */
-  int prune(Instant singleBefore, Instant finishedBefore, Instant openBefore, Instant now, int limit) {
+  int prune(
+      Instant singleBefore, Instant finishedBefore, Instant openBefore, Instant now, int limit) {
     int pruned = database.write(() -> pruneTasks(singleBefore, now, limit));
     database.write(() -> dropOpenGroups(openBefore));
     Place checked = new Place(Instant.EPOCH, new UUID(0, 0));
@@ -300,7 +301,7 @@ public final class Retention {
                     and (finished_at is null or finished_at >= :before or %s or %s))
                 """
                     .formatted(holdsKey("g.id", ":now"), IS_STILL_NEEDED, IS_OPEN_FAILURE))
-.param("now", SqlValues.time(now))
+            .param("now", SqlValues.time(now))
             .param("before", SqlValues.time(finishedBefore))
             .param("ids", SqlValues.ids(ids))
             .query(UUID.class)

@@ -22,7 +22,8 @@ import java.util.UUID;
 
 /**
  * How long finished tasks stay, by their name and outcome. It deletes those that go before the
- * longest time; {@link Retention} deletes the rest. An open failure goes only by a configured rule. Thread-safe.
+ * longest time; {@link Retention} deletes the rest. An open failure goes only by a configured rule.
+ * Thread-safe.
  *
  * <p>Each shorter time has a cursor that walks through the finished tasks, so a turn reads only
  * those that have reached its age since the last one.
@@ -124,7 +125,8 @@ public final class TaskRetention {
             .optional()
             .map(OffsetDateTime::toInstant);
     Instant to = sliceEnd.orElse(end);
-    if (database.write(() -> store.removeSlice(lockOld(time, from, to, now, limit), limit)) == limit) {
+    if (database.write(() -> store.removeSlice(lockOld(time, from, to, now, limit), limit))
+        == limit) {
       return true;
     }
     cursors.put(time, sliceEnd.orElse(Collections.min(List.of(end, now.minus(UNSETTLED)))));
@@ -152,7 +154,8 @@ public final class TaskRetention {
     return database
         .sql(
             "select id from task where finished_at > ? and finished_at <= ? and group_id is null and case%s end and not%s and not %s order by finished_at limit %d for update skip locked"
-                .formatted(cases, Retention.IS_STILL_NEEDED, Retention.holdsKey("task.id", "?"), limit))
+                .formatted(
+                    cases, Retention.IS_STILL_NEEDED, Retention.holdsKey("task.id", "?"), limit))
         .params(values)
         .query(UUID.class)
         .list();

@@ -127,7 +127,7 @@ class StoreConfiguration {
     @Bean(initMethod = "start", destroyMethod = "close")
     @DependsOnDatabaseInitialization
     StoreHealth storeHealthIndicator(HikariDataSource source, Database database) {
-      return new StoreHealth(source, database.idle());
+      return new StoreHealth(source, database);
     }
   }
 

@@ -47,6 +47,7 @@ public final class OwnDatabase implements AutoCloseable {
     Runnable unmute = isH2 ? muteVersionWarning() : () -> {};
     try {
       DatabaseSettings.apply(pool);
+      DatabaseSettings.requireSchema(pool);
       DataSource patient = DatabaseSettings.withoutTimeout(pool);
       FluentConfiguration flyway =
           Flyway.configure(OwnDatabase.class.getClassLoader())

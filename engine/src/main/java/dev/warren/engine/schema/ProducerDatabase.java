@@ -54,6 +54,7 @@ public class ProducerDatabase {
       public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof HikariDataSource pool) {
           DatabaseSettings.apply(pool);
+          DatabaseSettings.requireSchema(pool);
         }
         return bean;
       }

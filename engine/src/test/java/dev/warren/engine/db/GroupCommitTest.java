@@ -2,12 +2,15 @@ package dev.warren.engine.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +22,27 @@ class GroupCommitTest {
   void whatIsAskedForIsDoneTogether() throws Exception {
     try (GroupCommit<Integer, Integer> batcher = new GroupCommit<>("batch", 10, List::copyOf)) {
       assertThat(batcher.add(7).get(LIMIT, TimeUnit.SECONDS)).isEqualTo(7);
+    }
+  }
+
+  @Test
+  void aBatchIsBoundedByBytes() throws Exception {
+    CompletableFuture<Boolean> allWait = new CompletableFuture<>();
+    try (GroupCommit<Long, Integer> sizes =
+        new GroupCommit<>(
+            "batch",
+            100,
+            bytes -> bytes,
+            Duration.ZERO,
+            batch ->
+                allWait.join() ? Collections.nCopies(batch.size(), batch.size()) : List.of())) {
+      List<CompletableFuture<Integer>> outcomes =
+          Stream.generate(() -> sizes.add(GroupCommit.MAX_BYTES / 2)).limit(9).toList();
+      allWait.complete(true);
+
+      for (CompletableFuture<Integer> batchSize : outcomes) {
+        assertThat(batchSize.get(LIMIT, TimeUnit.SECONDS)).isBetween(1, 2);
+      }
     }
   }
 

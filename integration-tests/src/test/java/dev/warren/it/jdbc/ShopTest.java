@@ -6,7 +6,9 @@ import dev.warren.it.kit.Browser;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
+import dev.warren.it.kit.LocalKey;
 import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.ShopProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
@@ -335,5 +337,18 @@ class ShopTest {
         assertThat(browser.accessibilityFaults()).isEmpty();
       }
     }
+  }
+
+  @Test
+  void anApiKeyPassesTheLoginOfTheApplicationAlsoInALongPoll() {
+    Rest rest = new Rest(with.rest().base(), LocalKey::header);
+
+    assertThat(rest.post(API + "/tasks?wait=1s", Map.of("task", "no.such_task")).status())
+        .isBetween(200, 202);
+    assertThat(
+            new Rest(rest.base(), () -> Map.of("X-API-Key", "wrn_" + "a".repeat(43)))
+                .get(API + "/tasks")
+                .problem())
+        .isEqualTo("unauthenticated");
   }
 }

@@ -27,6 +27,11 @@ public final class TestPgBouncer implements AutoCloseable {
 
   /** Starts it, and waits until it answers. */
   public TestPgBouncer(TestPostgres server) {
+    this(server, "");
+  }
+
+  /** As above, with one more line of settings. */
+  public TestPgBouncer(TestPostgres server, String setting) {
     List<String> command = new ArrayList<>(List.of(InstalledProgram.named("pgbouncer")));
     if ("root".equals(System.getProperty("user.name"))) {
       command.addAll(List.of("-u", "nobody")); // it refuses to run as root
@@ -34,7 +39,9 @@ public final class TestPgBouncer implements AutoCloseable {
     try {
       folder = Files.createTempDirectory("warren-pgbouncer-");
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-      command.add(Files.writeString(folder.resolve("pgbouncer.ini"), settings(server)).toString());
+      command.add(
+          Files.writeString(folder.resolve("pgbouncer.ini"), settings(server) + setting + "\n")
+              .toString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

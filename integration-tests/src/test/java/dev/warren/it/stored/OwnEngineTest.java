@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -40,10 +39,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -122,13 +118,6 @@ class OwnEngineTest {
   @Test
   void aBeanPutsAScheduleWhileTheApplicationStarts() {
     assertThat(schedules.find("early")).isPresent();
-  }
-
-  @Test
-  void aSecondApplicationStartsOnlyWithItsOwnIntakeAndQueue() {
-    assertThatThrownBy(() -> withANewStore(uri, PoolWorker.class, Tasks.class))
-        .rootCause()
-        .hasMessageContainingAll("belongs to another store", "warren.default-queue");
   }
 
   @Test

@@ -1,8 +1,5 @@
 package dev.warren.producer.embed;
 
-import org.springframework.core.Ordered;
-import org.springframework.context.event.ContextClosedEvent;
-import org.springframework.context.ApplicationListener;
 import dev.warren.engine.embed.EmbeddedEngine;
 import dev.warren.engine.result.Watch;
 import dev.warren.producer.console.SessionController;
@@ -26,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.AccessDeniedHandler;
@@ -41,7 +41,8 @@ import org.springframework.web.servlet.DispatcherServlet;
  * The REST API and the console inside an application. They have a private context and a servlet of
  * their own, and so their own controllers, JSON settings and error answers.
  */
-final class EmbeddedConsole implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
+final class EmbeddedConsole
+    implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
   private static final String SECURITY = "springSecurityFilterChain";
   private static final Logger log = LoggerFactory.getLogger(EmbeddedConsole.class);
 

@@ -1,12 +1,5 @@
 package dev.warren.worker.autoconfigure;
 
-import org.springframework.core.Ordered;
-import org.springframework.context.ApplicationContext;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.autoconfigure.context.LifecycleProperties;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.process.ProcessOrders;
@@ -14,12 +7,19 @@ import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.process.Signals;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 
 /**
  * Starts the worker when the application is complete. When the application closes, drains the web

@@ -1,0 +1,92 @@
+package dev.warren.it.oneprocess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.Cron;
+import dev.warren.Schedules;
+import dev.warren.TaskCall;
+import dev.warren.TaskId;
+import dev.warren.TaskQuery;
+import dev.warren.TaskRef;
+import dev.warren.engine.api.SchedulesApi;
+import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.TestBroker;
+import dev.warren.worker.Task;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Nobody gets another's work. */
+class OwnWorkTest {
+  private static final TaskRef<String> REPORT = TaskRef.of("report", String.class);
+
+  @AutoClose private final Instance one = new Instance(Instance.newH2());
+
+  /** Its results say whose call has run. */
+  public static class Reports {
+    @Task("report")
+    public String report(String tenant, int month) {
+      return tenant + " " + month;
+    }
+  }
+
+  @Test
+  void equalCallsAreDuplicatesOnlyWithinOneContext() {
+    one.start(Reports.class);
+    TaskCall<String> call = REPORT.with("all", 1).countdown(Duration.ofDays(1)).unique();
+
+    for (String tenant : List.of("acme", "globex", "acme")) {
+      one.tasks().enqueue(call.header("tenant", tenant));
+      one.transaction.executeWithoutResult(
+          open -> one.tasks().enqueue(call.header("tenant", tenant)));
+    }
+    one.status(one.tasks().enqueue(call));
+
+    Deadline.awaitAsserted(
+        "each tenant has one task, and so has the call without any",
+        Deadline.TASK,
+        () -> assertThat(one.tasks().search(TaskQuery.all().task("report")).items()).hasSize(3));
+  }
+
+  @Test
+  void aSecondApplicationStartsOnlyWithItsOwnIntakeAndQueue() throws Exception {
+    String uri = TestBroker.shared().newVirtualHost();
+    one.onRabbit(uri).start();
+
+    try (Instance same = new Instance(Instance.newH2()).onRabbit(uri);
+        Instance half = clinic(uri);
+        Instance apart = clinic(uri).set("warren.default-queue", "clinic")) {
+      assertThatThrownBy(same::start).hasStackTraceContaining("belongs to another store");
+      assertThatThrownBy(half::start).hasStackTraceContaining("Set warren.default-queue");
+
+      TaskId<String> id = apart.start().tasks().enqueue(Chores.PLAIN.with("patient"));
+      assertThat(apart.result(id)).isEqualTo("patient");
+      assertThat(one.tasks().find(id)).isEmpty();
+      assertThat(one.runs()).isZero();
+    }
+  }
+
+  private static Instance clinic(String uri) {
+    return new Instance(Instance.newH2())
+        .onRabbit(uri)
+        .set("warren.intake", "warren.intake.clinic");
+  }
+
+  @Test
+  void withoutReadArgsAScheduleShowsNoValue() {
+    one.start(Reports.class)
+        .beans
+        .getBean(Schedules.class)
+        .put(
+            "monthly",
+            Cron.every(Duration.ofDays(30)),
+            REPORT.with("acme", 1).header("tenant", "acme").onFailure(REPORT.with("acme", 2)));
+    SchedulesApi api = one.ofEngine(SchedulesApi.class);
+
+    assertThat(api.show(api.get("monthly"), true).view().path("options").toString())
+        .contains("acme");
+    assertThat(api.show(api.get("monthly"), false).view().toString()).doesNotContain("acme");
+  }
+}
