@@ -102,7 +102,7 @@ public interface StoredTasks {
    *     many small items. A crash, a time limit or too large a result fails all that are left in it
    * @throws IllegalArgumentException if the call has keyword arguments or an id
    * @throws WarrenException.TaskRefusedException if an option is wrong, the store is full, or the
-   *     key is that of a map with other items
+   *     key is that of a map with other items or arguments
    * @throws WarrenException.EngineUnavailableException if no engine answers for the publish timeout
    * @throws WarrenException.OutcomeUnknownException if the last answer was lost, so that the map
    *     may run

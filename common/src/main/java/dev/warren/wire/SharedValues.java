@@ -1,5 +1,8 @@
 package dev.warren.wire;
 
+import java.nio.charset.StandardCharsets;
+import java.util.WeakHashMap;
+import java.util.Collections;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.Shared;
@@ -45,6 +48,12 @@ public final class SharedValues implements SharedJson.Source {
 
   /** So long a failure for an absent store is repeated at once, which keeps the slots free. */
   private static final Duration AWAY_FOR = Duration.ofSeconds(5);
+
+  /** By their owners, the values that this JVM has shared, and whether a stored call has each. */
+  private static final Map<UUID, Boolean> IS_STORED =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  private static volatile boolean hasShared; // set by the first share
 
   private record Reference<T>(JsonNode json, Supplier<T> value, Runnable delete)
       implements Shared<T> {
@@ -148,10 +157,38 @@ public final class SharedValues implements SharedJson.Source {
             .filter(blob -> owner.equals(blob.storedTask()))
             .map(BlobName::text)
             .toList();
+    IS_STORED.put(owner, false);
+    hasShared = true;
     return new Reference<>(
         mapper.createObjectNode().put(MARK, envelope.toString()).put(BYTES, body.length),
         () -> value,
-        () -> always.discard(own));
+        () -> {
+          if (!Boolean.TRUE.equals(IS_STORED.get(owner))) {
+            always.discard(own);
+          }
+        });
+  }
+
+  /**
+   * Keeps the shared values in the JSON of a stored call beyond {@link Shared#close}. The sweep of
+   * blobs deletes them once no stored task has them.
+   *
+   * @throws ConfigurationException if they would end with this process
+   */
+  public static void keepFor(byte[] storedCall, Payloads payloads) {
+    if (!hasShared) {
+      return;
+    }
+    for (BlobName blob : BlobName.mentionedIn(new String(storedCall, StandardCharsets.UTF_8))) {
+      if (BlobName.isShareOwner(blob.storedTask())) {
+        if (payloads.blobs() == null) {
+          throw new ConfigurationException(
+              "a stored task outlasts this process, but its shared value would not; set warren.payloads.blobs.folder, or pass the value itself",
+              null);
+        }
+        IS_STORED.computeIfPresent(blob.storedTask(), (owner, was) -> true);
+      }
+    }
   }
 
   private Payloads inFolder(FolderBlobStore folder) {

@@ -1,5 +1,8 @@
 package dev.warren.client.stored;
 
+import java.util.Arrays;
+import dev.warren.Shared;
+import dev.warren.wire.SharedValues;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.ResultStream;
 import dev.warren.StoredMap;
@@ -60,13 +63,16 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     String key =
         call.idempotencyKey() == null ? "" : call.task().name() + "\n" + call.idempotencyKey();
     UUID id = TaskIds.at(System.currentTimeMillis(), 7);
-    String fingerprint = key.isEmpty() ? "" : fingerprint(items);
-    String earlier = mapOfKey(id, key, fingerprint);
+    Map<String, Object> request =
+        key.isEmpty()
+            ? Map.of()
+            : Map.of("key", key, "fingerprint", fingerprint(items), "arguments", fingerprint(call.args()));
+    String earlier = mapOfKey(id, request);
     return new Handle<>(
         this,
         earlier != null
             ? earlier
-            : seal(id, key, fingerprint, upload(id, call, items.iterator(), chunkSize)),
+            : seal(id, request, upload(id, call, items.iterator(), chunkSize)),
         call.task().resultType());
   }
 
@@ -80,7 +86,9 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     }
     long sum = all.size();
     for (Object item : all) {
-      Object sorted = StyledValue.of(StyledValue.of(item, Style.SORTED_SETS), Style.SORTED_MAPS);
+      // A program that starts again shares its values anew.
+      Object value = item instanceof Shared<?> shared ? shared.get() : item;
+      Object sorted = StyledValue.of(StyledValue.of(value, Style.SORTED_SETS), Style.SORTED_MAPS);
       sum =
           (all instanceof List ? 31 * sum : sum)
               + Hash.of(warren.wire().mapper().writeValueAsString(sorted)).number();
@@ -88,12 +96,12 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     return Long.toHexString(sum);
   }
 
-  private @Nullable String mapOfKey(UUID id, String key, String fingerprint) {
+  private @Nullable String mapOfKey(UUID id, Map<String, Object> key) {
     if (key.isEmpty()) {
       SendGuard.announce("stores a map without an idempotency key");
       return null;
     }
-    return ask(MapVerb.FIND, id, Map.of("key", key, "fingerprint", fingerprint))
+    return ask(MapVerb.FIND, id, key)
         .path("id")
         .stringValue(null);
   }
@@ -119,6 +127,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
       arguments.add(
           payloads.encode(Messages.argument(call.task(), before.size(), items.next()), owner));
       byte[] item = warren.wire().writeItem(before.isEmpty() ? arguments.get(0) : arguments).body();
+      SharedValues.keepFor(item, payloads);
       boolean isFull = page.size() == chunk * CHUNKS_OF_A_PAGE || bytes + item.length > PAGE_BYTES;
       if (isFull && !page.isEmpty()) {
         add(id, head, sent, page);
@@ -139,9 +148,11 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     return ask(MapVerb.ADD, id, members).path("chunkSize").asInt(1);
   }
 
-  private String seal(UUID id, String key, String fingerprint, int items) {
+  private String seal(UUID id, Map<String, Object> key, int items) {
+    Map<String, Object> members = new HashMap<>(key);
+    members.put("items", items);
     try {
-      return ask(MapVerb.SEAL, id, Map.of("key", key, "fingerprint", fingerprint, "items", items))
+      return ask(MapVerb.SEAL, id, members)
           .path("id")
           .asString("");
     } catch (EngineUnavailableException e) {
@@ -154,8 +165,8 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
 
   private String retryFailed(String source) {
     UUID id = TaskIds.at(System.currentTimeMillis(), 7);
-    String key = MapVerb.keyOfRetry(source);
-    String earlier = mapOfKey(id, key, "");
+    Map<String, Object> key = Map.of("key", MapVerb.keyOfRetry(source));
+    String earlier = mapOfKey(id, key);
     if (earlier != null) {
       return earlier;
     }
@@ -166,7 +177,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
       items = copied.path("items").asInt();
       from = copied.path("next").asInt(-1);
     }
-    return seal(id, key, "", items);
+    return seal(id, key, items);
   }
 
   <R> Optional<StoredMap<R>> find(String id, TaskRef<R> task) {

@@ -1,5 +1,6 @@
 package dev.warren.client.stored;
 
+import dev.warren.wire.SharedValues;
 import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredMap;
@@ -87,10 +88,10 @@ public final class EntryWriter {
   private Intake.Entry write(
       UUID id, TaskCall<?> call, @Nullable String traceParent, boolean isCompared) {
     String queue = queue(call, defaultQueue);
-    return new Intake.Entry(
-        id,
-        format.entry(
-            id, message(id, call, traceParent, isCompared), queue, options(id, call, queue)));
+    byte[] entry =
+        format.entry(id, message(id, call, traceParent, isCompared), queue, options(id, call, queue));
+    SharedValues.keepFor(entry, payloads);
+    return new Intake.Entry(id, entry);
   }
 
   /** A workflow has the queue of its first call, unless it names one: the default may not exist. */

@@ -203,10 +203,10 @@ public final class GroupLifecycle {
                 (row, index) ->
                     Map.entry(TaskRows.uuid(row, "task_id"), TaskRows.text(row, "fingerprint")))
             .optional();
-    if (found.isPresent() && key.hasOtherItems(found.get().getValue())) {
+    if (found.isPresent() && key.isOfOtherMap(found.get().getValue())) {
       throw new NotAcceptedException(
           NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
-          "its idempotency key is that of map %s, which has other items; give these a key of their own, or get that map with findMap"
+          "its idempotency key is that of map %s, which has other items or arguments; give these a key of their own, or get that map with findMap"
               .formatted(found.get().getKey()));
     }
     return found.map(Map.Entry::getKey);

@@ -352,6 +352,7 @@ public abstract class AdmissionContract extends FlowFixture {
     fail(failed, null, null);
     assertThat(admit()).isEmpty();
     Instant later = clock.instant().plus(Duration.ofDays(30));
+    store.database.standalone("update error_group set status = 'RESOLVED'").update();
 
     assertThat(store.removeContents(Long.MAX_VALUE, 10).tasks()).isZero();
     assertThat(store.prune(later, later, 10)).isZero();

@@ -55,16 +55,12 @@ public abstract class UniquenessContract extends FlowFixture {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void aDuplicateByItsArgumentsThatHasAnotherContextIsReported(CapturedOutput log) {
+  void equalArgumentsAreNoDuplicateInAnotherContext() {
     String options = "'unique':true,'headers':{'locale':'en','tenant':'%s'}";
     UUID first = submit(call("t", "[1]", options.formatted("a")));
-    submit(call("t", "[1]", options.formatted("a")));
-    assertThat(log.getAll()).doesNotContain("unique(key)");
 
-    assertThat(submit(call("t", "[1]", options.formatted("b")))).isEqualTo(first);
-
-    assertThat(log.getAll()).contains("headers [tenant]", "unique(key)");
+    assertThat(submit(call("t", "[1]", options.formatted("a")))).isEqualTo(first);
+    assertThat(submit(call("t", "[1]", options.formatted("b")))).isNotEqualTo(first);
   }
 
   /** On a busy machine, so many transactions on one row may time out, which callers are told. */

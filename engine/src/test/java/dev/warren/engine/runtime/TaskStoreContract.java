@@ -360,14 +360,16 @@ public abstract class TaskStoreContract {
   }
 
   @Test
-  void anErrorIsForgottenThirtyDaysAfterItsLastFailure() {
+  void anErrorWithoutTasksIsForgottenThirtyDaysAfterItsLastFailure() {
     StoredTask old = failed("closed", NOW);
+    String error = errors.ofTask(old.id(), NOW).orElseThrow().fingerprint().id();
 
-    failed("another", NOW.plus(Duration.ofDays(29)));
-    assertThat(errors.ofTask(old.id(), NOW)).isPresent();
+    failed("another", NOW.plus(Duration.ofDays(31)));
+    assertThat(errors.find(error, NOW)).isPresent();
 
+    store.database.write(() -> store.retention.remove(List.of(old.id())));
     failed("a third", NOW.plus(Duration.ofDays(31)));
-    assertThat(errors.ofTask(old.id(), NOW)).isEmpty();
+    assertThat(errors.find(error, NOW)).isEmpty();
   }
 
   // --- pausing ---------------------------------------------------------------------------------
@@ -1432,6 +1434,11 @@ public abstract class TaskStoreContract {
 
   // --- retention -------------------------------------------------------------------------------
 
+  private void resolve(StoredTask failed) {
+    String error = errors.ofTask(failed.id(), NOW).orElseThrow().fingerprint().id();
+    errors.decide(error, Status.RESOLVED, null);
+  }
+
   @Test
   void whatFinishedLongAgoIsForgotten() {
     StoredTask old = task();
@@ -1442,6 +1449,7 @@ public abstract class TaskStoreContract {
     store.apply(List.of(logged(old, 2)), NOW);
     assertThat(store.log(old, 2)).isPresent();
     store.apply(List.of(Updates.success(recent.id(), "1")), NOW.plusSeconds(10));
+    resolve(old);
 
     assertThat(other.prune(NOW.plusSeconds(5), NOW, 100)).isEqualTo(1);
 
@@ -1478,7 +1486,10 @@ public abstract class TaskStoreContract {
     assertThat(store.content(oldest.id())).isEmpty();
     assertThat(store.find(latest.id()).orElseThrow().result()).isEqualTo("[1,2]");
 
-    assertThat(other.removeContents(Long.MAX_VALUE, 1).tasks()).as("as many as are said").isOne();
+    assertThat(other.removeContents(Long.MAX_VALUE, 100).tasks()).isOne();
+    assertThat(store.content(failed.id())).as("while its failure is open").isPresent();
+    resolve(failed);
+    other.finishedBytes(); // a count precedes each removal
     assertThat(other.removeContents(Long.MAX_VALUE, 100).tasks()).isOne();
     assertThat(store.find(failed.id()).orElseThrow().error()).isNotNull();
     assertThat(store.finishedBytes()).isZero();

@@ -1,5 +1,6 @@
 package dev.warren.it.oneprocess;
 
+import dev.warren.StoredTasks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,6 +49,19 @@ class OwnWorkTest {
         "each tenant has one task, and so has the call without any",
         Deadline.TASK,
         () -> assertThat(one.tasks().search(TaskQuery.all().task("report")).items()).hasSize(3));
+  }
+
+  @Test
+  void theKeyOfAMapIsRefusedWithOtherArguments() {
+    StoredTasks tasks = one.start(Reports.class).tasks();
+    List<Integer> months = List.of(1, 2);
+    String first = tasks.map(REPORT.with("acme").idempotencyKey("year"), months).id();
+
+    assertThat(tasks.map(REPORT.with("acme").idempotencyKey("year"), months).id()).isEqualTo(first);
+    for (Iterable<Integer> items : List.<Iterable<Integer>>of(months, months::iterator)) {
+      assertThatThrownBy(() -> tasks.map(REPORT.with("globex").idempotencyKey("year"), items))
+          .hasMessageContaining("other items or arguments");
+    }
   }
 
   @Test

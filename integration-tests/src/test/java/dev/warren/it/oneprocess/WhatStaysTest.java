@@ -1,5 +1,14 @@
 package dev.warren.it.oneprocess;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import dev.warren.Cron;
+import dev.warren.Schedules;
+import dev.warren.TaskCall;
+import dev.warren.WorkerPool;
+import dev.warren.Shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -103,6 +112,34 @@ class WhatStaysTest {
           one.ofEngine(Housekeeping.class).pruneNow();
           return find.get().isEmpty();
         });
+  }
+
+  @Test
+  void aStoredCallRefusesASharedValueThatEndsWithTheProcess() {
+    StoredTasks tasks = one.start().tasks();
+    try (Shared<String> value = one.beans.getBean(WorkerPool.class).share("text")) {
+      TaskCall<Integer> call = Chores.LENGTH.with(value);
+
+      assertThat(
+              List.<ThrowingCallable>of(
+                  () -> tasks.enqueue(call),
+                  () -> one.transaction.executeWithoutResult(open -> tasks.enqueue(call)),
+                  () -> tasks.enqueue(Chores.LENGTH.with("text").onFailure(call)),
+                  () -> tasks.map(Chores.LENGTH.with(), List.of(value)),
+                  () -> one.beans.getBean(Schedules.class).put("s", Cron.every(Duration.ofDays(1)), call)))
+          .allSatisfy(door -> assertThatThrownBy(door).hasMessageContaining("payloads.blobs"));
+    }
+  }
+
+  @Test
+  void aStoredCallKeepsItsSharedValueBeyondItsClose(@TempDir Path blobs) throws Exception {
+    StoredTasks tasks = one.set("warren.payloads.blobs.folder", blobs.toString()).start().tasks();
+    TaskId<Integer> id;
+    try (Shared<String> value = one.beans.getBean(WorkerPool.class).share("text")) {
+      id = tasks.enqueue(Chores.LENGTH.with(value).countdown(Duration.ofSeconds(1)));
+    }
+
+    assertThat(one.result(id)).isEqualTo(4);
   }
 
   @Test
