@@ -32,8 +32,9 @@ public interface Shared<T> extends AutoCloseable {
   T get();
 
   /**
-   * Deletes the value from the blob store, so direct tasks that still need it may fail. A
-   * value that this process has passed to a stored call stays, and expires once no stored task has it. In a task, this has no effect.
+   * Deletes the value from the blob store, so direct tasks that still need it may fail. A value
+   * that this process has passed to a stored call stays, and expires once no stored task has it. In
+   * a task, this has no effect.
    */
   @Override
   void close();

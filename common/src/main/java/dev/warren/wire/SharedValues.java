@@ -1,8 +1,5 @@
 package dev.warren.wire;
 
-import java.nio.charset.StandardCharsets;
-import java.util.WeakHashMap;
-import java.util.Collections;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.Shared;
@@ -14,13 +11,16 @@ import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.SharedJson;
 import java.lang.ref.SoftReference;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,8 @@
 package dev.warren.client.stored;
 
-import java.util.Arrays;
-import dev.warren.Shared;
-import dev.warren.wire.SharedValues;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.ResultStream;
+import dev.warren.Shared;
 import dev.warren.StoredMap;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
@@ -22,6 +20,7 @@ import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.MapVerb;
 import dev.warren.wire.Payloads;
+import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
@@ -66,7 +65,13 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     Map<String, Object> request =
         key.isEmpty()
             ? Map.of()
-            : Map.of("key", key, "fingerprint", fingerprint(items), "arguments", fingerprint(call.args()));
+            : Map.of(
+                "key",
+                key,
+                "fingerprint",
+                fingerprint(items),
+                "arguments",
+                fingerprint(call.args()));
     String earlier = mapOfKey(id, request);
     return new Handle<>(
         this,
@@ -101,9 +106,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
       SendGuard.announce("stores a map without an idempotency key");
       return null;
     }
-    return ask(MapVerb.FIND, id, key)
-        .path("id")
-        .stringValue(null);
+    return ask(MapVerb.FIND, id, key).path("id").stringValue(null);
   }
 
   /** Returns the number of items. The first request has none, so a wrong call reads none. */
@@ -152,9 +155,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     Map<String, Object> members = new HashMap<>(key);
     members.put("items", items);
     try {
-      return ask(MapVerb.SEAL, id, members)
-          .path("id")
-          .asString("");
+      return ask(MapVerb.SEAL, id, members).path("id").asString("");
     } catch (EngineUnavailableException e) {
       throw new OutcomeUnknownException(
           "map %s may be stored or not; look for it with findMap. %s".formatted(id, e.getMessage()),

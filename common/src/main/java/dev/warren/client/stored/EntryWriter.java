@@ -1,6 +1,5 @@
 package dev.warren.client.stored;
 
-import dev.warren.wire.SharedValues;
 import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredMap;
@@ -12,6 +11,7 @@ import dev.warren.wire.CallClock;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.Payloads;
+import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
@@ -89,7 +89,8 @@ public final class EntryWriter {
       UUID id, TaskCall<?> call, @Nullable String traceParent, boolean isCompared) {
     String queue = queue(call, defaultQueue);
     byte[] entry =
-        format.entry(id, message(id, call, traceParent, isCompared), queue, options(id, call, queue));
+        format.entry(
+            id, message(id, call, traceParent, isCompared), queue, options(id, call, queue));
     SharedValues.keepFor(entry, payloads);
     return new Intake.Entry(id, entry);
   }

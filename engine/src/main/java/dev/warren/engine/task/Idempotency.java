@@ -1,7 +1,7 @@
 package dev.warren.engine.task;
 
-import java.util.stream.IntStream;
 import dev.warren.schedule.Hash;
+import java.util.stream.IntStream;
 
 /**
  * Identifies a repeated request.

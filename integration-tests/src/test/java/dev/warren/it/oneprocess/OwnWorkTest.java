@@ -1,11 +1,11 @@
 package dev.warren.it.oneprocess;
 
-import dev.warren.StoredTasks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Cron;
 import dev.warren.Schedules;
+import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;

@@ -1,23 +1,20 @@
 package dev.warren.it.oneprocess;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import dev.warren.Cron;
-import dev.warren.Schedules;
-import dev.warren.TaskCall;
-import dev.warren.WorkerPool;
-import dev.warren.Shared;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.Cron;
+import dev.warren.Schedules;
+import dev.warren.Shared;
 import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.Unique;
+import dev.warren.WorkerPool;
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.BulkApi;
 import dev.warren.engine.api.BulkApi.BulkBody;
@@ -28,6 +25,7 @@ import dev.warren.engine.retention.Housekeeping;
 import dev.warren.it.kit.Deadline;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Task;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,8 +34,10 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.SmartLifecycle;
 import tools.jackson.databind.node.StringNode;
 
@@ -126,7 +126,10 @@ class WhatStaysTest {
                   () -> one.transaction.executeWithoutResult(open -> tasks.enqueue(call)),
                   () -> tasks.enqueue(Chores.LENGTH.with("text").onFailure(call)),
                   () -> tasks.map(Chores.LENGTH.with(), List.of(value)),
-                  () -> one.beans.getBean(Schedules.class).put("s", Cron.every(Duration.ofDays(1)), call)))
+                  () ->
+                      one.beans
+                          .getBean(Schedules.class)
+                          .put("s", Cron.every(Duration.ofDays(1)), call)))
           .allSatisfy(door -> assertThatThrownBy(door).hasMessageContaining("payloads.blobs"));
     }
   }
