@@ -50,7 +50,7 @@ jobs:
           java-version: 17
           cache: maven
       - name: Upgrade from the last release, under load
-        run: .ci/rolling-upgrade -B -ntp
+        run: .ci/upgrade -B -ntp
       - name: Run the starters on each version of Spring Boot
         run: |
           sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server

@@ -8,6 +8,7 @@ import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,8 @@ public final class OwnEngine {
   private volatile @Nullable Runnable starter; // set once
   private volatile @Nullable Door door; // written by the thread that starts or stops the engine
   private volatile boolean hasStopped;
+  private volatile CompletableFuture<Void> workerMayStart =
+      CompletableFuture.completedFuture(null); // written by one thread of the engine
   private volatile boolean lacksWorker; // written before the engine starts
   private volatile boolean givesWay; // written by one thread of the engine
   private volatile @Nullable String foreignIntake; // written by the thread that claims the intake
@@ -84,6 +87,24 @@ public final class OwnEngine {
 
   public boolean lacksWorker() {
     return lacksWorker;
+  }
+
+  /** Notes whether the application's worker has to wait before it takes its first task. */
+  public void holdsWorker(boolean does) {
+    if (!does) {
+      workerMayStart.complete(null);
+    } else if (workerMayStart.isDone()) {
+      workerMayStart = new CompletableFuture<>();
+    }
+  }
+
+  public boolean holdsWorker() {
+    return !workerMayStart.isDone();
+  }
+
+  /** Completes once the engine no longer {@link #holdsWorker holds the worker}. */
+  public CompletionStage<Void> workerMayStart() {
+    return workerMayStart;
   }
 
   /** Notes that the engine runs. */

@@ -54,13 +54,16 @@ class RatesAndDurationsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "5/min,5/m", "100/sec,100/s", "10 per hour,10/h", "1000/day,1000/d", "500/3600s,500/h",
-        "10/60s,10/60s",
-    "0.5,0.5/s", "0/m,0/m", "2/week,2/7d", "1/500ms,2/s", "1000000/d,125000/3h",
-        "1/1009s,85543.706/999d"
+    "6/min,0.1",
+    "100/sec,100",
+    "36 per hour,0.01",
+    "1800/3600s,0.5",
+    "0.5,0.5",
+    "0/m,0",
+    "1/500ms,2"
   })
-  void aRateIsReadAsPeopleTypeItAndKeptAsEveryReleaseReadsIt(String text, String kept) {
-    assertThat(RateText.portable(text)).isEqualTo(kept);
+  void aRateIsReadAsPeopleTypeIt(String text, double perSecond) {
+    assertThat(RateText.parse(text).perSecond()).isEqualTo(perSecond);
   }
 
   @ParameterizedTest

@@ -10,17 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
-import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -77,7 +72,7 @@ public final class RehearseCommand implements Callable<Integer> {
     if (!Files.isRegularFile(jar)) {
       throw CliException.usage("there is no file " + jar + "; build the application first");
     }
-    requireRehearsal();
+
     Process process = application().start();
     Thread stop = new Thread(process::destroyForcibly);
     Runtime.getRuntime().addShutdownHook(stop);
@@ -102,37 +97,6 @@ public final class RehearseCommand implements Callable<Integer> {
         : new CliException(
             ExitCode.TIMED_OUT,
             "the application has not rehearsed in time; enable its worker, or raise --timeout");
-  }
-
-  /** A worker of an earlier release would ignore the setting, and take tasks. */
-  private void requireRehearsal() throws IOException {
-    try (ZipFile archive = new ZipFile(jar.toFile())) {
-      for (ZipEntry entry : Collections.list(archive.entries())) {
-        if (knowsRehearsals(entry)) {
-          return;
-        }
-        if (entry.getName().matches(".*/warren-worker[^/]*\\.jar")) {
-          try (ZipInputStream library = new ZipInputStream(archive.getInputStream(entry))) {
-            for (ZipEntry inner = library.getNextEntry();
-                inner != null;
-                inner = library.getNextEntry()) {
-              if (knowsRehearsals(inner)) {
-                return;
-              }
-            }
-          }
-        }
-      }
-    } catch (ZipException e) {
-      throw CliException.usage(jar + " is no jar: " + e.getMessage());
-    }
-    throw CliException.usage(
-        jar
-            + " has no worker that can rehearse; give an executable jar that contains this version of Warren, as Spring Boot's does");
-  }
-
-  private static boolean knowsRehearsals(ZipEntry entry) {
-    return entry.getName().endsWith("dev/warren/worker/Rehearsal.class");
   }
 
   private ProcessBuilder application() {

@@ -28,15 +28,12 @@ public record Ticket(int dispatch, int turn) {
    * message of an earlier epoch must claim its task.
    *
    * <p>The epoch is kept and announced as the version of a resume of the store's result queue. So
-   * workers have it before their first task, and earlier releases ignore it.
+   * workers have it before their first task.
    */
   public static final String EPOCH = "warren_epoch";
 
   /** The header that names the intake of the task's store; left out for the default. */
   public static final String INTAKE = "warren_intake";
-
-  /** The member of a heartbeat that is true if the worker's claims name a {@link Life}. */
-  public static final String NAMES_LIVES = "lives";
 
   /** The header that counts the copies that are no losses. */
   public static final String COPIES = "warren_copies";

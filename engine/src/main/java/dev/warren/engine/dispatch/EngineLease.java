@@ -28,13 +28,15 @@ import org.slf4j.LoggerFactory;
  *   <li><b>I3</b> An engine on RabbitMQ serves unless it has seen another holder. So an outage of
  *       the database changes nothing for it.
  *   <li><b>I4</b> An engine in one process takes no lease until its broker has a worker.
+ *   <li><b>I5</b> Engines of another release count as another holder, also on the same RabbitMQ.
+ *       The messages stay valid then, so this engine refuses no claim, and takes no task back.
  * </ol>
  */
 public final class EngineLease implements AutoCloseable {
   /** What this engine may do. */
   public enum Role {
     SERVES,
-    /** It had the lease, and cannot tell now whether it still has. */
+    /** It cannot tell now whether a task may begin, so a run has to ask again. */
     UNSURE,
     STANDS_BY
   }
@@ -62,6 +64,7 @@ public final class EngineLease implements AutoCloseable {
   // All are written under this object's lock.
   private volatile Deadline serves;
   private volatile @Nullable String whyStandingBy;
+  private volatile boolean awaitsOtherRelease; // I5
   private Deadline renewal = Deadline.in(Duration.ZERO);
   private long cancels;
   private boolean isClosed;
@@ -100,7 +103,15 @@ public final class EngineLease implements AutoCloseable {
 
   /** Never blocks. */
   public Role role() {
+    if (awaitsOtherRelease) {
+      return Role.UNSURE;
+    }
     return whyStandingBy != null ? Role.STANDS_BY : serves.hasPassed() ? Role.UNSURE : Role.SERVES;
+  }
+
+  /** Whether engines of another release of Warren still run the tasks on RabbitMQ. Never blocks. */
+  public boolean awaitsOtherRelease() {
+    return awaitsOtherRelease;
   }
 
   /** Whether this engine may publish tasks, and let them begin. Never blocks. */
@@ -177,6 +188,7 @@ public final class EngineLease implements AutoCloseable {
     }
     serves = end;
     whyStandingBy = null;
+    awaitsOtherRelease = false;
     renewal = Deadline.in(isInProcess ? Duration.ZERO : ON_RABBITMQ.dividedBy(5));
     if (!wasServing) {
       after.wakeAll();
@@ -188,8 +200,14 @@ public final class EngineLease implements AutoCloseable {
   }
 
   private void standBy(LeaseRow.Holder holder) {
+    awaitsOtherRelease = holder.isOnRabbitMq() && !isInProcess;
+    if (awaitsOtherRelease) {
+      standBy(
+          "engines of another release of Warren run the tasks of this store; this instance stores new tasks, and runs tasks about 15 s after the last of those engines has stopped");
+      return;
+    }
     standBy(
-        holder.name().equals(LeaseRow.RABBITMQ)
+        holder.isOnRabbitMq()
             ? "engines on RabbitMQ run the tasks of this store; this instance has warren.embedded=true, and takes over when they have all stopped"
             : ("an instance on %s has warren.embedded=true and runs the tasks of this store; this one takes over when it stops"
                     + (isInProcess ? ". With RabbitMQ, all instances run tasks" : ""))

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  * blocks.
  */
 final class LeaseRow {
-  /** The holder that all engines on RabbitMQ are together. */
-  static final String RABBITMQ = "rabbitmq";
+  /** Begins the name of the holder that all engines on RabbitMQ are together. */
+  private static final String RABBITMQ = "rabbitmq";
+
+  /** Raise it in a release whose engines must not run tasks beside those of the last one. */
+  private static final int PROTOCOL = 2;
 
   /** Begins the names of the holders in this JVM. */
   private static final String THIS_JVM = UUID.randomUUID() + "/";
@@ -25,7 +28,7 @@ final class LeaseRow {
   private static final String HOLD =
       """
       update engine_lease set
-        left_behind = case when holder = :me then left_behind
+        left_behind = case when holder = :me or holder like :peers then left_behind
                            when held_until is null then coalesce(left_behind, 'stopped')
                            else 'lost' end,
         holder = :me, host = :host, held_until = current_timestamp + interval '%d' second
@@ -37,6 +40,10 @@ final class LeaseRow {
 
   private final Database database;
   private final String me;
+
+  /** Matches the holders with the same broker, whose tasks need not be taken back. */
+  private final String peers;
+
   private final String hold;
   private final String renew;
   private final String host =
@@ -45,14 +52,19 @@ final class LeaseRow {
   /**
    * @param leftBehind null if no task remains that an earlier holder had handed out
    */
-  record Holder(String name, @Nullable String host, @Nullable String leftBehind, long cancels) {}
+  record Holder(String name, @Nullable String host, @Nullable String leftBehind, long cancels) {
+    boolean isOnRabbitMq() {
+      return name.startsWith(RABBITMQ);
+    }
+  }
 
   /**
    * @param broker names a broker in this process; null for RabbitMQ
    */
   LeaseRow(Database database, HikariDataSource pool, @Nullable UUID broker, Duration length) {
     this.database = database;
-    this.me = broker == null ? RABBITMQ : THIS_JVM + broker;
+    this.me = broker == null ? RABBITMQ + "/" + PROTOCOL : THIS_JVM + broker;
+    this.peers = broker == null ? RABBITMQ + "%" : me;
     // One process at a time opens such a database, so a holder in another one has ended.
     boolean isAlone =
         String.valueOf(pool.getJdbcUrl()).matches("(?i)jdbc:h2:(?!tcp:|ssl:|mem:|.*AUTO_SERVER).*");
@@ -64,7 +76,15 @@ final class LeaseRow {
 
   /** Takes or extends the lease, unless another holder has it. Returns whether this one has it. */
   boolean hold() {
-    return database.read(() -> database.sql(hold).param("me", me).param("host", host).update()) > 0;
+    return database.read(
+            () ->
+                database
+                    .sql(hold)
+                    .param("me", me)
+                    .param("peers", peers)
+                    .param("host", host)
+                    .update())
+        > 0;
   }
 
   /** Extends the lease if neither its row nor the store has any news. Returns whether it has. */

@@ -18,7 +18,6 @@ import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
-import dev.warren.wire.step.Ticket;
 import dev.warren.wire.step.UntakenSignal;
 import java.time.Clock;
 import java.time.Instant;
@@ -83,7 +82,7 @@ public final class DurableTasks {
           store.writeOptimistically(
               now,
               worthCaching(requests),
-              tables -> new RunClaims(tables, calls, this::isOlderWorker, now).answer(requests)));
+              tables -> new RunClaims(tables, calls, now).answer(requests)));
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -117,15 +116,7 @@ public final class DurableTasks {
   /** Judges the claim of a task that is not stored yet. Writes nothing. */
   public Claimed claimNew(StoredTask task, StepRequest request) {
     Instant now = now();
-    return new RunClaims(store.rows(now), calls, this::isOlderWorker, now).claimNew(task, request);
-  }
-
-  /** A client's account cannot send the heartbeats that would make it pass for one. */
-  private boolean isOlderWorker(String name) {
-    return workers
-        .find(name)
-        .filter(worker -> !worker.event().warren(Ticket.NAMES_LIVES).asBoolean(false))
-        .isPresent();
+    return new RunClaims(store.rows(now), calls, now).claimNew(task, request);
   }
 
   /**

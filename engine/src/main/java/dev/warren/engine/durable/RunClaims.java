@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which run owns a task, durable or not, and passes on only the requests of that run.
@@ -37,15 +35,14 @@ import org.jspecify.annotations.Nullable;
 final class RunClaims {
   private final StepTables tables;
   private final StepMachine steps;
-  private final Predicate<String> isOlderWorker;
+
   private final Instant now;
   private final Map<UUID, Locked> held = new HashMap<>();
 
-  /** An older worker may claim without a life, because its release knows none. */
-  RunClaims(StepTables tables, CallRules calls, Predicate<String> isOlderWorker, Instant now) {
+  RunClaims(StepTables tables, CallRules calls, Instant now) {
     this.tables = tables;
     this.steps = new StepMachine(tables, calls, now, this::keep);
-    this.isOlderWorker = isOlderWorker;
+
     this.now = now;
   }
 
@@ -122,9 +119,8 @@ final class RunClaims {
               .formatted(claim.name()));
     }
 
-    StepAnswer refusal = unproven(task, claim);
-    if (refusal != null) {
-      return refusal;
+    if (task.life() != null && !task.life().equals(claim.life())) {
+      return StepAnswer.of(Verdict.RELEASED); // the claim does not come from the task's message
     }
     Run before = task.steps().run();
     Wait wait = before.waits();
@@ -175,32 +171,6 @@ final class RunClaims {
         : new StepTables.StepPage(List.of(), false);
   }
 
-  /**
-   * Returns the answer to a claim that does not prove that it has the task's message; else null.
-   */
-  private @Nullable StepAnswer unproven(StoredTask task, RunClaim claim) {
-    if (task.life() != null && claim.life() == null) {
-      // Such a worker derives ids and keys from the task's id, whatever earlier runs have used.
-      boolean fits = !task.mayHaveForerunner() || !task.steps().isClaimed() || task.attempts() == 0;
-      return fits && isOlderWorker.test(claim.worker())
-          ? null
-          : StepAnswer.of(Verdict.SILENT, "only an upgraded worker can run this task");
-    }
-    if (task.hasLife(claim.life())) {
-      return null;
-    }
-    boolean isOfOlderEngine =
-        Objects.equals(claim.life(), Life.NONE)
-            && claim.ticket().dispatch() == task.steps().current()
-            && task.steps().run().owner() == null
-            && task.waitsFor() == null;
-    boolean isDue = task.dueAt() == null || !task.dueAt().isAfter(now);
-    if (isOfOlderEngine && isDue && task.state() != TaskState.STARTED) {
-      tables.released(keep(StepMachine.woken(task, now))); // it is published again, with its life
-    }
-    return StepAnswer.of(Verdict.RELEASED);
-  }
-
   /** A run after a wait goes on with the same attempt. */
   private StoredTask claimed(StoredTask task, UUID run, RunClaim claim, boolean hasSteps) {
     Run before = task.steps().run();
@@ -213,7 +183,7 @@ final class RunClaims {
             : task.attempts() + (isNew ? 1 : 0) + Math.max(0, claim.losses() - before.losses());
     draft.progress =
         claim.attempt() == null || draft.attempts == task.attempts() ? task.progress() : null;
-    draft.life = claim.life() == null && task.mayHaveForerunner() ? null : task.life();
+
     draft.worker = TaskStateMachine.shortened(claim.worker(), TaskStateMachine.LONGEST_NAME);
     draft.startedAt = TaskStateMachine.timestamp(claim.at());
     draft.dueAt = null;

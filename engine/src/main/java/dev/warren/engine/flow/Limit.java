@@ -24,8 +24,7 @@ public record Limit(
    * One half of a limit.
    *
    * @param concurrent how many tasks may be admitted at a time; null for any number
-   * @param rate how many may start in a time, as {@link RateText#portable} writes it; null for any
-   *     number
+   * @param rate how many may start in a time, as a {@link RateText}; null for any number
    * @param burst how many may start at once; null for those of one second
    */
   public record Rule(@Nullable Integer concurrent, @Nullable String rate, @Nullable Integer burst) {

@@ -97,8 +97,10 @@ public record LimitBody(
   }
 
   private static Limit.Rule rule(PerKeyBody body, String pointer, FieldErrors errors) {
-    String rate = body.rate == null ? null : RateText.portable(body.rate.asString(""));
-    if (body.rate != null && rate == null) {
+    String text = body.rate == null ? null : body.rate.asString("").strip();
+    String rate = text != null && text.matches("[0-9.]+") ? text + "/s" : text;
+    RateText parsed = rate == null ? null : RateText.parse(rate);
+    if (rate != null && (parsed == null || parsed.perSecond() >= 1_000_000)) {
       errors.add(
           pointer + "/rate",
           "must be a rate below a million a second, written as " + RateText.EXAMPLES);

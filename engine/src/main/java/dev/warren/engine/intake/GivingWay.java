@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Leaves replies, new tasks and requests to the store's other engines while this one cannot write
- * to the database. The last engine keeps consuming, so that callers learn the cause from it.
+ * to the database. The last engine keeps consuming, so that callers learn the cause from it. Also
+ * leaves them, and all tasks, to the engines of another release until those have stopped.
  */
 @NullMarked
 final class GivingWay implements AutoCloseable {
@@ -20,29 +21,39 @@ final class GivingWay implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(500);
 
   private final BooleanSupplier isStoreAway;
+  private final BooleanSupplier awaitsOtherRelease;
   private final ResultConsumer results;
   private final IntakeConsumers intake;
   private final OwnEngine own;
   private final Periodic thread = new Periodic("warren-giving-way");
-  private boolean givesWay; // used by that thread only
+  private boolean givesWay; // used by that thread, once it has started
 
   GivingWay(
-      BooleanSupplier isStoreAway, ResultConsumer results, IntakeConsumers intake, OwnEngine own) {
+      BooleanSupplier isStoreAway,
+      BooleanSupplier awaitsOtherRelease,
+      ResultConsumer results,
+      IntakeConsumers intake,
+      OwnEngine own) {
     this.isStoreAway = isStoreAway;
+    this.awaitsOtherRelease = awaitsOtherRelease;
     this.results = results;
     this.intake = intake;
     this.own = own;
   }
 
   void start() {
+    look();
     thread.every(PERIOD, this::look);
   }
 
   private void look() {
-    boolean should = isStoreAway.getAsBoolean() && hasOthers();
+    boolean waits = awaitsOtherRelease.getAsBoolean();
+    boolean should = (waits || isStoreAway.getAsBoolean()) && hasOthers();
     if (should && !givesWay) {
-      log.warn("This engine cannot write to the database, and leaves its work to the others");
-      own.givesWay(intake.isConsumed());
+      if (!waits) {
+        log.warn("This engine cannot write to the database, and leaves its work to the others");
+        own.givesWay(intake.isConsumed());
+      }
       results.pause();
       intake.pause();
     } else if (!should && givesWay) {
@@ -52,6 +63,7 @@ final class GivingWay implements AutoCloseable {
       results.resume();
     }
     givesWay = should;
+    own.holdsWorker(waits);
   }
 
   private boolean hasOthers() {

@@ -3,6 +3,7 @@ package dev.warren.engine.intake;
 import dev.warren.engine.ClientPermissions;
 import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.db.StoreHealth;
+import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.CeleryCommandListener;
@@ -66,8 +67,13 @@ public class IntakeConfiguration {
   static class WithHealth {
     @Bean(initMethod = "start", destroyMethod = "close")
     GivingWay givingWay(
-        StoreHealth store, ResultConsumer results, IntakeConsumers intake, Broker broker) {
-      return new GivingWay(store::isAway, results, intake, broker.ownEngine());
+        StoreHealth store,
+        EngineLease lease,
+        ResultConsumer results,
+        IntakeConsumers intake,
+        Broker broker) {
+      return new GivingWay(
+          store::isAway, lease::awaitsOtherRelease, results, intake, broker.ownEngine());
     }
   }
 }

@@ -111,14 +111,11 @@ public abstract class StepStoreContract {
   }
 
   private StepAnswer ask(StepRequest request) {
-    return ask(request, true);
-  }
 
-  private StepAnswer ask(StepRequest request, boolean isOlderWorker) {
     return steps.write(
         NOW,
         tables ->
-            new RunClaims(tables, (id, entry, time) -> row(id), worker -> isOlderWorker, NOW)
+            new RunClaims(tables, (id, entry, time) -> row(id), NOW)
                 .answer(List.of(request))
                 .get(0));
   }
@@ -130,7 +127,15 @@ public abstract class StepStoreContract {
   private StepAnswer claim(UUID id, UUID run, int dispatch, int losses) {
     StepRequest.RunClaim claim =
         new StepRequest.RunClaim(
-            new Ticket(dispatch, losses), losses, "t", "w", NOW, null, null, null, null);
+            new Ticket(dispatch, losses),
+            losses,
+            "t",
+            "w",
+            NOW,
+            tasks.find(id).map(StoredTask::life).orElse(null),
+            null,
+            null,
+            null);
     return ask(new StepRequest(Verb.CLAIM, id, run, claim, List.of(), List.of(), null));
   }
 
@@ -248,7 +253,7 @@ public abstract class StepStoreContract {
   @Test
   void aSecondCopyThatExpiresDoesNotEndTheRunOfTheFirst() {
     StepRequest.RunClaim stepless =
-        new StepRequest.RunClaim(new Ticket(0, 0), 0, "t", "w", NOW, null, 1, null, null);
+        new StepRequest.RunClaim(new Ticket(0, 0), 0, "t", "w", NOW, life(task), 1, null, null);
     ask(new StepRequest(Verb.CLAIM, task, run(0, 0), stepless, List.of(), List.of(), null));
 
     expire(null); // in the outbox
@@ -567,13 +572,12 @@ public abstract class StepStoreContract {
     return Objects.requireNonNull(tasks.find(id).orElseThrow().life());
   }
 
-  /** A claim at an engine that knows no worker of an earlier release. */
   private StepAnswer claimWith(@Nullable Long life, Ticket ticket, @Nullable Integer attempt) {
     StepRequest.RunClaim claim =
         new StepRequest.RunClaim(ticket, 0, "t", "w", NOW, life, attempt, null, null);
     StepRequest request =
         new StepRequest(Verb.CLAIM, task, UUID.randomUUID(), claim, List.of(), List.of(), null);
-    return ask(request, false);
+    return ask(request);
   }
 
   private Verdict claimOf(UUID run, @Nullable String lineage, int turn) {
@@ -630,21 +634,11 @@ public abstract class StepStoreContract {
 
     for (Long guess : Arrays.asList(null, Life.NONE, life(task) + 1)) {
       StepAnswer answer = claimWith(guess, new Ticket(0, 99), null);
-      assertThat(answer.verdict()).isIn(Verdict.RELEASED, Verdict.SILENT);
+      assertThat(answer.verdict()).isEqualTo(Verdict.RELEASED);
       assertThat(answer.steps()).isEmpty();
     }
 
     assertThat(record(task, owner, step("b", 2, Kind.STEP, "2"))).isEqualTo(Verdict.GO_ON);
-  }
-
-  @Test
-  protected void aMessageFromAnEngineThatKnowsNoLivesIsPublishedAgain() {
-    tasks.sent(List.of(tasks.claimDue(NOW, LATER, 10, Set.of()).get(0).lease()), NOW);
-
-    assertThat(claimWith(Life.NONE, new Ticket(0, 0), null).verdict()).isEqualTo(Verdict.RELEASED);
-
-    assertThat(tasks.claimDue(NOW, LATER, 10, Set.of())).hasSize(1);
-    assertThat(claimWith(life(task), new Ticket(0, 0), null).verdict()).isEqualTo(Verdict.GO_ON);
   }
 
   @Test
@@ -721,7 +715,7 @@ public abstract class StepStoreContract {
     BitSet first = new BitSet();
     first.set(1);
     StepRequest.RunClaim claim =
-        new StepRequest.RunClaim(new Ticket(0, 1), 1, "t", "w", NOW, null, null, null, null);
+        new StepRequest.RunClaim(new Ticket(0, 1), 1, "t", "w", NOW, life(task), null, null, null);
     StepRecord failed =
         new StepRecord("f", 2, Kind.ATTEMPT, null, new TaskError("E", "m", null), null, NOW, LATER);
     List<String> valid =

@@ -137,7 +137,7 @@ class BacklogCrashTest {
     }
   }
 
-  /** Dogwood leaves a backlog so after three crashes: in .due, with two losses, and redelivered. */
+  /** Three crashes of 6e656701 leave a backlog so: in .due, with two losses, and redelivered. */
   @Test
   @Tag(Ci.EACH_VERSION)
   void aBacklogOnItsLastAttemptDrains() {

@@ -59,16 +59,6 @@ public final class Release {
     return new AppProcess(name, List.of("-cp", classPath, main.getName()), settings) {};
   }
 
-  /** Whether this release has warren-jdbc, and with it stored, durable and ordered tasks. */
-  public boolean hasOutbox() {
-    return Files.exists(checkout.resolve("jdbc/pom.xml"));
-  }
-
-  /** Whether this release has stored maps, and with them held tasks and streams. */
-  public boolean hasStoredMaps() {
-    return Files.exists(checkout.resolve("common/src/main/java/dev/warren/StoredMap.java"));
-  }
-
   /** As {@link #start}, with the release's warren-jdbc and what that needs for PostgreSQL. */
   public AppProcess startWithDatabase(String name, Class<?> main, Map<String, String> settings)
       throws IOException {

@@ -9,8 +9,10 @@ import static dev.warren.it.oneprocess.Chores.LENGTH;
 import static dev.warren.it.oneprocess.Chores.ONCE;
 import static dev.warren.it.oneprocess.Chores.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -25,6 +27,7 @@ import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.worker.Stored;
+import dev.warren.worker.runtime.WorkerRuntime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
@@ -32,6 +35,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -236,6 +240,30 @@ class OneStoreTest {
 
       restarted.set("warren.producer.restored-at", now).start();
       assertThat(restarted.ofEngine(PausedQueues.class).names()).doesNotContain("tasks");
+    }
+  }
+
+  @Test
+  void besideEnginesOfAnotherReleaseAnInstanceIsReadyButRunsNoTask() throws Exception {
+    try (Instance old = new Instance(database).start();
+        Instance next = new Instance(database).onRabbit(TestBroker.shared().newVirtualHost())) {
+      old.stop();
+      next.jdbc.update(
+          "update store.engine_lease set holder = 'rabbitmq', held_until = now() + interval '1 hour'");
+      next.start();
+      TaskId<String> stored = next.tasks().enqueue(ONCE.with("stored"));
+      AsyncResult<Integer> direct =
+          next.beans.getBean(Warren.class).pool().applyAsync(LENGTH, "direct");
+
+      assertThat(next.health().get("reason")).asString().contains("another release");
+      assertThat(next.beans.getBean(WorkerRuntime.class).health().reasonNotReady()).isNull();
+      assertThatThrownBy(() -> direct.get(Duration.ofSeconds(1)))
+          .isInstanceOf(TimeoutException.class);
+      assertThat(next.runs()).isZero();
+
+      next.jdbc.update("update store.engine_lease set held_until = now()");
+      assertThat(next.result(stored)).isEqualTo("stored");
+      assertThat(direct.get(Deadline.TASK)).isEqualTo(6);
     }
   }
 

@@ -304,13 +304,14 @@ class PlantedSecretsTest {
 
   private void searchAnswers() {
     Deadline.await(
-        "only the debounced task is left",
+        "only the debounced task and the held undo are left",
         Deadline.TASK,
         () ->
             tasks().stream()
-                    .filter(task -> !task.path("state").asString().matches("SUCCEEDED|FAILED"))
-                    .count()
-                == 1);
+                .map(task -> task.path("state").asString())
+                .filter(state -> !state.matches("SUCCEEDED|FAILED"))
+                .toList()
+                .equals(List.of("SCHEDULED", "SCHEDULED")));
     List<String> paths =
         new ArrayList<>(
             List.of(

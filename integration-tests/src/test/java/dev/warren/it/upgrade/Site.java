@@ -82,8 +82,8 @@ final class Site {
     return id;
   }
 
-  /** Brings each of the {@link DogwoodTasks} to the point at which it needs the new side. */
-  void beginDogwoodTasks(Rest rest, Duration wait) {
+  /** Brings each of the {@link HalfDoneTasks} to the point at which it needs the new side. */
+  void beginHalfDoneTasks(Rest rest, Duration wait) {
     String held = post(rest, "held-rest-1", wait);
     post(rest, STREAMED, wait);
     post(rest, "mapped-rest-1", wait);
@@ -119,8 +119,8 @@ final class Site {
       StoredTasks tasks = warren.stored();
       tasks.signal(id, SiteTasks.APPROVED, STREAMED);
       tasks.result(id).get(Deadline.HEALED);
-      assertThat(tasks.value(id, DogwoodTasks.TAG)).contains(STREAMED);
-      assertThat(tasks.follow(id, DogwoodTasks.WORDS, 0))
+      assertThat(tasks.value(id, HalfDoneTasks.TAG)).contains(STREAMED);
+      assertThat(tasks.follow(id, HalfDoneTasks.WORDS, 0))
           .extracting(event -> ((StreamEvent.Chunk<String>) event).value())
           .containsExactly("before", "after");
     }

@@ -29,7 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * </ul>
  */
 @EnableAutoConfiguration
-@Import({SiteTasks.class, DogwoodTasks.class, UserTasks.class})
+@Import({SiteTasks.class, HalfDoneTasks.class, UserTasks.class})
 public class SiteApplication {
 
   /** How long the tasks of a recording sleep. */

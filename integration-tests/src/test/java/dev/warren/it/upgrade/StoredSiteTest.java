@@ -156,7 +156,7 @@ class StoredSiteTest {
   private void fillTheStore(Rest rest, AppProcess worker, PlainAmqp amqp) {
     Duration wait = SiteApplication.LONG_WAIT;
     TaskApi tasks = new TaskApi(rest);
-    site.beginDogwoodTasks(rest, wait);
+    site.beginHalfDoneTasks(rest, wait);
     for (String tag : List.of("durable-rest-1", "keyed-rest-1", "signalled-rest-1")) {
       String id = site.post(rest, tag, wait);
       Deadline.await(tag + " waits", Deadline.TASK, () -> tasks.state(id).equals("SCHEDULED"));

@@ -82,6 +82,9 @@ public final class Consumers {
   }
 
   public synchronized void start() {
+    if (stopped) {
+      return;
+    }
     perSlot.discard(); // their prefetch may have changed
     fill();
     started = true;
@@ -152,7 +155,7 @@ public final class Consumers {
         Math.min(
             prefetching.ahead(perSlot.count().all(), ahead.prefetch()),
             budget.maxMessages(perSlot.queues().size() + alsoDue.size()));
-    boolean hasChanged = ahead.resize(stopped ? 0 : wanted, alsoDue);
+    boolean hasChanged = ahead.resize(stopped || !started ? 0 : wanted, alsoDue);
     Predicate<String> isEmpty = new EmptyQueues(broker);
     hasChanged |= retiring.removeClosed(isEmpty);
     hasChanged |= ahead.startMissing(perSlot.queues());

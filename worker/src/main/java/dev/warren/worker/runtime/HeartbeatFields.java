@@ -3,7 +3,6 @@ package dev.warren.worker.runtime;
 import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.LeaderlessQueues;
 import dev.warren.wire.TurnRule;
-import dev.warren.wire.step.Ticket;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.HostFacts;
@@ -89,7 +88,7 @@ public final class HeartbeatFields {
     stalled.putAll(leaderless.problems());
     fields.put(FailingJobs.ANNOUNCED, stalled);
     fields.put("draining", draining);
-    fields.put(Ticket.NAMES_LIVES, true);
+
     fields.put("paused", consume.queues().paused());
     fields.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / (long) MILLIS);
     Long resident = HostFacts.residentBytes();

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>H1: A worker is alive while its main loop turns. That loop settles tasks and enforces their
  *       time limits. It calls no broker, so a broker that is unavailable or hangs does not stop it.
- *   <li>H2: A worker is ready while tasks reach every slot, and their replies can go out.
+ *   <li>H2: A worker is ready while tasks reach every slot, and their replies can go out. One that
+ *       waits for the engines of another release is ready too, or a rollout would never stop them.
  * </ul>
  */
 public final class WorkerHealth {
@@ -94,6 +95,8 @@ public final class WorkerHealth {
     if (!slot.threads().isWithinCap()) {
       return "too many threads are stuck in tasks: restart the worker";
     }
-    return consumers.isConsuming() ? null : "a slot does not listen on its queues yet";
+    return consumers.isConsuming() || broker.ownEngine().holdsWorker()
+        ? null
+        : "a slot does not listen on its queues yet";
   }
 }

@@ -230,7 +230,11 @@ public final class WorkerRuntime {
     upkeep.start(control.logs(), settle.settlement().signs().jobs());
     sweeper.start();
     consume.mover().start();
-    consume.consumers().start();
+    if (broker.ownEngine().holdsWorker()) {
+      broker.ownEngine().workerMayStart().thenRun(consume.consumers()::start);
+    } else {
+      consume.consumers().start();
+    }
     settle.replies().start();
     events.start();
     isConsuming = true;

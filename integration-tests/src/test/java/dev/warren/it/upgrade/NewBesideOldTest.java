@@ -17,10 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -33,22 +31,19 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replaces the worker, the producer and the client of an earlier release by today's, while tasks
- * flow. For a while all six run side by side. If the release has an outbox, the load includes every
- * kind of {@link SiteApplication#LOAD}. {@code .ci/rolling-upgrade} runs this.
+ * Starts today's producer, worker and client beside those of the last release, under the {@link
+ * SiteApplication#LOAD}, and then stops the old ones. {@code .ci/upgrade} runs this.
  */
 @EnabledIfSystemProperty(named = Release.EARLIER, matches = ".+")
 @Tag(Ci.SLOW)
-class RollingUpgradeTest {
+class NewBesideOldTest {
 
   private static final Pattern RESULT = Pattern.compile("(?m)^result (\\S+) of (\\S+)$");
+  private static final String TAKES_OVER = "This instance runs the stored tasks now; 0 ";
   private static final Duration STEP = Duration.ofMinutes(5);
 
   /** The tasks that each worker runs while all run side by side. */
-  private static final int SIDE_BY_SIDE = 300;
-
-  /** The tasks of each kind whose runs or deliveries are on both sides. */
-  private static final int CROSSINGS = 5;
+  private static final int SIDE_BY_SIDE = 100;
 
   private final List<AppProcess> processes = new ArrayList<>();
   private final List<Producer> posting = new ArrayList<>();
@@ -57,7 +52,7 @@ class RollingUpgradeTest {
   private final String database = TestPostgres.shared().newDatabase();
 
   private final Site site = new Site();
-  private boolean hasSite;
+
   private int rounds;
 
   @TempDir private Path folder;
@@ -78,14 +73,12 @@ class RollingUpgradeTest {
   void nothingIsLostAndNothingRunsTwice() throws Exception {
     Release earlier = release("old", Path.of(System.getProperty(Release.EARLIER)));
     Release today = release("new", ProjectFiles.module("."));
-    hasSite = earlier.hasOutbox();
+
     site.journal.createTables();
     AppProcess oldWorker = worker(earlier, "old");
     Producer oldProducer = producer(earlier, "old");
     whilePosting("the old producer is ready", () -> isReady(oldProducer));
-    if (earlier.hasStoredMaps()) {
-      site.beginDogwoodTasks(oldProducer.rest(), SiteApplication.SHORT_WAIT);
-    }
+    site.beginHalfDoneTasks(oldProducer.rest(), SiteApplication.SHORT_WAIT);
     AppProcess oldClient = client(earlier, "old");
     posting.add(oldProducer);
     whilePosting("the old release works", () -> runs("old").size() >= 50);
@@ -100,17 +93,22 @@ class RollingUpgradeTest {
     int oldGoal = runs("old").size() + SIDE_BY_SIDE;
     int newGoal = runs("new").size() + SIDE_BY_SIDE;
     whilePosting("both work", () -> runs("old").size() >= oldGoal && runs("new").size() >= newGoal);
-    awaitCrossings("beside both engines");
+    assertThat(newProducer.process().log())
+        .contains("engines of another release")
+        .doesNotContain(TAKES_OVER);
+    Files.createFile(folder.resolve("stop-old"));
+    whilePosting("the old client ends", () -> !oldClient.isAlive());
 
     posting.remove(oldProducer);
     oldProducer.process().sigterm();
-    whilePosting("the old producer ends", () -> !oldProducer.process().isAlive());
-    awaitCrossings("beside the new engine");
     oldWorker.sigterm();
-    whilePosting("the old worker ends", () -> !oldWorker.isAlive());
+    whilePosting(
+        "the old processes end", () -> !oldProducer.process().isAlive() && !oldWorker.isAlive());
+    whilePosting(
+        "the new engine takes over", () -> newProducer.process().log().contains(TAKES_OVER));
     int goal = runs("new").size() + 100;
     whilePosting("the new release works alone", () -> runs("new").size() >= goal);
-    Files.createFile(folder.resolve("stop"));
+    Files.createFile(folder.resolve("stop-new"));
 
     List<String> accepted = new ArrayList<>(postedTags.values());
     accepted.addAll(resultsOf(oldClient));
@@ -125,38 +123,11 @@ class RollingUpgradeTest {
     System.out.printf(
         "[upgrade] %d tasks, %d of them over REST, ran once each: %d on the old worker, %d on the new%n",
         ran.size(), postedTags.size(), runs("old").size(), runs("new").size());
-    if (earlier.hasStoredMaps()) {
-      site.finishStream(uri);
-    }
-    if (hasSite) {
-      site.assertAllSucceed(newProducer.rest(), STEP);
-      System.out.printf(
-          "[upgrade] %d durable, ordered, limited and once tasks had their effects once%n",
-          site.journal.calls().size());
-    }
-  }
-
-  /** Waits until more tasks of each kind with several runs have changed sides between two runs. */
-  private void awaitCrossings(String when) {
-    if (hasSite) {
-      Map<SiteCall, Integer> goals = new EnumMap<>(SiteCall.class);
-      for (SiteCall kind :
-          List.of(SiteCall.DURABLE, SiteCall.KEYED, SiteCall.ONCE, SiteCall.KEYED_ONCE)) {
-        goals.put(kind, crossings(kind) + CROSSINGS);
-      }
-      whilePosting(
-          "tasks change sides " + when,
-          () -> goals.keySet().stream().allMatch(kind -> crossings(kind) >= goals.get(kind)));
-    }
-  }
-
-  private int crossings(SiteCall kind) {
-    return site.journal.count(
-        """
-        (select 1 from accepted a join effect e on e.tag in (a.tag, a.id)
-          where a.tag like '%s' group by a.tag having count(distinct side) = 2) crossed
-        """
-            .formatted(kind.name().toLowerCase(Locale.ROOT) + "-%"));
+    site.finishStream(uri);
+    site.assertAllSucceed(newProducer.rest(), STEP);
+    System.out.printf(
+        "[upgrade] %d durable, ordered, limited and once tasks had their effects once%n",
+        site.journal.calls().size());
   }
 
   /** Posts a task to each serving producer between two looks at the condition. */
@@ -169,9 +140,7 @@ class RollingUpgradeTest {
             String tag = "rest-" + postedTags.size();
             String task = postedTags.size() % 7 == 0 ? "user.flaky" : "user.mark";
             postedTags.put(producer.api().accepted(task, tag), tag);
-            if (hasSite) {
-              postToTheSite(producer);
-            }
+            postToTheSite(producer);
           }
           rounds++;
           return condition.call();
@@ -231,7 +200,7 @@ class RollingUpgradeTest {
             "8",
             "journal",
             folder.resolve(side + ".runs").toString());
-    return start(release, side, "-worker", UserWorker.class, settings);
+    return start(release, side, "-worker", settings);
   }
 
   private AppProcess client(Release release, String side) throws IOException {
@@ -242,18 +211,15 @@ class RollingUpgradeTest {
             "name",
             side,
             "until",
-            folder.resolve("stop").toString(),
+            folder.resolve("stop-" + side).toString(),
             "warren.worker.enabled",
             "false");
-    return start(release, side, "-client", UserClient.class, settings);
+    return start(release, side, "-client", settings);
   }
 
-  private AppProcess start(
-      Release release, String side, String role, Class<?> plain, Map<String, String> settings)
+  private AppProcess start(Release release, String side, String role, Map<String, String> settings)
       throws IOException {
-    if (!hasSite) {
-      return kept(release.start(side + role, plain, settings));
-    }
+
     Map<String, String> all = site.settings(uri, side);
     all.putAll(settings);
     return kept(release.startWithDatabase(side + role, SiteApplication.class, all));

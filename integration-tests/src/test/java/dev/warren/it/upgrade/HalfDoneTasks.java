@@ -17,11 +17,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Like {@link SiteTasks}, for what releases have since Dogwood: held tasks, maps, streams and
- * values. The old side does half of each task, and the new side the rest.
+ * Like {@link SiteTasks}, for held tasks, maps, streams and values. The old side does half of each
+ * task, and the new side the rest.
  */
 @ConditionalOnClass(name = "dev.warren.StoredMap")
-public class DogwoodTasks {
+public class HalfDoneTasks {
 
   static final TaskStream<String> WORDS = TaskStream.of("words", String.class);
   static final TaskValue<String> TAG = TaskValue.of("tag", String.class);
@@ -31,7 +31,7 @@ public class DogwoodTasks {
   private final SiteJournal journal;
   private final StoredTasks tasks;
 
-  DogwoodTasks(JdbcTemplate jdbc, Environment settings, StoredTasks tasks) {
+  HalfDoneTasks(JdbcTemplate jdbc, Environment settings, StoredTasks tasks) {
     this.journal = new SiteJournal(jdbc, settings.getProperty("site.side", "new"));
     this.tasks = tasks;
   }
