@@ -231,6 +231,6 @@ final class ReplyFormat {
   }
 
   private static @Nullable String text(@Nullable Instant timestamp) {
-    return timestamp == null ? null : Timestamps.text(timestamp);
+    return timestamp == null ? null : timestamp.toString();
   }
 }

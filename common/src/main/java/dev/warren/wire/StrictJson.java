@@ -3,16 +3,14 @@ package dev.warren.wire;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.JsonLimits;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
@@ -23,10 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads JSON (RFC 8259) without loss: numbers keep all their digits. It refuses input that a later
- * reader may interpret differently or may not survive: duplicate keys, text that is not UTF-8, lone
- * surrogates, NUL characters, trailing content, deep nesting and huge numbers. Not thread-safe.
+ * reader may interpret differently or may not survive: duplicate keys, lone surrogates, NUL
+ * characters, trailing content, deep nesting and huge numbers. Not thread-safe.
  */
 public final class StrictJson {
+
+  /** What to do about bytes that cannot be decoded. */
+  public static final String UNDECODABLE =
+      "name the charset in Content-Type (as in application/json;charset=windows-1252), because this is not UTF-8";
 
   public static final int MAX_DEPTH = 64;
   public static final int MAX_TOKENS = 100_000;
@@ -40,6 +42,7 @@ public final class StrictJson {
                   .maxTokenCount(MAX_TOKENS)
                   .maxNumberLength(MAX_DIGITS)
                   .build())
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .build();
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -55,7 +58,7 @@ public final class StrictJson {
 
   /**
    * Reads single values from a parser, which the caller moves from one value to the next. The
-   * limits apply to each value.
+   * limits apply to each value. The parser has to detect duplicate keys.
    *
    * @param maxChars the longest value
    */
@@ -71,7 +74,7 @@ public final class StrictJson {
    */
   public JsonNode next() {
     tokens = 0;
-    begin = parser.currentTokenLocation().getCharOffset();
+    begin = offset(parser.currentTokenLocation());
     return value(parser.currentToken());
   }
 
@@ -81,9 +84,16 @@ public final class StrictJson {
    * @throws RefusalException {@code malformed-json} or {@code json-limits}, with line and column
    */
   public static JsonNode read(byte[] text) {
-    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), decode(text))) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
       return new StrictJson(parser, Long.MAX_VALUE).document();
+    } catch (JacksonException e) { // of the first bytes
+      throw malformed(e);
     }
+  }
+
+  /** Whether Jackson takes the bytes of this charset as they are. */
+  public static boolean isUnicode(Charset charset) {
+    return charset.name().startsWith("UTF-");
   }
 
   private JsonNode document() {
@@ -100,7 +110,7 @@ public final class StrictJson {
     } catch (StreamConstraintsException e) {
       throw limits(parser.currentLocation()); // the exception has no location
     } catch (JacksonException e) {
-      throw malformed("not JSON", location(e));
+      throw malformed(e);
     }
   }
 
@@ -130,7 +140,12 @@ public final class StrictJson {
 
   /** Whether the current value is too long. */
   public boolean isTooLong() {
-    return maxChars < Long.MAX_VALUE && parser.currentLocation().getCharOffset() - begin > maxChars;
+    return maxChars < Long.MAX_VALUE && offset(parser.currentLocation()) - begin > maxChars;
+  }
+
+  /** A parser counts either bytes or characters. */
+  private static long offset(TokenStreamLocation at) {
+    return Math.max(at.getByteOffset(), at.getCharOffset());
   }
 
   public RefusalException tooLong(TokenStreamLocation at) {
@@ -147,9 +162,7 @@ public final class StrictJson {
     for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       requireSmall();
       checked(name);
-      if (object.has(name)) {
-        throw malformed("duplicate key", here());
-      }
+
       object.set(name, value(parser.nextToken()));
     }
     return object;
@@ -210,30 +223,18 @@ public final class StrictJson {
     return text;
   }
 
-  /** Jackson's own decoder guesses UTF-16 and UTF-32, and accepts overlong forms. */
-  private static String decode(byte[] text) {
-    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder(); // reports malformed input
-    CharBuffer chars = CharBuffer.allocate(text.length);
-    CoderResult result = decoder.decode(ByteBuffer.wrap(text), chars, true);
-    String decoded = chars.flip().toString();
-    if (result.isError()) {
-      int line = 1 + (int) decoded.chars().filter(c -> c == '\n').count();
-      int column = decoded.length() - decoded.lastIndexOf('\n');
-      throw malformed(
-          "name the charset in Content-Type (as in application/json;charset=windows-1252), because this is not UTF-8",
-          line,
-          column);
-    }
-    return decoded;
-  }
-
   public TokenStreamLocation here() {
     return parser.currentTokenLocation();
   }
 
-  public static TokenStreamLocation location(JacksonException e) {
-    TokenStreamLocation location = e.getLocation();
-    return location == null ? TokenStreamLocation.NA : location;
+  /** Returns the refusal of a text that Jackson cannot parse, without a quote from it. */
+  public static RefusalException malformed(JacksonException e) {
+    String cause = String.valueOf(e.getOriginalMessage());
+    boolean isUndecodable =
+        cause.startsWith("Invalid UTF-") || e.getCause() instanceof CharacterCodingException;
+    return malformed(
+        isUndecodable ? UNDECODABLE : cause.startsWith("Duplicate") ? "duplicate key" : "not JSON",
+        e.getLocation() == null ? TokenStreamLocation.NA : e.getLocation());
   }
 
   public static RefusalException limits(TokenStreamLocation at) {

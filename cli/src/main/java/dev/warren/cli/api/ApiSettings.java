@@ -1,11 +1,14 @@
 package dev.warren.cli.api;
 
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.input.TextInput;
+import java.io.ByteArrayOutputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -115,7 +118,7 @@ public record ApiSettings(URI url, @Nullable String token) {
             .resolveSibling(
                 tokenFile.strip().replaceFirst("^~(?=/)", Matcher.quoteReplacement(home)));
     requirePrivate(file);
-    return TextInput.ofSettings(file)
+    return text(file)
         .lines()
         .map(String::strip)
         .filter(line -> !line.isEmpty())
@@ -128,7 +131,7 @@ public record ApiSettings(URI url, @Nullable String token) {
     Path file = file(environment);
     if (Files.exists(file)) {
       requirePrivate(file);
-      try (Reader reader = new StringReader(TextInput.ofSettings(file))) {
+      try (Reader reader = new StringReader(text(file))) {
         profiles.load(reader);
       } catch (IOException | IllegalArgumentException e) {
         throw CliException.usage("cannot read " + file + ": " + e.getMessage());
@@ -175,5 +178,18 @@ public record ApiSettings(URI url, @Nullable String token) {
       }
     }
     throw new IllegalStateException(Objects.toString(values));
+  }
+
+  /** Reads a file in UTF-8, or in UTF-16 with its byte order mark, as PowerShell writes it. */
+  private static String text(Path file) {
+    try (InputStream in = new FileInputStream(file.toFile())) { // a channel refuses pipes
+      ByteArrayOutputStream read = new ByteArrayOutputStream();
+      in.transferTo(read);
+      boolean isUtf16 = read.size() > 0 && (read.toByteArray()[0] & 0xFE) == 0xFE;
+      return read.toString(isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+          .replace("\uFEFF", "");
+    } catch (IOException e) {
+      throw CliException.usage("cannot read " + e.getMessage());
+    }
   }
 }

@@ -46,7 +46,7 @@ public final class JsonText {
   /**
    * Returns the fields of an object; the values are JSON texts, exactly as they were written.
    *
-   * @throws CliException if the text is no object, or has a field twice
+   * @throws CliException if the text is no object
    */
   public static Map<String, String> fields(String text) {
     Map<String, String> fields = new LinkedHashMap<>();
@@ -58,14 +58,9 @@ public final class JsonText {
         parser.nextToken();
         int begin = (int) parser.currentTokenLocation().getCharOffset();
         parser.skipChildren().finishToken();
-        if (fields.put(name, text.substring(begin, (int) parser.currentLocation().getCharOffset()))
-            != null) {
-          throw CliException.usage("the field '" + name + "' is there twice");
-        }
+        fields.put(name, text.substring(begin, (int) parser.currentLocation().getCharOffset()));
       }
-      if (parser.nextToken() != null) {
-        throw CliException.usage("more than one JSON value");
-      }
+
     } catch (JacksonException e) {
       throw CliException.usage("not JSON: " + e.getOriginalMessage());
     }

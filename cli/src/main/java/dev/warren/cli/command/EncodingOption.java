@@ -1,6 +1,6 @@
 package dev.warren.cli.command;
 
-import dev.warren.cli.input.TextInput;
+import dev.warren.cli.input.JsonInput;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ final class EncodingOption {
   }
 
   /** Opens a file; {@code -} is standard input. */
-  TextInput open(Path file) {
-    return TextInput.open(file, encoding);
+  JsonInput open(Path file) {
+    return new JsonInput(file, encoding);
   }
 }

@@ -5,7 +5,7 @@ import dev.warren.cli.api.Api;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
-import dev.warren.cli.input.TextInput;
+import dev.warren.cli.input.JsonInput;
 import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Format;
 import java.io.BufferedReader;
@@ -48,7 +48,7 @@ public final class GroupCommands {
       description = "Submits a group from a file; - is standard input.",
       footer = {
         "",
-        "The file has {\"task\": …, \"items\": […]}. Or it has one JSON value per line:",
+        "The file has {\"task\": …, \"items\": […]}. Or it has a sequence of JSON values:",
         "first {\"task\": …}, then the items."
       })
   static final class Submit extends ApiCommand {
@@ -70,9 +70,9 @@ public final class GroupCommands {
     public Integer call() {
       Map<String, String> added = flow.fields();
       Answer group;
-      try (TextInput lines = encoding.open(file);
+      try (JsonInput input = encoding.open(file);
           GroupFile copy = new GroupFile()) {
-        group = api().submit("groups", copy.fill(lines, added), Duration.ZERO);
+        group = api().submit("groups", copy.fill(input, added), Duration.ZERO);
       } catch (IOException e) {
         throw CliException.failure(
             "cannot keep a copy of the group in the temporary folder: " + e.getMessage());

@@ -1,22 +1,23 @@
 package dev.warren.cli.command;
 
 import dev.warren.cli.api.Body;
-import dev.warren.cli.input.TextInput;
+import dev.warren.cli.api.JsonText;
+import dev.warren.cli.exit.CliException;
+import dev.warren.cli.input.JsonInput;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.OutputStream;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A group's input as a temporary file in UTF-8. A submission may have to be repeated, and a pipe
- * can be read only once.
+ * A group as a temporary file, with a line for its head and one for each item. A submission may
+ * have to be repeated, and a pipe can be read only once.
  */
 final class GroupFile implements AutoCloseable {
 
@@ -32,66 +33,49 @@ final class GroupFile implements AutoCloseable {
    *
    * @param added the fields that options add, as JSON texts
    */
-  Body fill(TextInput lines, Map<String, String> added) throws IOException {
-    try (Writer writer = Files.newBufferedWriter(copy)) {
-      for (String line = lines.line(); line != null; line = lines.line()) {
-        writer.append(line).append('\n');
+  Body fill(JsonInput input, Map<String, String> added) throws IOException {
+    if (input.token() != JsonToken.START_OBJECT) {
+      throw CliException.usage("a group begins with an object, as {\"task\": …, \"items\": […]}");
+    }
+    Map<String, String> head = new LinkedHashMap<>();
+    try (GroupFile items = new GroupFile()) { // they may be many, and come before the task
+      try (Writer lines = Files.newBufferedWriter(items.copy)) {
+        split(input, head, lines);
+      }
+      Files.writeString(copy, LineSubmission.merged(JsonText.object(head), added) + "\n");
+      try (OutputStream rest = Files.newOutputStream(copy, StandardOpenOption.APPEND)) {
+        Files.copy(items.copy, rest);
       }
     }
-    Head head = head();
-    if (!added.isEmpty() && head.length > 0) {
-      add(head, added);
-    }
-    return Body.file(head.isBeforeItems ? "application/json" : "application/x-ndjson", copy);
+    return Body.file("application/x-ndjson", copy);
   }
 
-  /**
-   * The text before the field {@code items}, or else the first object.
-   *
-   * @param length in characters; 0 if the input does not begin with an object
-   */
-  private record Head(int length, boolean isBeforeItems) {}
-
-  /** The content tells the form, because a pipe has no name. */
-  private Head head() throws IOException {
-    try (JsonParser parser = JsonMapper.shared().createParser(Files.newBufferedReader(copy))) {
-      if (parser.nextToken() == JsonToken.START_OBJECT) {
-        int end = (int) parser.currentLocation().getCharOffset();
-        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-          if (name.equals("items")) {
-            return new Head(end, true);
-          }
-          parser.nextToken();
-          parser.skipChildren().finishToken();
-          end = (int) parser.currentLocation().getCharOffset();
-        }
-        return new Head((int) parser.currentLocation().getCharOffset(), false);
+  /** The items are in the field {@code items}, or else they follow the object. */
+  private static void split(JsonInput input, Map<String, String> head, Writer items)
+      throws IOException {
+    boolean hasItems = false;
+    while (input.advance() == JsonToken.PROPERTY_NAME) {
+      String field = input.field();
+      if (input.advance() == JsonToken.START_ARRAY && field.equals("items")) {
+        hasItems = true;
+        copyUntil(JsonToken.END_ARRAY, input, items);
+      } else if (field.equals("items")) {
+        throw CliException.usage("items must be an array");
+      } else {
+        head.put(field, input.value());
       }
-    } catch (JacksonException e) {
-      // the producer names line and column
     }
-    return new Head(0, false);
+    if (hasItems) {
+      input.requireEnd();
+    } else {
+      copyUntil(null, input, items);
+    }
   }
 
-  /** Only the head is held in memory, because the items may be many. */
-  private void add(Head head, Map<String, String> added) throws IOException {
-    try (GroupFile changed = new GroupFile()) {
-      try (Reader from = Files.newBufferedReader(copy);
-          Writer to = Files.newBufferedWriter(changed.copy)) {
-        StringBuilder text = new StringBuilder();
-        while (text.length() < head.length) {
-          text.append((char) from.read());
-        }
-        if (head.isBeforeItems) {
-          String merged = LineSubmission.merged(text + "}", added);
-          to.append(merged, 0, merged.length() - 1)
-              .append(text.toString().strip().equals("{") ? "," : "");
-        } else {
-          to.append(LineSubmission.merged(text.toString(), added));
-        }
-        from.transferTo(to);
-      }
-      Files.move(changed.copy, copy, StandardCopyOption.REPLACE_EXISTING);
+  private static void copyUntil(@Nullable JsonToken end, JsonInput input, Writer items)
+      throws IOException {
+    while (input.advance() != end) {
+      items.append(input.value()).append('\n');
     }
   }
 

@@ -4,7 +4,7 @@ import dev.warren.cli.api.Answer;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
-import dev.warren.cli.input.TextInput;
+import dev.warren.cli.input.JsonInput;
 import dev.warren.cli.output.Output;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -20,11 +20,13 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Submits a task for each line, up to eight at a time, and prints the answers in order. It reads no
- * further after a line has failed. Each line that it has read gets an answer or a failure.
+ * Submits a task for each request of a sequence or an array, up to eight at a time, and prints the
+ * answers in order. It reads no further after a request has failed. Each one that it has read gets
+ * an answer or a failure.
  */
 final class LineSubmission {
 
@@ -53,46 +55,53 @@ final class LineSubmission {
   }
 
   /** Returns the highest exit code. With {@code wait}, prints results instead of tasks. */
-  int submit(TextInput lines, @Nullable Duration wait) {
+  int submit(JsonInput input, @Nullable Duration wait) {
     if (wait == null) {
       try (Output.Series tasks = command.output().series()) {
-        send(lines, task -> tasks.add(task.json(), task.text()));
+        send(input, task -> tasks.add(task.json(), task.text()));
       }
       return exitCode;
     }
     List<String> ids = new ArrayList<>();
-    send(lines, task -> ids.add(task.json().path("id").asString()));
+    send(input, task -> ids.add(task.json().path("id").asString()));
     return Math.max(exitCode, TaskResult.await(command, ids, wait));
   }
 
-  private void send(TextInput lines, Consumer<Answer> accepted) {
+  private void send(JsonInput input, Consumer<Answer> accepted) {
     ExecutorService senders = Executors.newFixedThreadPool(CONCURRENT);
     Queue<Sent> pending = new ArrayDeque<>();
     boolean isAllRead = false;
+    int sent = 0;
     try {
-      while (exitCode == ExitCode.DONE && !isAllRead) {
-        String line = lines.line();
-        isAllRead = line == null;
-        if (line != null && !line.isBlank()) {
-          String request = request(line, lines.number());
-          pending.add(new Sent(lines.number(), senders.submit(() -> submit.apply(request))));
+      boolean isInArray = false;
+      for (JsonToken token = input.token();
+          exitCode == ExitCode.DONE && token != null;
+          token = input.advance()) {
+        if (token == (isInArray ? JsonToken.END_ARRAY : JsonToken.START_ARRAY)) {
+          isInArray = !isInArray;
+          continue;
         }
+        int line = input.line();
+        String request = request(input.value(), line);
+        pending.add(new Sent(line, senders.submit(() -> submit.apply(request))));
+        sent++;
         if (pending.size() == CONCURRENT) {
           settle(pending.remove(), accepted);
         }
       }
+      isAllRead = input.token() == null;
     } catch (CliException e) {
       command.note(String.valueOf(e.getMessage()));
       exitCode = e.exitCode();
     } finally {
-      pending.forEach(sent -> settle(sent, accepted));
+      pending.forEach(one -> settle(one, accepted));
       senders.shutdownNow();
     }
-    if (isAllRead && lines.number() == 0) {
-      command.note("standard input is empty: no task was submitted");
+    if (isAllRead && sent == 0) {
+      throw CliException.usage("the array is empty: no task was submitted");
     }
     if (!isAllRead) {
-      command.note("no line after line " + lines.number() + " was submitted");
+      command.note("only the first " + sent + " requests were sent");
     }
   }
 

@@ -6,7 +6,7 @@ import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
-import dev.warren.cli.input.TextInput;
+import dev.warren.cli.input.JsonInput;
 import dev.warren.cli.output.Column;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +22,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /** {@code warren schedule}: runs tasks by the clock. */
 @Command(
@@ -144,10 +143,10 @@ public final class ScheduleCommands {
     @Override
     public Integer call() {
       String text;
-      try (TextInput input = encoding.open(file)) {
-        text = input.rest();
+      try (JsonInput input = encoding.open(file)) {
+        text = input.onlyValue();
       }
-      JsonNode given = JsonText.isJson(text) ? JsonText.parse(text) : MissingNode.getInstance();
+      JsonNode given = JsonText.parse(text);
       boolean isView = given.has("createdAt") && given.has("status");
       String definition = isView ? definitionIn(text) : text;
       Map<String, String> added = flow.fields();

@@ -5,7 +5,7 @@ import dev.warren.cli.api.Api;
 import dev.warren.cli.api.Body;
 import dev.warren.cli.api.JsonText;
 import dev.warren.cli.exit.CliException;
-import dev.warren.cli.input.TextInput;
+import dev.warren.cli.input.JsonInput;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code warren task submit}: submits a task, or one task per line of standard input. */
+/** {@code warren task submit}: submits a task, or each request on standard input. */
 @Command(
     name = "submit",
     description =
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "  warren task submit math.prime_count 1000 --in 5m --queue reports",
       "  warren task submit - < tasks.ndjson     (lines such as {\"task\": \"a.name\", \"args\": [1]})",
       "",
-      "With -, the options apply to each line, and --wait prints the results in the order of the lines."
+      "With -, requests follow each other, or are in an array. The options apply to each, and --wait prints the results in their order."
     })
 final class TaskSubmit extends ApiCommand {
 
@@ -76,7 +76,7 @@ final class TaskSubmit extends ApiCommand {
   public Integer call() {
     boolean readsLines = name.equals("-");
     CliException.refuseIf(
-        readsLines && !arguments.isEmpty(), "with -, each line has its own args: give no ARG");
+        readsLines && !arguments.isEmpty(), "with -, each request has its own args: give no ARG");
     CliException.refuseIf(
         !readsLines && encoding.isGiven(), "--encoding is for lines that - reads");
 
@@ -96,8 +96,8 @@ final class TaskSubmit extends ApiCommand {
       if (!readsLines) {
         return wait.finish(this, submit.apply(JsonText.object(request)));
       }
-      try (TextInput lines = encoding.open(Path.of("-"))) {
-        return new LineSubmission(this, request, submit).submit(lines, wait.limit);
+      try (JsonInput requests = encoding.open(Path.of("-"))) {
+        return new LineSubmission(this, request, submit).submit(requests, wait.limit);
       }
     }
   }

@@ -98,6 +98,7 @@ public final class Json {
                     .addAbstractTypeMapping(Set.class, LinkedHashSet.class))
             .findAndAddModules()
             .addModules(modules)
+            .addModule(new CommonSpellings())
             .addModule(new SecretModule())
             .addModule(TaskIdJson.module())
             .addModule(new SimpleModule("warren-type-ids").setSerializerModifier(new TypeIds()))

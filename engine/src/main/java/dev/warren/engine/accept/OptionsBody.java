@@ -14,6 +14,7 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.wire.OptionRules;
 import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.codec.Timestamps;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.DecimalMin;
@@ -219,7 +220,7 @@ public record OptionsBody(
 
   static @Nullable Instant timestamp(JsonNode text) {
     try {
-      return text.isString() ? OffsetDateTime.parse(text.asString()).toInstant() : null;
+      return text.isString() ? Timestamps.parse(text.asString()) : null;
     } catch (DateTimeException e) {
       return null;
     }

@@ -3,6 +3,8 @@ package dev.warren.engine.request;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.schedule.DurationText;
+import dev.warren.wire.codec.CommonSpellings;
+import dev.warren.wire.codec.Timestamps;
 import jakarta.validation.Constraint;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.Validator;
@@ -69,6 +71,7 @@ public final class RequestBinder {
       JsonMapper.builder()
           .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .addModule(new CommonSpellings())
           .withCoercionConfig(
               LogicalType.Textual,
               text ->
@@ -77,7 +80,7 @@ public final class RequestBinder {
                       .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
           .addModule(
               new SimpleModule()
-                  .addDeserializer(OffsetDateTime.class, new FromText<>(OffsetDateTime::parse))
+                  .addDeserializer(OffsetDateTime.class, new FromText<>(Timestamps::withOffset))
                   .addDeserializer(Duration.class, new FromText<>(DurationText::parse)))
           .build();
 

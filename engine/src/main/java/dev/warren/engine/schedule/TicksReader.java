@@ -9,6 +9,7 @@ import dev.warren.engine.schedule.TicksBody.ExceptBody;
 import dev.warren.schedule.CronDialect;
 import dev.warren.schedule.CronFields;
 import dev.warren.schedule.DurationText;
+import dev.warren.wire.codec.Timestamps;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -175,7 +176,7 @@ final class TicksReader {
 
   private @Nullable Instant timestamp(JsonNode text, String pointer) {
     try {
-      return second(OffsetDateTime.parse(text.asString("")));
+      return second(Timestamps.withOffset(text.asString("")));
     } catch (DateTimeException e) {
       errors.add(pointer, RequestBinder.TIMESTAMP_RULE);
       return null;

@@ -181,13 +181,13 @@ class OptionsBodyTest {
   @CsvSource({
     "priority, 256, 255",
     "priority, -1, 255",
-    "priority, 1.0, 255",
+    "priority, 1.5, 255",
     "priority, '\"1\"', 255",
     "priority, 99999999999, 255",
     "priority, null, 255",
     "maxRetries, 101, 100",
     "maxRetries, -1, 100",
-    "maxRetries, 1e1, 100",
+    "maxRetries, 1e3, 100",
     "maxRetries, true, 100"
   })
   void anyOtherIntegerIsRefused(String option, String value, int most) {

@@ -178,7 +178,7 @@ public abstract class StepStoreContract {
     }
     Condition both = Condition.ofChildren(BitSet.valueOf(new long[] {0b110}), needed);
     ask(new StepRequest(Verb.SUSPEND, parent, run(0, 0), null, List.of(), List.of(), both));
-    return List.of(StepRecord.childId(parent, "a"), StepRecord.childId(parent, "b"));
+    return List.of(child(parent, "a"), child(parent, "b"));
   }
 
   private static TaskUpdate success(UUID id, @Nullable Ticket ticket) {
@@ -340,7 +340,7 @@ public abstract class StepStoreContract {
 
     handBack(task);
 
-    assertThat(state(StepRecord.childId(task, "a"))).isEqualTo(TaskState.REVOKED);
+    assertThat(state(child(task, "a"))).isEqualTo(TaskState.REVOKED);
   }
 
   @Test
@@ -568,6 +568,10 @@ public abstract class StepStoreContract {
     assertThat(claim(0, 1).grant().repair().order()).isEqualTo("4-5<2");
   }
 
+  private UUID child(UUID parent, String name) {
+    return StepRecord.childId(tasks.find(parent).orElseThrow().scope(), name);
+  }
+
   private long life(UUID id) {
     return Objects.requireNonNull(tasks.find(id).orElseThrow().life());
   }
@@ -691,7 +695,7 @@ public abstract class StepStoreContract {
 
     tasks.republish(tasks.silent("q", LATER, 10), LATER);
 
-    assertThat(stopped).containsExactly(task, StepRecord.childId(task, "a"));
+    assertThat(stopped).containsExactly(task, child(task, "a"));
   }
 
   @Test

@@ -75,7 +75,7 @@ class RequestBinderTest {
           name    | null                     | must be a string
           name    | 'long'                   | is too long
           count   | 0                        | must be a count
-          count   | 1.0                      | must be a count
+          count   | 1.5                      | must be a count
           count   | '1'                      | must be a count
           count   | ''                       | must be a count
           count   | 4294967297               | must be a count

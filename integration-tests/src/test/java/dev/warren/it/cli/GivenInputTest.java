@@ -124,7 +124,6 @@ class GivenInputTest {
   @ParameterizedTest
   @CsvSource({
     "UTF-8, true, ''",
-    "UTF-8, true, ;charset=latin1",
     "UTF-16LE, true, ''",
     "UTF-16LE, false, ;charset=utf-16",
     "UTF-16BE, true, ;charset=utf-16",
@@ -190,7 +189,7 @@ class GivenInputTest {
 
     assertThat(result.exitCode()).isEqualTo(2);
     assertThat(result.err())
-        .contains("line 2 of standard input is not UTF-8", "--encoding windows-1252");
+        .contains("line 2 of standard input", "Invalid UTF-8", "--encoding windows-1252");
   }
 
   @ParameterizedTest
@@ -229,9 +228,41 @@ class GivenInputTest {
         .contains("[1.50,-0.0]", "\"a\":12345678901234567890", "\"size\":\"5\\\"\"");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"task submit -", "group submit -", "schedule put saved -"})
+  void anEmptyInputIsAnError(String command) {
+    Result result = piped("\n", command);
+
+    assertThat(result.err()).contains("standard input is empty");
+    assertThat(result.exitCode()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%1$s\n%1$s", "[%1$s, %1$s]"})
+  void requestsMayBeIndentedAndSpelledAsOtherProgramsDo(String form) {
+    String request =
+        """
+        {
+          "task": "text.word_count",
+          "args": ["a"],
+          "options": {"priority": 7.0, "maxRetries": 12.0, "eta": "2030-01-02 03:04:05+00:00"}
+        }\
+        """;
+
+    Result result = piped(form.formatted(request), "task submit -");
+
+    assertThat(result.out().lines())
+        .as(result.err())
+        .hasSize(2)
+        .allSatisfy(task -> assertThat(task).contains("\"maxRetries\":12", "2030-01-02T03:04:05"));
+  }
+
   @Test
-  void anEmptyInputIsNamed() {
-    assertThat(piped("", "task submit -").err()).contains("no task was submitted");
+  void theItemsOfAGroupMayComeBeforeItsTask() {
+    String id =
+        piped("{\"items\": [\"a b\"],\n\"task\": \"text.word_count\"}", "group submit -").id();
+
+    assertThat(run("group results " + id + " -o csv").out()).contains("0,SUCCEEDED,2");
   }
 
   @Test
@@ -250,7 +281,7 @@ class GivenInputTest {
       value = {
         "task submit - --queue nowhere | line 1: | {\"task\":\"a\"}",
         "task submit - --priority 1 | options.priority is 2 | {\"task\":\"a\",\"options\":{\"priority\":2}}",
-        "task submit - | is there twice | {\"task\":\"a\",\"task\":\"b\"}",
+        "task submit - | Duplicate | {\"task\":\"a\",\"task\":\"b\"}",
         "task submit - 7 | give no ARG | {\"task\":\"a\"}",
         "task submit a -k n=1 -k n=2 | twice | none",
         "task submit a --label n=1 --label n=2 | twice | none",

@@ -7,13 +7,13 @@ import dev.warren.engine.api.GroupsApi.GroupHeadBody;
 import dev.warren.engine.group.GroupUpload;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.StrictJson;
-import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.Charset;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,6 +25,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
@@ -68,6 +69,7 @@ public final class GroupReader {
                     .maxNumberLength(StrictJson.MAX_DIGITS)
                     .maxStringLength(maxMessageBytes)
                     .build())
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
   }
 
@@ -79,9 +81,11 @@ public final class GroupReader {
    *     throws
    * @throws ProblemException that names the error, and how many items were read before
    */
-  GroupUpload read(Reader body, boolean lines) {
-    try (Reading reading = new Reading(body)) {
+  GroupUpload read(InputStream body, Charset charset, boolean lines) {
+    try (Reading reading = new Reading(body, charset)) {
       return reading.guarded(lines ? reading::lines : reading::object);
+    } catch (JacksonException e) { // of the first bytes
+      throw ProblemException.of(StrictJson.malformed(e)).closingConnection();
     }
   }
 
@@ -94,8 +98,12 @@ public final class GroupReader {
     private boolean star;
     private @Nullable GroupUpload upload; // null before it is opened, and after it was returned
 
-    Reading(Reader body) {
-      this.parser = factory.createParser(ObjectReadContext.empty(), body);
+    Reading(InputStream body, Charset charset) {
+      this.parser =
+          StrictJson.isUnicode(charset)
+              ? factory.createParser(ObjectReadContext.empty(), body)
+              : factory.createParser(
+                  ObjectReadContext.empty(), new InputStreamReader(body, charset.newDecoder()));
       this.json = StrictJson.over(parser, maxMessageBytes);
     }
 
@@ -105,9 +113,7 @@ public final class GroupReader {
       requireObject(parser.nextToken());
       ObjectNode fields = JsonNodeFactory.instance.objectNode();
       for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-        if (fields.has(name)) {
-          throw StrictJson.malformed("duplicate key", json.here());
-        }
+
         requireField(name);
         JsonToken value = parser.nextToken();
         if (name.equals(ITEMS)) {
@@ -229,10 +235,7 @@ public final class GroupReader {
                 ? json.tooLong(parser.currentLocation())
                 : StrictJson.limits(parser.currentLocation()));
       } catch (JacksonException e) {
-        boolean isText = !(e.getCause() instanceof CharacterCodingException);
-        throw located(
-            StrictJson.malformed(
-                isText ? "not JSON" : BodyText.UNDECODABLE, StrictJson.location(e)));
+        throw located(StrictJson.malformed(e));
       }
     }
 

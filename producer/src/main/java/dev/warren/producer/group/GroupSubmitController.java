@@ -5,7 +5,6 @@ import dev.warren.engine.api.GroupsApi.GroupHeadBody;
 import dev.warren.engine.group.GroupUpload;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.producer.web.BasePath;
-import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
@@ -95,7 +94,7 @@ final class GroupSubmitController {
       throws IOException {
     MessageDigest digest = IdempotencyKey.digest(request);
     GroupBody body = new GroupBody(request.getInputStream(), maxBytes, digest, System::nanoTime);
-    try (GroupUpload upload = reader.read(BodyText.reader(body, declared), isLines(request))) {
+    try (GroupUpload upload = reader.read(body, declared, isLines(request))) {
       Idempotency idempotency = key == null ? null : key.of(digest, NOTHING);
       return upload.seal(idempotency);
     }

@@ -5,6 +5,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.TaskIds;
+import dev.warren.wire.codec.Timestamps;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -172,7 +173,7 @@ public final class Parameters {
    */
   public static Instant timestamp(String parameter, String text) {
     try {
-      return OffsetDateTime.parse(text).toInstant();
+      return Timestamps.parse(text);
     } catch (DateTimeParseException e) {
       throw invalid(parameter, RequestBinder.TIMESTAMP_RULE);
     }

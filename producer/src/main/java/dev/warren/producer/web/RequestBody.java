@@ -1,11 +1,13 @@
 package dev.warren.producer.web;
 
 import dev.warren.WarrenSettings;
+import dev.warren.wire.StrictJson;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
@@ -35,7 +37,7 @@ public final class RequestBody {
   }
 
   /**
-   * The whole body, in UTF-8.
+   * The whole body, in a form of Unicode.
    *
    * @param memory grows with the bytes that are read
    * @throws ProblemException if it is too large, late, encoded or incomplete
@@ -44,7 +46,14 @@ public final class RequestBody {
     Charset declared = requirePlain(request);
     try {
       byte[] sent = bytes(request, memory);
-      byte[] text = BodyText.utf8(sent, declared);
+      byte[] text =
+          StrictJson.isUnicode(declared)
+              ? sent
+              : declared
+                  .newDecoder()
+                  .decode(ByteBuffer.wrap(sent))
+                  .toString()
+                  .getBytes(StandardCharsets.UTF_8);
       if (text.length > maxBytes) {
         throw tooLarge();
       }
@@ -53,7 +62,7 @@ public final class RequestBody {
       }
       return text;
     } catch (CharacterCodingException e) {
-      throw new ProblemException(Problem.MALFORMED_JSON, BodyText.UNDECODABLE);
+      throw new ProblemException(Problem.MALFORMED_JSON, StrictJson.UNDECODABLE);
     } catch (SocketTimeoutException e) {
       throw late();
     } catch (IOException e) {

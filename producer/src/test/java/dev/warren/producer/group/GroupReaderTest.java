@@ -21,11 +21,9 @@ import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
-import dev.warren.producer.web.BodyText;
 import dev.warren.producer.web.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -210,8 +208,10 @@ class GroupReaderTest {
             () ->
                 reader(small)
                     .read(
-                        new StringReader(
-                            "{\"task\":\"a\",\"chunkSize\":1,\"items\":[" + items + "]}"),
+                        new ByteArrayInputStream(
+                            ("{\"task\":\"a\",\"chunkSize\":1,\"items\":[" + items + "]}")
+                                .getBytes(StandardCharsets.UTF_8)),
+                        StandardCharsets.UTF_8,
                         false))
         .isInstanceOf(NotAcceptedException.class);
     assertThat(store.countUnfinished()).isZero();
@@ -230,7 +230,11 @@ class GroupReaderTest {
   }
 
   private TaskGroup taken(String body, boolean lines) {
-    try (GroupUpload upload = reader.read(new StringReader(body), lines)) {
+    try (GroupUpload upload =
+        reader.read(
+            new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)),
+            StandardCharsets.UTF_8,
+            lines)) {
       return upload.seal(null).group();
     }
   }
@@ -242,8 +246,7 @@ class GroupReaderTest {
   private Map<String, Object> problem(InputStream body, boolean lines) {
     ProblemException problem =
         catchThrowableOfType(
-            ProblemException.class,
-            () -> reader.read(BodyText.reader(body, StandardCharsets.UTF_8), lines));
+            ProblemException.class, () -> reader.read(body, StandardCharsets.UTF_8, lines));
     return problem.response().getBody();
   }
 
