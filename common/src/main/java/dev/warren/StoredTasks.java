@@ -225,10 +225,10 @@ public interface StoredTasks {
   <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id);
 
   /**
-   * Gives a signal to a durable task. Blocks until the engine has committed it, and is no part of
-   * the caller's transaction; for that, enqueue {@link Signal#to}. The task's next wait for this
-   * signal takes it, also a wait that begins later. Each signal ends one wait. The engine logs a
-   * warning if the task waits for other signals.
+   * Gives a signal to a durable task. Blocks until the engine has committed it. In a transaction,
+   * it enqueues {@link Signal#to} instead, so a refusal shows later, as a failed task. The task's
+   * next wait for this signal takes it, also a wait that begins later. Each signal ends one wait.
+   * The engine logs a warning if the task waits for other signals.
    *
    * @param value not null, and at most 256 KiB as JSON
    * @throws WarrenException.NoSuchTaskException if no task has this id
@@ -318,8 +318,9 @@ public interface StoredTasks {
   boolean fail(TaskId<?> id, boolean undo);
 
   /**
-   * Returns these tasks with an {@code enqueue} that ignores the caller's Spring transaction. The
-   * task may begin before the commit, and also runs after a rollback.
+   * Returns these tasks with calls that ignore the caller's transaction. A task may begin before
+   * the commit, and also runs after a rollback. In a transaction, this is the only way to make a
+   * change that cannot join it, such as {@link #cancel}.
    */
   default StoredTasks atOnce() {
     return this;

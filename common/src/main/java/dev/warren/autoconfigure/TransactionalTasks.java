@@ -2,7 +2,6 @@ package dev.warren.autoconfigure;
 
 import dev.warren.AsyncResult;
 import dev.warren.Schedules;
-import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
 import dev.warren.StreamPage;
 import dev.warren.TaskCall;
@@ -91,14 +90,12 @@ public final class TransactionalTasks extends ForwardingTasks {
     return CommitListener.hasCommitted() ? ids : untilCommit(ids);
   }
 
+  /** A read-only transaction has nothing that a rollback could undo. */
   @Override
-  public <T extends @Nullable Object, R> StoredMap<R> map(
-      TaskCall<R> call, Iterable<T> items, int chunkSize) {
-    if (isInTransaction()) {
-      throw new IllegalStateException(
-          "a map cannot join a transaction; call atOnce().map(…), or enqueue a task that makes the map");
-    }
-    return super.map(call, items, chunkSize);
+  protected boolean hasOpenTransaction() {
+    return isInTransaction()
+        && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+        && !CommitListener.hasCommitted();
   }
 
   /** In the listeners of a transaction that has ended, only the second still holds. */
@@ -197,6 +194,11 @@ public final class TransactionalTasks extends ForwardingTasks {
       @Override
       protected StoredTasks others() {
         return TransactionalTasks.this;
+      }
+
+      @Override
+      protected boolean hasOpenTransaction() {
+        return TransactionalTasks.this.hasOpenTransaction();
       }
 
       @Override

@@ -15,6 +15,9 @@ interface CallersTransaction {
    */
   void write(Inserts inserts) throws SQLException;
 
+  /** Whether a rollback may follow, unless tasks in front of the outbox have asked that already. */
+  boolean isOpen() throws SQLException;
+
   /** The rows of a task, as the caller sees them. */
   List<RowKey> rows(UUID task) throws SQLException;
 

@@ -39,7 +39,8 @@ final class Latecomers implements Predicate<Intake.Entry> {
       if (isEmpty()) {
         return false;
       }
-      if (!series.isEmpty() && hasRows(series)) {
+      if (!series.isEmpty()
+          && (entry.series().get(0).equals(entry.keylessSeries()) || hasRows(series))) {
         long dueAt = System.currentTimeMillis() + transaction.lease().toMillis();
         outbox
             .sender()

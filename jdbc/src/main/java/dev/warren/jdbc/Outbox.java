@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
@@ -35,12 +36,17 @@ import javax.sql.DataSource;
 public final class Outbox implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(5);
 
+  /** Those of this process that send their rows. */
+  private static final Set<Outbox> STARTED = ConcurrentHashMap.newKeySet();
+
   private final Series series = new Series();
   private final RecentRows recent = new RecentRows(this);
   private final StoredTasks direct;
   private final DataSource source;
   private final OutboxSender sender;
   private volatile String catalog = ""; // written by the first callers, all with the same
+
+  private volatile String url = ""; // the same
 
   private Outbox(StoredTasks direct, DataSource source, JdbcSettings settings) {
     this.direct = direct;
@@ -63,6 +69,7 @@ public final class Outbox implements AutoCloseable {
   public static Outbox start(StoredTasks tasks, DataSource source, JdbcSettings settings) {
     Outbox outbox = forOthersToSend(tasks, source, settings);
     outbox.sender.start();
+    STARTED.add(outbox);
     Intake.of(outbox.direct).fedBy(outbox::hurry);
     return outbox;
   }
@@ -174,9 +181,28 @@ public final class Outbox implements AutoCloseable {
     return catalog;
   }
 
+  /** Returns whether an outbox of this process sends the rows of a database. */
+  static boolean isStartedFor(String itsCatalog, String url) throws SQLException {
+    for (Outbox other : STARTED) {
+      if ((other.catalog.isEmpty() || other.catalog.equals(itsCatalog))
+          && other.url().equals(url)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private String url() throws SQLException {
+    if (url.isEmpty()) {
+      url = SqlWork.apart(source, connection -> String.valueOf(connection.getMetaData().getURL()));
+    }
+    return url;
+  }
+
   /** Stops sending, within 4 s. Rows that remain wait for another instance, or the next start. */
   @Override
   public void close() {
+    STARTED.remove(this);
     sender.close();
   }
 }

@@ -89,6 +89,29 @@ final class OutboxRows {
   }
 
   /**
+   * Returns the series of an earlier row that may have the same key as an ordered row; else null.
+   *
+   * @param keyless see {@link Intake.Entry#keylessSeries}
+   */
+  static @Nullable UUID earlierSeries(Connection connection, RowKey row, UUID keyless)
+      throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            SELECT_KEYS
+                + "where order_key "
+                + (keyless.equals(row.order()) ? "<>" : "=")
+                + " ? and place < (select place from warren_outbox where task_id = ? and nonce = ?) limit 1")) {
+      select.setString(1, keyless.toString());
+      bind(select, 2, row);
+      return keys(select, Long.MAX_VALUE).stream()
+          .map(RowKey::order)
+          .filter(Objects::nonNull)
+          .findFirst()
+          .orElse(null);
+    }
+  }
+
+  /**
    * The messages of those rows that exist, the oldest first. Of two calls with one id the first
    * stays, so a row is left out while an earlier one of its task waits in another series.
    */

@@ -7,14 +7,17 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Threads;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,7 +46,9 @@ import org.slf4j.LoggerFactory;
  *   <li>While its own sends fail or hang, it leaves due rows to other instances first. After a
  *       failure it sends one row at a time, so that copies do not fill the intake.
  *   <li>Of the rows of a {@link Series} it sends only the earliest, and the next when that one is
- *       deleted. So neither a failure nor another instance changes their order.
+ *       deleted. So neither a failure nor another instance changes their order. An ordered call
+ *       that names no key may have any, so no ordered call of its queue passes it, and it passes
+ *       none.
  * </ol>
  */
 final class OutboxSender implements AutoCloseable {
@@ -212,7 +217,7 @@ final class OutboxSender implements AutoCloseable {
     return hasOrdered || (hasRoom() && (!hints.isEmpty() || isSweepDue()));
   }
 
-  /** Returns whether it has looked at any key. */
+  /** Returns whether it has sent a row, or found a key without one. */
   private boolean sendOrdered() throws SQLException {
     List<UUID> free =
         orders.entrySet().stream()
@@ -242,8 +247,37 @@ final class OutboxSender implements AutoCloseable {
         bytes += first.size();
       }
     }
-    SqlWork.apart(source, connection -> OutboxRows.read(connection, rows)).forEach(this::send);
-    return true;
+    Map<RowKey, byte[]> ready =
+        SqlWork.apart(
+            source, connection -> withoutOvertakers(connection, OutboxRows.read(connection, rows)));
+    ready.forEach(this::send);
+    return !ready.isEmpty() || rows.size() < free.size();
+  }
+
+  /** Puts off the rows that an earlier row of another series may share a key with. */
+  private Map<RowKey, byte[]> withoutOvertakers(Connection connection, Map<RowKey, byte[]> rows)
+      throws SQLException {
+    Map<UUID, Boolean> hasKeyless = new HashMap<>();
+    Map<RowKey, byte[]> ready = new LinkedHashMap<>();
+    for (Map.Entry<RowKey, byte[]> one : rows.entrySet()) {
+      RowKey row = one.getKey();
+      UUID keyless = new Intake.Entry(row.task(), one.getValue()).keylessSeries();
+      if (keyless != null && !hasKeyless.containsKey(keyless)) {
+        hasKeyless.put(keyless, !OutboxRows.firsts(connection, List.of(keyless)).isEmpty());
+      }
+      UUID earlier =
+          keyless != null && hasKeyless.getOrDefault(keyless, false)
+              ? OutboxRows.earlierSeries(connection, row, keyless)
+              : null;
+      if (earlier == null) {
+        ready.put(row, one.getValue());
+      } else {
+        orders.remove(row.order());
+        orders.putIfAbsent(earlier, null);
+        orders.put(Objects.requireNonNull(row.order()), null); // behind those that can go on
+      }
+    }
+    return ready;
   }
 
   private int batch() {

@@ -52,6 +52,15 @@ final class OutboxTasks extends ForwardingTasks {
     return outbox.direct();
   }
 
+  @Override
+  protected boolean hasOpenTransaction() {
+    try {
+      return transaction.isOpen();
+    } catch (SQLException e) {
+      throw Outbox.unreadable(e);
+    }
+  }
+
   /** A question gets its answer also while the broker is away. A change must not miss a task. */
   @Override
   protected void catchUp(boolean isForChange) {

@@ -25,6 +25,11 @@ record PlainTransaction(Connection connection, Outbox outbox) implements Callers
   }
 
   @Override
+  public boolean isOpen() throws SQLException {
+    return !connection.getAutoCommit() && !connection.isReadOnly();
+  }
+
+  @Override
   public List<RowKey> rows(UUID task) throws SQLException {
     return OutboxRows.of(connection, task);
   }

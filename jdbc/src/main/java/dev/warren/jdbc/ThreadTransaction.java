@@ -3,7 +3,6 @@ package dev.warren.jdbc;
 import dev.warren.autoconfigure.CommitListener;
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.OncePerMinute;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -14,9 +13,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Spring's transaction of the calling thread. Thread-safe. */
-record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, Duration lease)
+record ThreadTransaction(SpringTransactions transactions, Outbox outbox, Duration lease)
     implements CallersTransaction {
-  private static final OncePerMinute WARNINGS = new OncePerMinute();
+
   private static final Logger log = LoggerFactory.getLogger(ThreadTransaction.class);
 
   @Override
@@ -26,18 +25,30 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
           "this transaction is not one of the data source that has the outbox; choose the data"
               + " source with warren.jdbc.data-source, or use atOnce() or afterCommit()");
     }
-    if (!WARNINGS.isMuted("routed")
-        && transactions.isRoutedAway()
-        && WARNINGS.tryAcquire("routed")) {
-      log.warn(
-          "The data source routes this transaction away from the default database. Its tasks stay in that warren_outbox, unless you call Outbox.start for that database. Or enqueue with afterCommit()");
-    }
+    requireSender();
     Written written = new Written(transactions.use(inserts.dueIn(lease)));
     if (CommitListener.hasCommitted()) { // the callback may go on to wait for the task
       written.afterCompletion(TransactionSynchronization.STATUS_COMMITTED);
     } else {
       TransactionSynchronizationManager.registerSynchronization(written);
     }
+  }
+
+  /** Refuses a row in a database whose outbox nobody reads, such as that of a tenant. */
+  private void requireSender() throws SQLException {
+    String catalog = transactions.use(connection -> String.valueOf(connection.getCatalog()));
+    if ((transactions.isRoutedAway() || !catalog.equals(outbox.catalog()))
+        && !Outbox.isStartedFor(
+            catalog, transactions.use(connection -> connection.getMetaData().getURL()))) {
+      throw new IllegalStateException(
+          "the data source routes this transaction to database '%s', whose outbox nobody sends; call Outbox.start with that database's own data source, or enqueue with afterCommit()"
+              .formatted(catalog));
+    }
+  }
+
+  @Override
+  public boolean isOpen() {
+    return false;
   }
 
   @Override
@@ -70,7 +81,7 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
     @Override
     public void afterCommit() {
       isCommitted = true;
-      sender.announce(rows);
+      outbox.sender().announce(rows);
     }
 
     /** Before the application's callbacks: an exception of one skips those that follow. */
@@ -83,7 +94,7 @@ record ThreadTransaction(SpringTransactions transactions, OutboxSender sender, D
     public void afterCompletion(int status) {
       if (status == STATUS_COMMITTED && !isCommitted) {
         commitLate();
-        sender.announce(rows);
+        outbox.sender().announce(rows);
       }
     }
 

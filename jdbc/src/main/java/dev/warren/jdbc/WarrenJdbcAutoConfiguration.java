@@ -82,8 +82,7 @@ public class WarrenJdbcAutoConfiguration {
       Environment environment) {
     Duration leftToThis =
         EmbeddedSettings.isChildOfEmbedded(environment) ? Duration.ZERO : settings.takeOverAfter();
-    ThreadTransaction transaction =
-        new ThreadTransaction(transactions, outbox.sender(), leftToThis);
+    ThreadTransaction transaction = new ThreadTransaction(transactions, outbox, leftToThis);
     StoredTasks tasks = new OutboxTasks(outbox, transaction);
     return new TransactionOutbox() {
       @Override

@@ -57,6 +57,9 @@ record ClientSchedules(StoredTasks tasks, Management engine) implements Schedule
 
   @Override
   public TaskId<Object> runNow(String id) {
+    if (tasks instanceof ForwardingTasks way) {
+      way.requireNoTransaction("schedules().runNow");
+    }
     ForwardingTasks.catchUpAll(tasks, true);
     return TaskId.of(
         engine

@@ -26,7 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Stored tasks with another way to enqueue. All else goes to other stored tasks. */
+/**
+ * Stored tasks with another way to enqueue. All else goes to other stored tasks. In a transaction,
+ * a change of the store takes that way too, or is refused.
+ */
 public abstract class ForwardingTasks implements StoredTasks {
   /** The tasks that answer what this class does not. */
   protected abstract StoredTasks others();
@@ -45,6 +48,24 @@ public abstract class ForwardingTasks implements StoredTasks {
   /** Follows each change that may let tasks run. */
   protected void afterChange() {}
 
+  /** Returns whether the caller has a transaction, in which {@code enqueue} takes part. */
+  protected boolean hasOpenTransaction() {
+    return false;
+  }
+
+  /** Refuses a change that a rollback of the caller's transaction would not undo. */
+  final void requireNoTransaction(String call) {
+    if (hasOpenTransaction()) {
+      throw new IllegalStateException(
+          "%1$s cannot join the caller's transaction, so a rollback would not undo it; call it after the commit, enqueue a task that calls it, or ignore the transaction with atOnce().%1$s(…)"
+              .formatted(call));
+    }
+  }
+
+  private <R> StoredMap<R> guarded(StoredMap<R> map) {
+    return new GuardedChanges.OfMap<>(map, this::requireNoTransaction);
+  }
+
   private <T> T changed(T outcome) {
     afterChange();
     return outcome;
@@ -58,12 +79,13 @@ public abstract class ForwardingTasks implements StoredTasks {
   @Override
   public <T extends @Nullable Object, R> StoredMap<R> map(
       TaskCall<R> call, Iterable<T> items, int chunkSize) {
-    return others().map(call, items, chunkSize);
+    requireNoTransaction("map");
+    return guarded(others().map(call, items, chunkSize));
   }
 
   @Override
   public <R> Optional<StoredMap<R>> findMap(String id, TaskRef<R> task) {
-    return others().findMap(id, task);
+    return others().findMap(id, task).map(this::guarded);
   }
 
   @Override
@@ -101,42 +123,48 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public BulkResult cancelAll(TaskQuery query) {
+    requireNoTransaction("cancelAll");
     beforeQuery(true);
     return changed(others().cancelAll(query));
   }
 
   @Override
   public BulkResult retryAll(TaskQuery query) {
+    requireNoTransaction("retryAll");
     beforeQuery(true);
     return changed(others().retryAll(query));
   }
 
   @Override
   public BulkResult deleteAll(TaskQuery query) {
+    requireNoTransaction("deleteAll");
     beforeQuery(true);
     return changed(others().deleteAll(query));
   }
 
   @Override
   public BulkResult resumeAll(TaskQuery query) {
+    requireNoTransaction("resumeAll");
     beforeQuery(true);
     return changed(others().resumeAll(query));
   }
 
   @Override
   public void pauseQueue(String queue, String reason) {
+    requireNoTransaction("pauseQueue");
     others().pauseQueue(queue, reason);
   }
 
   @Override
   public void resumeQueue(String queue) {
+    requireNoTransaction("resumeQueue");
     others().resumeQueue(queue);
     afterChange();
   }
 
   @Override
   public Limits limits() {
-    return others().limits();
+    return new GuardedChanges.OfLimits(others().limits(), this::requireNoTransaction);
   }
 
   @Override
@@ -152,24 +180,31 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public boolean cancel(TaskId<?> id) {
+    requireNoTransaction("cancel");
     requireStored(id);
     return changed(others().cancel(id));
   }
 
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
+    requireNoTransaction("retry");
     requireStored(id);
     return changed(others().retry(id));
   }
 
   @Override
   public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
+    requireNoTransaction("retryUnlessRetried");
     requireStored(id);
     return changed(others().retryUnlessRetried(id));
   }
 
   @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
+    if (hasOpenTransaction()) {
+      var unused = enqueue(signal.to(id, value));
+      return;
+    }
     requireStored(id);
     others().signal(id, signal, value);
     afterChange();
@@ -188,12 +223,14 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public boolean resume(TaskId<?> id) {
+    requireNoTransaction("resume");
     requireStored(id);
     return changed(others().resume(id));
   }
 
   @Override
   public boolean fail(TaskId<?> id, boolean undo) {
+    requireNoTransaction("fail");
     requireStored(id);
     return changed(others().fail(id, undo));
   }

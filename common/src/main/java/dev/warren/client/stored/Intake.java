@@ -16,8 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** The two halves of {@link StoredTasks#enqueue}, for an outbox that keeps a task between them. */
 public interface Intake {
@@ -47,11 +49,6 @@ public interface Intake {
      * ordered key, of its debounce key and of its unique key, in this order.
      */
     public List<UUID> series() {
-      return series(call -> {});
-    }
-
-    /** As above, and passes the parsed call on if it has an ordered key. */
-    public List<UUID> series(Consumer<JsonNode> ifOrdered) {
       if (ORDERING.stream().noneMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)) {
         return List.of();
       }
@@ -59,8 +56,7 @@ public interface Intake {
       JsonNode options = call.path("options");
       List<UUID> series = new ArrayList<>();
       if (options.has("inOrder")) {
-        ifOrdered.accept(call);
-        series.add(Hash.uuid(call.path("queue") + " " + options.path("key")));
+        series.add(ordered(call, options.path("key")));
       }
       for (String option : List.of("debounce", "unique")) {
         if (options.has(option)) {
@@ -71,6 +67,22 @@ public interface Intake {
         }
       }
       return series;
+    }
+
+    /**
+     * Returns the series of the ordered calls to this entry's queue that leave their key to their
+     * task. Only an engine knows those keys, so each may be the key of any ordered call.
+     *
+     * @return null if this entry is not ordered
+     */
+    public @Nullable UUID keylessSeries() {
+      JsonNode call =
+          series().isEmpty() ? MissingNode.getInstance() : JsonMapper.shared().readTree(bytes);
+      return call.path("options").has("inOrder") ? ordered(call, MissingNode.getInstance()) : null;
+    }
+
+    private static UUID ordered(JsonNode call, JsonNode key) {
+      return Hash.uuid(call.path("queue") + " " + key);
     }
   }
 

@@ -61,13 +61,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -141,37 +138,49 @@ class OutboxTest {
     assertThat(app.effects(entry)).isOne();
   }
 
-  @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void orderedCallsWithAndWithoutANamedKeyAreReported(CapturedOutput log) {
-    LedgerContext app = site.on(UserDatabase.H2);
-    app.transaction()
-        .executeWithoutResult(
-            open -> {
-              app.tasks().enqueue(Ledger.NOTE.with(entry).key("k").inOrder());
-              assertThat(log.getAll()).doesNotContain("@TaskKey");
-              app.tasks().enqueue(Ledger.NOTE.with(entry).inOrder());
-              open.setRollbackOnly();
+  @ParameterizedTest
+  @EnumSource
+  void orderedCallsThatNameTheirKeyAndThoseThatDoNotLeaveInOrder(UserDatabase database)
+      throws Exception {
+    List<UUID> sent = new CopyOnWriteArrayList<>();
+    List<UUID> written = new ArrayList<>();
+    StoredTasks intake =
+        new StandInIntake(
+            site.on(database).tasks(),
+            one -> {
+              sent.add(one.id());
+              return CompletableFuture.completedFuture(null);
             });
+    try (HikariDataSource pool = database.newPool();
+        Outbox outbox = Outbox.start(intake, pool, JdbcSettings.defaults().withCreateTables(true));
+        Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(false);
+      TaskCall<String> keyless = Ledger.NOTE.with(entry).inOrder();
+      TaskCall<String> named = keyless.key("k");
+      outbox
+          .on(connection)
+          .enqueueAll(List.of(named, named, keyless, keyless, named, keyless))
+          .forEach(id -> written.add(id.uuid()));
+      connection.commit();
 
-    assertThat(log.getAll()).contains("may overtake each other", "@TaskKey");
+      Deadline.await("all are sent", Deadline.TASK, () -> sent.containsAll(written));
+      assertThat(sent.stream().distinct()).containsExactlyElementsOf(written);
+    }
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void aRowThatIsRoutedToAnotherDatabaseIsReported(CapturedOutput log) {
+  void aRowThatIsRoutedToADatabaseWithoutASenderIsRefused() {
     Set<Thread> ofTenant = ConcurrentHashMap.newKeySet();
-    List<Thread> lookups = new CopyOnWriteArrayList<>();
     AbstractRoutingDataSource routing =
         new AbstractRoutingDataSource() {
           @Override
           protected Object determineCurrentLookupKey() {
-            lookups.add(Thread.currentThread());
             return ofTenant.contains(Thread.currentThread());
           }
         };
-    try (LedgerContext app = site.own(UserDatabase.H2.newPool()).withTables()) {
-      routing.setTargetDataSources(Map.of(false, app.pool, true, site.on(UserDatabase.H2).pool));
+    try (LedgerContext app = site.own(UserDatabase.H2.newPool()).withTables();
+        HikariDataSource tenant = UserDatabase.H2.newPool()) {
+      routing.setTargetDataSources(Map.of(false, app.pool, true, tenant));
       app.beans.registerBean("routing", DataSource.class, () -> routing);
       app.set("warren.jdbc.data-source", "routing").set("warren.worker.enabled", false).start();
       Runnable enqueue =
@@ -184,14 +193,13 @@ class OutboxTest {
                       });
 
       enqueue.run();
-      assertThat(log.getAll()).doesNotContain("routes");
       ofTenant.add(Thread.currentThread());
-      enqueue.run();
-      assertThat(log.getAll()).contains("routes", "afterCommit()");
+      assertThatThrownBy(enqueue::run).hasMessageContainingAll("routes", "Outbox.start");
 
-      lookups.clear();
+      Outbox ofItsOwn =
+          Outbox.start(app.tasks(), tenant, JdbcSettings.defaults().withCreateTables(true));
       enqueue.run();
-      assertThat(lookups).as("only for the connection").containsOnlyOnce(Thread.currentThread());
+      ofItsOwn.close();
     }
   }
 
@@ -664,7 +672,7 @@ class OutboxTest {
         .hasMessageContaining("after the commit");
     assertThatThrownBy(
             () -> app.transaction().execute(open -> app.tasks().map(Ledger.NOTE, List.of(entry))))
-        .hasMessageContaining("a map cannot join a transaction");
+        .hasMessageContaining("map cannot join the caller's transaction");
   }
 
   @Test

@@ -13,9 +13,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -25,15 +24,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * <ol>
  *   <li><b>I1</b> It completes with its task, or with the rollback of the caller's transaction.
  *   <li><b>I2</b> A task runs only after that transaction, so a wait inside it could never end. It
- *       is refused. A wait that this class cannot see, as for {@code allOf}, ends after {@link
- *       #OPEN}.
+ *       is refused. A wait through another future, as of {@code allOf}, ends once the caller has
+ *       been blocked in it for {@link #OPEN}. The transaction then cannot commit, so the task never
+ *       runs.
  *   <li><b>I3</b> Dependent stages may block: they hold up no other future.
  * </ol>
  */
 final class StoredFuture<T> extends CompletableFuture<T> {
 
   private static final Duration OPEN = Duration.ofMinutes(1);
-  private static final Logger log = LoggerFactory.getLogger(StoredFuture.class);
+
   private static final StageExecutor STAGES = new StageExecutor();
 
   /** What a future shares with its dependent stages. */
@@ -49,13 +49,15 @@ final class StoredFuture<T> extends CompletableFuture<T> {
     }
 
     @Override
+    public void beforeCommit(boolean isReadOnly) {
+      if (transaction.isCompletedExceptionally()) {
+        throw stillOpen();
+      }
+    }
+
+    @Override
     public void afterCommit() {
       transaction.complete(STATUS_COMMITTED);
-      if (transaction.isCompletedExceptionally()) {
-        log.warn(
-            "Task {} runs, although its future has failed because the transaction stayed open for too long. In such a transaction, enqueue a typed call, and ask for tasks.result(id) after the commit",
-            id);
-      }
     }
 
     @Override
@@ -97,26 +99,53 @@ final class StoredFuture<T> extends CompletableFuture<T> {
     StoredFuture<T> future = new StoredFuture<>(origin);
     if (waitsForCommit) {
       TransactionSynchronizationManager.registerSynchronization(origin);
+      future.watchCaller(timeLimit, null);
     } else {
       origin.afterCommit();
     }
     var unused =
+        origin.transaction.whenComplete(
+            (status, timeout) -> {
+              if (timeout != null) {
+                future.end(null, origin.stillOpen());
+              } else if (status == TransactionSynchronization.STATUS_ROLLED_BACK) {
+                future.end(
+                    null, new TaskRevokedException(id.toString(), "its transaction rolled back"));
+              } else {
+                future.follow(id, tasks);
+              }
+            });
+    return future;
+  }
+
+  /**
+   * Looks at the caller at each interval, until its transaction ends (I2).
+   *
+   * @param before the wait for a future that the caller was in at the last look, or null
+   */
+  private void watchCaller(Duration interval, @Nullable Object before) {
+    var unused =
         origin
             .transaction
-            .orTimeout(timeLimit.toSeconds(), TimeUnit.SECONDS)
+            .copy()
+            .orTimeout(interval.toMillis(), TimeUnit.MILLISECONDS)
             .whenComplete(
                 (status, timeout) -> {
-                  if (timeout != null) {
-                    future.end(null, origin.stillOpen());
-                  } else if (status == TransactionSynchronization.STATUS_ROLLED_BACK) {
-                    future.end(
-                        null,
-                        new TaskRevokedException(id.toString(), "its transaction rolled back"));
+                  if (origin.transaction.isDone()) {
+                    return;
+                  }
+                  Object wait =
+                      getNumberOfDependents() > 0
+                              && LockSupport.getBlocker(origin.caller)
+                                  instanceof AsynchronousCompletionTask waiting
+                          ? waiting
+                          : null;
+                  if (wait != null && wait.equals(before)) {
+                    origin.transaction.completeExceptionally(origin.stillOpen());
                   } else {
-                    future.follow(id, tasks);
+                    watchCaller(interval, wait);
                   }
                 });
-    return future;
   }
 
   private void follow(TaskId<T> id, StoredTasks tasks) {

@@ -19,13 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
@@ -166,20 +164,25 @@ class StoredCallsTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void aCommitAfterTheFutureHasFailedWarnsThatTheTaskRuns(CapturedOutput log) {
+  void aFutureFailsOnlyIfItsCallerBlocksOnItAndThenItsTransactionCannotCommit() {
     start(Orders.class);
+    StoredTasks tasks = beans.getBean(StoredTasks.class);
     TaskId<?> id = TaskId.of(UUID.randomUUID().toString());
     TransactionSynchronizationManager.initSynchronization();
     try {
-      var future = StoredFuture.of(id, beans.getBean(StoredTasks.class), true, Duration.ZERO);
-      assertThatThrownBy(() -> CompletableFuture.allOf(future).get(1, TimeUnit.MINUTES))
+      var unawaited = StoredFuture.of(id, tasks, true, Duration.ofMillis(1));
+      var awaited = StoredFuture.of(id, tasks, true, Duration.ofMillis(100));
+
+      assertThatThrownBy(() -> CompletableFuture.allOf(awaited).get(1, TimeUnit.MINUTES))
           .hasMessageContaining("still open");
-      TransactionSynchronizationUtils.triggerAfterCommit();
+
+      assertThat(unawaited).isNotDone();
+      assertThatThrownBy(() -> TransactionSynchronizationUtils.triggerBeforeCommit(false))
+          .hasMessageContaining("still open");
     } finally {
+      TransactionSynchronizationUtils.triggerAfterCompletion(
+          TransactionSynchronization.STATUS_ROLLED_BACK);
       TransactionSynchronizationManager.clearSynchronization();
     }
-
-    assertThat(log.getAll()).contains("Task " + id + " runs, although its future has failed");
   }
 }
