@@ -49,6 +49,8 @@ class CodeSizeTest {
           Map.entry("TaskMessage#new", 21),
           Map.entry("TaskOptions", 12),
           Map.entry("TaskOptions#new", 12),
+          Map.entry("TaskStory", 9),
+          Map.entry("TaskStory#new", 9),
           Map.entry("TaskUpdate", 10),
           Map.entry("TaskView", 17),
           Map.entry("TaskView.OptionsView", 9));

@@ -24,9 +24,9 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  *     defers returns to the queue itself, behind newer tasks, for any worker. A queue that Celery
  *     declared always counts as shared. Default: none
  * @param results how a result's decimals, times, UUIDs and bytes are written for callers that are
- *     not Warren's. json: as numbers and strings, so that Python rounds a decimal to a float.
- *     typed: as Celery 5.3 and later write them, so that the caller gets Python's types. text:
- *     decimals as strings, as Celery 5.2 writes them. Default: json
+ *     not Warren's. json: as numbers and strings, but a decimal that a float would round as in
+ *     typed. typed: as Celery 5.3 and later write them, so that the caller gets Python's types.
+ *     text: decimals as strings, as Celery 5.2 writes them. Default: json
  */
 public record CeleryProperties(
     ZoneId timeZone,
@@ -38,7 +38,7 @@ public record CeleryProperties(
 
   /** How results are written for Celery's callers. */
   public enum Results {
-    /** Plain JSON. */
+    /** Plain JSON, except for a decimal that a float would round. */
     JSON,
     /** The typed JSON of Celery 5.3 and later. */
     TYPED,

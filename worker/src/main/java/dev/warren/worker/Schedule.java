@@ -112,7 +112,7 @@ public @interface Schedule {
   CatchUp catchUp() default CatchUp.LAST;
 
   /** How late a missed tick may fire. */
-  String catchUpWindow() default "24h";
+  String catchUpWindow() default "366d";
 
   /** What happens to a tick while a task of the schedule is unfinished. */
   Overlap overlap() default Overlap.SKIP;

@@ -145,8 +145,9 @@ public interface Steps {
   }
 
   /**
-   * A UUID for the step that runs on this thread, which is the same whenever this task runs that
-   * step. Pass it to services that detect repeated requests.
+   * A UUID for the step that runs on this thread, which is the same whenever this task or a retry
+   * of it runs that step. Pass it to services that detect repeated requests. A step that was
+   * undone, or is repeated on request, gets a new one.
    *
    * @throws IllegalStateException outside a step
    */

@@ -80,9 +80,10 @@ public @interface Task {
    * further wait is twice as long. Between attempts the broker holds the task, not a worker. After
    * the last retry the task fails and goes to the dead-letter queue. Applies to single tasks, not
    * to the items of a chunk. If the caller of a stored task asks for retries too, the larger number
-   * counts.
+   * counts. The default, -1, leaves the number to {@code warren.worker.default-retries}, which is
+   * 0.
    */
-  int maxRetries() default 0;
+  int maxRetries() default -1;
 
   /** The wait before the first retry, as {@code 1s}. */
   String backoff() default "1s";

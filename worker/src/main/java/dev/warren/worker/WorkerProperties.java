@@ -35,6 +35,9 @@ import org.springframework.util.unit.DataSize;
  *     and requeued. Keep this timeout shorter than the platform's kill timeout. Default: 30s
  * @param unknownTaskTtl how long an unknown task is requeued, waiting for a worker that knows it,
  *     before it fails as NotRegistered. Covers a rolling deployment. Default: 10m
+ * @param defaultRetries how often a failed task is retried if its code sets no maxRetries. The
+ *     waits double from 1 s to 10 minutes, so 10 retries last 17 minutes, and 150 about a day. Not
+ *     for durable tasks. Default: 0
  * @param maxLostAttempts at how many lost workers (killed, or cut off from the broker) a task fails
  *     as WorkerLostError and goes to the dead-letter queue. A task that kills its workers takes
  *     down this many. The last loss counts only if the task had begun, and a worker runs one last
@@ -78,6 +81,7 @@ public record WorkerProperties(
     List<String> queues,
     Duration drainTimeout,
     Duration unknownTaskTtl,
+    Integer defaultRetries,
     Integer maxLostAttempts,
     Duration renewAfter,
     @Nullable Path readyFile,
@@ -109,6 +113,7 @@ public record WorkerProperties(
       @Nullable List<String> queues,
       @Nullable Duration drainTimeout,
       @Nullable Duration unknownTaskTtl,
+      @Nullable Integer defaultRetries,
       @Nullable Integer maxLostAttempts,
       @Nullable Duration renewAfter,
       @Nullable Path readyFile,
@@ -139,6 +144,8 @@ public record WorkerProperties(
         notNegative("warren.worker.drain-timeout", drainTimeout, Duration.ofSeconds(30));
     this.unknownTaskTtl =
         notNegative("warren.worker.unknown-task-ttl", unknownTaskTtl, Duration.ofMinutes(10));
+    this.defaultRetries = defaultRetries == null ? 0 : defaultRetries;
+    atLeast("warren.worker.default-retries", 0, defaultRetries);
     this.maxLostAttempts = maxLostAttempts == null ? 3 : maxLostAttempts;
     atLeast("warren.worker.max-lost-attempts", 2, maxLostAttempts);
     this.renewAfter = renewAfter == null ? Duration.ofMinutes(10) : renewAfter;
@@ -168,7 +175,7 @@ public record WorkerProperties(
   public static WorkerProperties defaults() {
     return new WorkerProperties(
         null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-        null, null, null, null, null, null, null);
+        null, null, null, null, null, null, null, null);
   }
 
   /** Returns these settings with another {@link #concurrency()}. */
@@ -199,6 +206,11 @@ public record WorkerProperties(
   /** Returns these settings with another {@link #unknownTaskTtl()}. */
   public WorkerProperties withUnknownTaskTtl(Duration value) {
     return with(draft -> draft.unknownTaskTtl = value);
+  }
+
+  /** Returns these settings with another {@link #defaultRetries()}. */
+  public WorkerProperties withDefaultRetries(int value) {
+    return with(draft -> draft.defaultRetries = value);
   }
 
   /** Returns these settings with another {@link #maxLostAttempts()}. */
@@ -291,6 +303,7 @@ public record WorkerProperties(
         draft.queues,
         draft.drainTimeout,
         draft.unknownTaskTtl,
+        draft.defaultRetries,
         draft.maxLostAttempts,
         draft.renewAfter,
         draft.readyFile,
@@ -317,6 +330,7 @@ public record WorkerProperties(
     List<String> queues = queues();
     Duration drainTimeout = drainTimeout();
     Duration unknownTaskTtl = unknownTaskTtl();
+    Integer defaultRetries = defaultRetries();
     Integer maxLostAttempts = maxLostAttempts();
     Duration renewAfter = renewAfter();
     @Nullable Path readyFile = readyFile();

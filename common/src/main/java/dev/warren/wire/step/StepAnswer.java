@@ -80,9 +80,10 @@ public record StepAnswer(
    *
    * @param lastStepAtResume the highest step number at the latest resume; 0 if there was none
    * @param order the text of the {@link StepOrder}
+   * @param keys null if all idempotency keys derive from the task's own scope
    */
-  public record Repair(int lastStepAtResume, String order) {
-    public static final Repair NONE = new Repair(0, "");
+  public record Repair(int lastStepAtResume, String order, @Nullable StepKeys keys) {
+    public static final Repair NONE = new Repair(0, "", null);
   }
 
   public static StepAnswer of(Verdict verdict) {

@@ -86,7 +86,10 @@ public record StepRecord(
     return Hash.uuid(parent, "child\n" + name);
   }
 
-  /** Returns the idempotency key of a step, which is also the id of its {@code once} marker. */
+  /**
+   * Returns the idempotency key of a step in a scope. In its task's own, that is also the id of its
+   * {@code once} marker.
+   */
   public static UUID idempotencyKey(UUID scope, String name) {
     return Hash.uuid(scope, "step\n" + ChildTry.unescaped(name));
   }

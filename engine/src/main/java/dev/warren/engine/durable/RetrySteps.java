@@ -233,6 +233,28 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
         .toList();
   }
 
+  /**
+   * Returns the hashes of the steps that get a new idempotency key: the chosen one, those that have
+   * succeeded and run again, and those whose own undo call has run.
+   */
+  Set<Long> repeated(List<StepRecord> kept) {
+    Set<StepRecord> staying = new HashSet<>(kept);
+    Set<Long> steps = new HashSet<>();
+    for (int i = 0; i < countOwn(outline); i++) {
+      StepRecord step = outline.get(i);
+      UndoOwner owner = UndoOwner.of(step);
+      if (staying.contains(step)) {
+        continue;
+      }
+      if (owner != null && isUndone()) {
+        steps.add(owner.step());
+      } else if (i == before || (step.kind() == Kind.STEP && step.hasSucceeded())) {
+        steps.add(UndoOwner.hash(step.name()));
+      }
+    }
+    return steps;
+  }
+
   private boolean isUndone() {
     return earlier.state() != TaskState.SUCCEEDED && !earlier.steps().durable().skipsUndo();
   }

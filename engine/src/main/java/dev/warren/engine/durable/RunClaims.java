@@ -152,7 +152,7 @@ final class RunClaims {
     TaskStory story = task.steps().durable().story();
     var repair =
         new StepAnswer.Repair(
-            Objects.requireNonNullElse(story.lastStepAtResume(), 0), story.order());
+            Objects.requireNonNullElse(story.lastStepAtResume(), 0), story.order(), story.keys());
     return new StepAnswer.Grant(
         task.queue(),
         task.attempts(),

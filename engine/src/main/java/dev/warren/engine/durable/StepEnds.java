@@ -20,6 +20,7 @@ import dev.warren.engine.task.TaskStory;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.CheckpointFormat;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
@@ -383,16 +384,49 @@ public final class StepEnds {
    */
   public void inherit(StoredTask earlier, NewRow retry) {
     List<StepRecord> outline = tables.outline(earlier.id());
-    boolean isSameCall =
-        tables
-            .content(earlier.id())
-            .filter(
-                content ->
-                    content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
-            .isPresent();
-    if (isSameCall && keepsSteps(earlier, outline)) {
-      inherit(retry, RetrySteps.plain(earlier, outline));
+    if (!isSameCall(earlier, retry)) {
+      return;
     }
+    boolean keepsSteps = keepsSteps(earlier, outline);
+    RetrySteps steps = RetrySteps.plain(earlier, outline);
+    NewRow keyed = inheritKeys(retry, steps, keepsSteps ? steps.kept() : List.of());
+    if (keepsSteps) {
+      inherit(keyed, steps);
+    }
+  }
+
+  private boolean isSameCall(StoredTask earlier, NewRow retry) {
+    return tables
+        .content(earlier.id())
+        .filter(
+            content ->
+                content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
+        .isPresent();
+  }
+
+  /** Lets each step keep its idempotency key, unless it is meant to have its effect again. */
+  private NewRow inheritKeys(NewRow retry, RetrySteps from, List<StepRecord> kept) {
+    StoredTask earlier = from.earlier();
+    DurableState before = earlier.steps().durable();
+    if (earlier.state() == TaskState.SUCCEEDED
+        || (!before.holdsFailures() && before.story().keys() == null)) {
+      return retry;
+    }
+    StepKeys keys =
+        Objects.requireNonNullElseGet(
+                before.story().keys(), () -> new StepKeys(earlier.scope(), Map.of()))
+            .renew(from.repeated(kept), UUID.randomUUID());
+    StepState steps = retry.task().steps().with(Run.NONE);
+    StoredTask task =
+        retry.task().with(steps.with(steps.durable().with(steps.durable().story().keyed(keys))));
+    tables.noted(task);
+    return new NewRow(
+        task,
+        retry.args(),
+        retry.kwargs(),
+        retry.publishAt(),
+        retry.accepted(),
+        retry.idempotency());
   }
 
   private static boolean keepsSteps(StoredTask earlier, List<StepRecord> outline) {
@@ -414,7 +448,7 @@ public final class StepEnds {
   public void inheritBefore(StoredTask earlier, NewRow retry, String from) {
     List<StepRecord> outline = tables.outline(earlier.id());
     RetrySteps steps = RetrySteps.from(earlier, outline, from);
-    inherit(retry, steps);
+    inherit(isSameCall(earlier, retry) ? inheritKeys(retry, steps, steps.kept()) : retry, steps);
     warn(retry.task(), steps.cleanUpWarnings());
   }
 

@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,6 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
  *   <li><b>I1</b> An older build changes nothing while a newer one was seen within {@link
  *       #ROLLBACK}. So a rolling deployment changes a schedule once.
  *   <li><b>I2</b> A definition that a caller has changed stays, unless the declaration is binding.
+ *   <li><b>I3</b> A schedule that the code switches off or removes is paused, until code declares
+ *       it again.
  * </ol>
  */
 public record CodeDeclarations(
@@ -40,6 +44,44 @@ public record CodeDeclarations(
   private static final String OFF = "{}";
 
   private static final String OFF_NOTE = "the code switches it off (cron = \"-\")";
+  private static final String REMOVED_NOTE = "the code no longer declares it";
+
+  /**
+   * A build of an application.
+   *
+   * @param application empty if it is not known
+   */
+  record Build(String application, Instant time) {}
+
+  /**
+   * Pauses the schedules that an earlier build of an application has declared, and no worker does
+   * now.
+   *
+   * @param declared the ids of those that running workers declare
+   * @param isAlone whether no other process can have the application's code
+   */
+  void pauseRemoved(Build build, Set<String> declared, boolean isAlone) {
+    Instant now = DatabaseTime.micros(clock.instant());
+    Instant time = DatabaseTime.micros(build.time);
+    for (StoredSchedule found : store.activeOf(build.application)) {
+      Declaration known = Objects.requireNonNull(found.declaration());
+      boolean isRollback =
+          time.isBefore(known.build()) && known.seenAt().plus(ROLLBACK).isBefore(now);
+      if (declared.contains(found.id())
+          || known.json().equals(OFF)
+          || !(isAlone || isRollback || time.isAfter(known.build()))) {
+        continue;
+      }
+      Declaration none = new Declaration(OFF, known.build(), now, false, build.application);
+      store.change(
+          found.id(),
+          locked ->
+              locked != null && known.equals(locked.schedule().declaration())
+                  ? ScheduleChange.to(
+                      locked.schedule().with(none).paused(REMOVED_NOTE).revised(now))
+                  : null);
+    }
+  }
 
   /**
    * Adds a queue to a definition that names none, so that the workers with its code get its tasks.
@@ -109,7 +151,7 @@ public record CodeDeclarations(
    *
    * @param definition its fields; null if the code switches it off
    * @param initialDelay from the first declaration of an interval to its first tick, or null
-   * @param build when the code was built
+   * @param build the code that declares it
    * @param isBinding whether callers must not change it
    * @throws RefusalException if the definition is not valid here
    */
@@ -117,7 +159,7 @@ public record CodeDeclarations(
       String id,
       @Nullable JsonNode definition,
       @Nullable Duration initialDelay,
-      Instant build,
+      Build build,
       boolean isBinding) {
     Instant now = DatabaseTime.micros(clock.instant());
     ScheduleDefinition schedule =
@@ -127,9 +169,10 @@ public record CodeDeclarations(
     Declaration declaration =
         new Declaration(
             schedule == null ? OFF : schedule.fields().toString(),
-            DatabaseTime.micros(build),
+            DatabaseTime.micros(build.time),
             now,
-            isBinding);
+            isBinding,
+            build.application.isEmpty() ? null : build.application);
     store.change(
         id,
         locked -> {
@@ -190,7 +233,8 @@ public record CodeDeclarations(
     boolean isSame =
         declaration.json().equals(known.json())
             && declaration.build().equals(known.build())
-            && declaration.isBinding() == known.isBinding();
+            && declaration.isBinding() == known.isBinding()
+            && Objects.equals(declaration.application(), known.application());
     return isSame && age.compareTo(NOTED_EVERY) < 0;
   }
 
@@ -210,7 +254,7 @@ public record CodeDeclarations(
     boolean wasOff = known != null && known.json().equals(OFF);
     boolean isUnchanged =
         wasOff || (known != null && before.definition().json().equals(known.json()));
-    if (wasOff && OFF_NOTE.equals(before.note())) {
+    if (wasOff && (OFF_NOTE.equals(before.note()) || REMOVED_NOTE.equals(before.note()))) {
       declared = switchedOn(declared, schedule, now);
     }
     return isUnchanged || declaration.isBinding()

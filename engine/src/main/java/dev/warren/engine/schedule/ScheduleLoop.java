@@ -20,6 +20,7 @@ public final class ScheduleLoop implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ScheduleLoop.class);
 
   private final DueSchedules due;
+  private final WorkerDeclarations declarations;
   private final TimeZoneData timeZones;
   private final SchedulesProperties properties;
   private final Clock clock;
@@ -28,8 +29,13 @@ public final class ScheduleLoop implements AutoCloseable {
   private boolean hasTimeZones; // the thread's
 
   public ScheduleLoop(
-      DueSchedules due, TimeZoneData timeZones, SchedulesProperties properties, Clock clock) {
+      DueSchedules due,
+      WorkerDeclarations declarations,
+      TimeZoneData timeZones,
+      SchedulesProperties properties,
+      Clock clock) {
     this.due = due;
+    this.declarations = declarations;
     this.timeZones = timeZones;
     this.properties = properties;
     this.clock = clock;
@@ -66,7 +72,7 @@ public final class ScheduleLoop implements AutoCloseable {
       if (!hasTimeZones) {
         hasTimeZones = timeZones.updateSome();
       }
-      while (!loop.isStopping() && due.handleSome()) {
+      while (!loop.isStopping() && !declarations.awaitsOwnWorker() && due.handleSome()) {
         // more may be due
       }
     } catch (StoreUnavailableException e) {

@@ -37,7 +37,7 @@ public record SchedulePolicy(
 
   public SchedulePolicy {
     catchUp = Objects.requireNonNullElse(catchUp, CatchUp.LAST);
-    catchUpWindow = Objects.requireNonNullElse(catchUpWindow, Duration.ofHours(24));
+    catchUpWindow = Objects.requireNonNullElse(catchUpWindow, Duration.ofDays(366));
     overlap = Objects.requireNonNullElse(overlap, Overlap.SKIP);
   }
 

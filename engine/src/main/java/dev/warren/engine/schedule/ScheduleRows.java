@@ -22,17 +22,17 @@ final class ScheduleRows {
   static final String INSERT =
       """
       insert into schedule (task, definition, time_zone_data, declared, build, declared_at, binding,
-        version, created_at, updated_at, status, note, next_tick, next_at, last_tick, fired,
+        application, version, created_at, updated_at, status, note, next_tick, next_at, last_tick, fired,
         buffered, active_since, held_since, id)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
       on conflict do nothing
       """;
 
   static final String UPDATE =
       """
       update schedule set task = ?, definition = ?, time_zone_data = ?, declared = ?, build = ?,
-        declared_at = ?, binding = ?, version = ?, created_at = ?, updated_at = ?, status = ?,
-        note = ?, next_tick = ?, next_at = ?, last_tick = ?, fired = ?, buffered = ?,
+        declared_at = ?, binding = ?, application = ?, version = ?, created_at = ?, updated_at = ?,
+        status = ?, note = ?, next_tick = ?, next_at = ?, last_tick = ?, fired = ?, buffered = ?,
         active_since = ?, held_since = ?
       where id = ?
       """;
@@ -64,6 +64,7 @@ final class ScheduleRows {
     to.timestamp(declaration == null ? null : declaration.build());
     to.timestamp(declaration == null ? null : declaration.seenAt());
     to.flag(declaration != null && declaration.isBinding());
+    to.text(declaration == null ? null : declaration.application());
     to.number(revision.number()).timestamp(revision.createdAt()).timestamp(revision.updatedAt());
     bindProgress(to, schedule);
   }
@@ -115,7 +116,8 @@ final class ScheduleRows {
             declared,
             TaskRows.instant(row, "build"),
             TaskRows.instant(row, "declared_at"),
-            row.getBoolean("binding"));
+            row.getBoolean("binding"),
+            row.getString("application"));
   }
 
   static RunOfTask run(ResultSet row, int index) throws SQLException {

@@ -93,6 +93,12 @@ public final class ScheduleStore {
         limit);
   }
 
+  /** Returns the active schedules that the code of an application has declared. */
+  List<StoredSchedule> activeOf(String application) {
+    return select(
+        "select * from schedule where application = ? and status = 'ACTIVE'", application);
+  }
+
   /** Paused schedules, and then the active ones that are orphaned at a timestamp. */
   public List<StoredSchedule> pausedOrOrphaned(Instant now, int limit) {
     return select(

@@ -111,8 +111,10 @@ public record StoredSchedule(
    * @param build when that code was built
    * @param seenAt when a live worker last declared it
    * @param isBinding whether callers must not replace it
+   * @param application that has this code; null if it is not known
    */
-  public record Declaration(String json, Instant build, Instant seenAt, boolean isBinding) {
+  public record Declaration(
+      String json, Instant build, Instant seenAt, boolean isBinding, @Nullable String application) {
     /** A schedule that no worker has declared for this long is orphaned. */
     public static final Duration ORPHANED_AFTER = Duration.ofDays(7);
   }

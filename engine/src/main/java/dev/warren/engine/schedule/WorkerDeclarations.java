@@ -4,9 +4,12 @@ import dev.warren.control.RemoteControl;
 import dev.warren.engine.SchedulesProperties;
 import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.schedule.CodeDeclarations.Build;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.RefusalException;
@@ -17,6 +20,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,12 +36,19 @@ import tools.jackson.databind.JsonNode;
 /**
  * Finds the schedules in the code of workers. Heartbeats have a hash of them. This class asks a
  * worker for its schedules if the hash is new, and hands each schedule's newest declaration to
- * {@link CodeDeclarations}. One thread.
+ * {@link CodeDeclarations}. It also notices a build that lacks a schedule. One thread.
  */
 public final class WorkerDeclarations implements AutoCloseable {
 
   private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
   private static final Duration ANSWER = Duration.ofSeconds(2);
+
+  /** Within this time after its start, an engine has heard of each running worker. */
+  private static final Duration DISCOVERY = Duration.ofSeconds(15);
+
+  /** The longest time that ticks wait for the worker of the engine's own application. */
+  private static final Duration MAX_OWN_START = Duration.ofMinutes(5);
+
   private static final String COMMAND = "declared_schedules";
   private static final Logger log = LoggerFactory.getLogger(WorkerDeclarations.class);
 
@@ -45,6 +56,10 @@ public final class WorkerDeclarations implements AutoCloseable {
   private final RemoteControl commands;
   private final CodeDeclarations declarations;
   private final boolean isEnabled;
+  private final boolean isAlone;
+  private final Deadline discovery = Deadline.in(DISCOVERY);
+  private final Deadline ownStart = Deadline.in(MAX_OWN_START);
+  private volatile boolean awaitsOwnWorker; // cleared by the thread
   private final OncePerMinute logLimit = new OncePerMinute();
   private final Periodic thread = new Periodic("warren-declarations");
 
@@ -57,8 +72,15 @@ public final class WorkerDeclarations implements AutoCloseable {
   /** When each schedule was declared last, on nanoTime's clock. The thread's. */
   private final Map<String, Noted> noted = new HashMap<>();
 
+  /**
+   * What was running at the last search for removed schedules, and when to repeat it. The thread's.
+   */
+  private List<Object> searched = List.of();
+
+  private Deadline nextSearch = Deadline.in(Duration.ZERO);
+
   /** What the code of some workers declares. */
-  private record Declared(String hash, Instant build, JsonNode schedules) {}
+  private record Declared(String hash, Build build, JsonNode schedules) {}
 
   private record Noted(Declared declared, List<String> queues, long at) {}
 
@@ -73,11 +95,15 @@ public final class WorkerDeclarations implements AutoCloseable {
       WorkerRegistry workers,
       RemoteControl commands,
       CodeDeclarations declarations,
-      SchedulesProperties properties) {
+      SchedulesProperties properties,
+      Broker broker) {
     this.workers = workers;
     this.commands = commands;
     this.declarations = declarations;
     this.isEnabled = properties.fromCode();
+    this.isAlone = broker.inProcess() != null;
+    this.awaitsOwnWorker =
+        isEnabled && broker.ownEngine().exists() && !broker.ownEngine().lacksWorker();
   }
 
   /** Starts the thread, unless {@code warren.producer.schedules.from-code} is false. */
@@ -91,6 +117,11 @@ public final class WorkerDeclarations implements AutoCloseable {
   @Override
   public void close() {
     thread.close();
+  }
+
+  /** Returns whether the engine's own application may be about to switch a schedule off. */
+  boolean awaitsOwnWorker() {
+    return awaitsOwnWorker && !ownStart.hasPassed();
   }
 
   /** The schedules in the code of running workers that cannot work, by id. Never blocks. */
@@ -132,16 +163,21 @@ public final class WorkerDeclarations implements AutoCloseable {
     }
     noted.clear();
     check();
-    return workers.live().stream()
+    return haveAnswered(workers.live());
+  }
+
+  private boolean haveAnswered(List<KnownWorker> live) {
+    return live.stream()
         .map(WorkerDeclarations::hash)
         .allMatch(hash -> hash.isEmpty() || answers.containsKey(hash));
   }
 
   private synchronized void check() {
     Map<String, Set<String>> live = new HashMap<>(); // the queues of the workers with each hash
-    for (KnownWorker worker : workers.all()) {
+    List<KnownWorker> online = workers.all().stream().filter(KnownWorker::isOnline).toList();
+    for (KnownWorker worker : online) {
       String hash = hash(worker);
-      if (worker.isOnline() && !hash.isEmpty()) {
+      if (!hash.isEmpty()) {
         live.computeIfAbsent(hash, any -> new TreeSet<>()).addAll(worker.event().queues().keySet());
         if (!answers.containsKey(hash)) {
           ask(worker.name(), hash);
@@ -160,10 +196,41 @@ public final class WorkerDeclarations implements AutoCloseable {
     newest.forEach(
         (id, declared) ->
             note(id, declared, List.copyOf(live.getOrDefault(declared.hash, Set.of()))));
+    if (!online.isEmpty() && haveAnswered(online)) {
+      try {
+        pauseRemoved(online, newest.keySet());
+        awaitsOwnWorker = false;
+      } catch (StoreUnavailableException e) {
+        log.debug("Database unavailable; removed schedules are paused later", e);
+      }
+    }
+  }
+
+  private void pauseRemoved(List<KnownWorker> online, Set<String> declared) {
+    Set<Build> builds = new HashSet<>();
+    online.forEach(worker -> builds.add(build(worker.event().warren("schedules"))));
+    builds.removeIf(build -> build.application().isEmpty());
+    List<Object> running = List.of(builds, declared);
+    if ((isAlone || discovery.hasPassed())
+        && (!running.equals(searched) || nextSearch.hasPassed())) {
+      builds.forEach(build -> declarations.pauseRemoved(build, declared, isAlone));
+      searched = running;
+      nextSearch = Deadline.in(CodeDeclarations.ROLLBACK);
+    }
+  }
+
+  /** Reads the build in a heartbeat or an answer; that of no application if it is not valid. */
+  private static Build build(JsonNode json) {
+    try {
+      return new Build(
+          json.path("application").asString(""), Instant.parse(json.path("build").asString("")));
+    } catch (DateTimeException e) {
+      return new Build("", Instant.EPOCH);
+    }
   }
 
   private static Declared newer(Declared one, Declared other) {
-    int order = one.build.compareTo(other.build);
+    int order = one.build.time().compareTo(other.build.time());
     return order > 0 || (order == 0 && one.hash.compareTo(other.hash) > 0) ? one : other;
   }
 
@@ -171,10 +238,9 @@ public final class WorkerDeclarations implements AutoCloseable {
     try {
       JsonNode answer = commands.ask(worker, COMMAND, Map.of(), ANSWER).join();
       if (answer.path("hash").asString("").equals(hash)) {
-        Instant build = Instant.parse(answer.path("build").asString(""));
-        answers.put(hash, new Declared(hash, build, answer.path("schedules")));
+        answers.put(hash, new Declared(hash, build(answer), answer.path("schedules")));
       }
-    } catch (CompletionException | DateTimeException e) {
+    } catch (CompletionException e) {
       log.debug("Worker {} does not answer with its schedules", OneLine.of(worker), e);
     }
   }

@@ -2,6 +2,7 @@ package dev.warren.engine.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.step.FailedTries;
+import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepOrder;
 import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param order see {@link StepRequest.Remarks}
  * @param cancelledAt the time of the first cancel, if that has not ended the task at once
  * @param lastStepAtResume the highest step number at the latest resume; null if there was none
+ * @param keys null unless the task is a retry that has inherited idempotency keys
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TaskStory(
@@ -36,8 +38,10 @@ public record TaskStory(
     String caughtChildren,
     String order,
     @Nullable Instant cancelledAt,
-    @Nullable Integer lastStepAtResume) {
-  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), "", "", "", null, null);
+    @Nullable Integer lastStepAtResume,
+    @Nullable StepKeys keys) {
+  static final TaskStory NONE =
+      new TaskStory(null, List.of(), List.of(), "", "", "", null, null, null);
 
   // Each read of the task's row includes this record.
   private static final int MOST_STEPS = 20;
@@ -108,6 +112,10 @@ public record TaskStory(
     return with(draft -> draft.order = text);
   }
 
+  public TaskStory keyed(StepKeys inherited) {
+    return with(draft -> draft.keys = inherited);
+  }
+
   /** Returns the order in which the task's code reaches its steps. */
   public StepOrder codeOrder() {
     return StepOrder.parse(order);
@@ -115,7 +123,7 @@ public record TaskStory(
 
   /** The steps of the next round have the same names. */
   TaskStory continued() {
-    return new TaskStory(firstStartedAt, List.of(), stages, "", "", "", cancelledAt, null);
+    return new TaskStory(firstStartedAt, List.of(), stages, "", "", "", cancelledAt, null, null);
   }
 
   private TaskStory with(Consumer<Draft> change) {
@@ -129,7 +137,8 @@ public record TaskStory(
         draft.caughtChildren,
         draft.order,
         draft.cancelledAt,
-        draft.lastStepAtResume);
+        draft.lastStepAtResume,
+        draft.keys);
   }
 
   /** A mutable copy of the story. */
@@ -142,5 +151,6 @@ public record TaskStory(
     String order = TaskStory.this.order;
     @Nullable Instant cancelledAt = TaskStory.this.cancelledAt;
     @Nullable Integer lastStepAtResume = TaskStory.this.lastStepAtResume;
+    @Nullable StepKeys keys = TaskStory.this.keys;
   }
 }

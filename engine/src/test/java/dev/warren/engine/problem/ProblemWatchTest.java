@@ -403,7 +403,7 @@ class ProblemWatchTest {
             StoredSchedule.Status.ACTIVE,
             null,
             new StoredSchedule.Progress(now, now, null, 0, 0, BEGIN, null),
-            new StoredSchedule.Declaration("{}", Instant.EPOCH, BEGIN, false),
+            new StoredSchedule.Declaration("{}", Instant.EPOCH, BEGIN, false, null),
             new StoredSchedule.Revision(1, now, now));
     ScheduleStore schedules = mock();
     when(schedules.pausedOrOrphaned(eq(now), anyInt())).thenReturn(List.of(nightly));

@@ -35,7 +35,7 @@ class ScheduleReaderTest {
     assertThat(schedule.fields().toString().replace('"', '\''))
         .isEqualTo(
             "{'when':[{'cron':'0 2 * * *'}],'except':null,'zone':'UTC','start':null,'end':null,"
-                + "'jitter':'0s','limit':null,'catchUp':'last','catchUpWindow':'24h',"
+                + "'jitter':'0s','limit':null,'catchUp':'last','catchUpWindow':'366d',"
                 + "'overlap':'skip','pauseAfterFailures':null,'task':'report','args':[],"
                 + "'kwargs':{},'queue':'tasks','options':{}}");
     assertThat(schedule.ticks().next(clock.instant()))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
+import dev.warren.engine.schedule.CodeDeclarations.Build;
 import dev.warren.engine.schedule.ScheduleForecast.BackfillView;
 import dev.warren.engine.schedule.ScheduleHealth.Level;
 import dev.warren.engine.schedule.ScheduleRun.Outcome;
@@ -72,13 +73,13 @@ public abstract class SchedulesContract {
   void aScheduleThatHasNeverFiredFollowsANewInitialDelay(
       Duration old, Duration corrected, String expected) {
     JsonNode definition = ScheduleFixture.json("{'when':[{'every':'6h'}],'task':'t'}");
-    one.declarations.declare("feed", definition, old, clock.instant(), false);
+    one.declarations.declare("feed", definition, old, new Build("shop", clock.instant()), false);
     clock.tick(Duration.ofMinutes(10));
     Instant build = clock.instant();
 
-    one.declarations.declare("feed", definition, corrected, build, false);
+    one.declarations.declare("feed", definition, corrected, new Build("shop", build), false);
     clock.tick(Duration.ofSeconds(30));
-    one.declarations.declare("feed", definition, corrected, build, false);
+    one.declarations.declare("feed", definition, corrected, new Build("shop", build), false);
 
     assertThat(one.schedules.find("feed").progress().nextTick())
         .isEqualTo(Instant.parse("2026-11-22T" + expected + ":00Z"));
@@ -119,7 +120,9 @@ public abstract class SchedulesContract {
       })
   void afterThreeDaysWithoutAProducerTicksAreCaughtUp(String catchUp, String expected) {
     one.put(
-        "hourly", "{%s,'task':'t','overlap':'allow','catchUp':'%s'}".formatted(HOURLY, catchUp));
+        "hourly",
+        "{%s,'task':'t','overlap':'allow','catchUp':'%s','catchUpWindow':'24h'}"
+            .formatted(HOURLY, catchUp));
 
     clock.tick(Duration.ofDays(3).plus(Duration.ofMinutes(1)));
     other.poll();
@@ -239,7 +242,7 @@ public abstract class SchedulesContract {
 
     JsonNode chosen =
         one.declarations.withQueue("nightly", ScheduleFixture.json(definition), consumed);
-    one.declarations.declare("nightly", chosen, null, clock.instant(), false);
+    one.declarations.declare("nightly", chosen, null, new Build("shop", clock.instant()), false);
 
     assertThat(one.reader.stored(one.schedules.find("nightly")).call().queue()).isEqualTo(expected);
     String fault = one.declarations.unreachable("nightly", chosen, consumed);
@@ -553,9 +556,37 @@ public abstract class SchedulesContract {
   }
 
   @Test
+  void onlyANewerBuildOfItsApplicationRemovesASchedule() {
+    Instant built = clock.instant();
+    declare("{" + HOURLY + ",'task':'t'}", built, false);
+    Build newer = new Build("shop", built.plusSeconds(1));
+
+    one.declarations.pauseRemoved(new Build("shop", built), Set.of(), false);
+    one.declarations.pauseRemoved(new Build("shop", built.minusSeconds(1)), Set.of(), false);
+    one.declarations.pauseRemoved(new Build("billing", newer.time()), Set.of(), false);
+    one.declarations.pauseRemoved(newer, Set.of("nightly"), false);
+    assertThat(one.schedules.find("nightly").status()).isEqualTo(Status.ACTIVE);
+
+    one.declarations.pauseRemoved(newer, Set.of(), false);
+    assertThat(one.schedules.find("nightly").status()).isEqualTo(Status.PAUSED);
+  }
+
+  @Test
+  void aTickThatWasMissedForDaysFires() {
+    one.put("monthly", "{'when':[{'every':'30d'}],'task':'t'}");
+    clock.tick(
+        Duration.between(clock.instant(), one.schedules.find("monthly").progress().nextTick())
+            .plusDays(3));
+    one.poll();
+
+    assertThat(one.schedules.find("monthly").progress().fired()).isOne();
+  }
+
+  @Test
   void codeMaySwitchAScheduleOffAndOnAgain() {
     declare("{" + HOURLY + ",'task':'t'}", clock.instant(), false);
-    one.declarations.declare("nightly", null, null, clock.instant().plusSeconds(1), false);
+    one.declarations.declare(
+        "nightly", null, null, new Build("shop", clock.instant().plusSeconds(1)), false);
     assertThat(one.schedules.find("nightly").status()).isEqualTo(Status.PAUSED);
 
     clock.tick(HOUR.multipliedBy(3));
@@ -611,9 +642,11 @@ public abstract class SchedulesContract {
     JsonNode hourly = ScheduleFixture.json("{" + HOURLY + ",'task':'t'}");
     Instant first = clock.instant().plusSeconds(600);
 
-    one.declarations.declare("rate", hourly, Duration.ofMinutes(10), clock.instant(), false);
+    one.declarations.declare(
+        "rate", hourly, Duration.ofMinutes(10), new Build("shop", clock.instant()), false);
     clock.tick(Duration.ofMinutes(5));
-    other.declarations.declare("rate", hourly, Duration.ofMinutes(10), clock.instant(), false);
+    other.declarations.declare(
+        "rate", hourly, Duration.ofMinutes(10), new Build("shop", clock.instant()), false);
 
     assertThat(one.schedules.find("rate").progress().nextTick()).isEqualTo(first);
     clock.tick(Duration.ofMinutes(5));
@@ -636,7 +669,8 @@ public abstract class SchedulesContract {
   }
 
   private void declare(String definition, Instant build, boolean isBinding) {
-    one.declarations.declare("nightly", ScheduleFixture.json(definition), null, build, isBinding);
+    one.declarations.declare(
+        "nightly", ScheduleFixture.json(definition), null, new Build("shop", build), isBinding);
   }
 
   /** Ends all unfinished tasks of a name. */

@@ -122,7 +122,8 @@ public final class StoreFixture {
             new ClassPathResource(
                 "dev/warren/engine/migration-" + vendor(source) + "/V33_1__repair_index.sql"),
             new ClassPathResource("dev/warren/engine/migration/V34__values_and_streams.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V35__limits_of_keys.sql")),
+            new ClassPathResource("dev/warren/engine/migration/V35__limits_of_keys.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V36__application_of_schedules.sql")),
         source);
     return source;
   }

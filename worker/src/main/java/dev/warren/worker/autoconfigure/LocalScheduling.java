@@ -1,17 +1,39 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.autoconfigure.EmbeddedSettings;
 import java.lang.reflect.Method;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfiguration;
 
-/** Spring's own scheduling, without the stored methods: the engine fires those. */
-final class LocalScheduling extends ScheduledAnnotationBeanPostProcessor {
+/**
+ * Spring's own scheduling, without the stored methods: the engine fires those. A child process
+ * schedules nothing, because its application does.
+ */
+final class LocalScheduling extends ScheduledAnnotationBeanPostProcessor
+    implements EnvironmentAware {
+  private boolean isChild;
+
+  @Override
+  public void setEnvironment(Environment environment) {
+    isChild = EmbeddedSettings.isChild(environment);
+  }
+
+  /** The refresh of the context starts the scheduled methods, and the tasks of configurers. */
+  @Override
+  public void onApplicationEvent(ApplicationContextEvent event) {
+    if (!isChild) {
+      super.onApplicationEvent(event);
+    }
+  }
 
   /**
    * Takes the place of the bean that {@code @EnableScheduling} defines. Its name differs between
@@ -51,7 +73,7 @@ final class LocalScheduling extends ScheduledAnnotationBeanPostProcessor {
 
   @Override
   protected void processScheduled(Scheduled scheduled, Method method, Object bean) {
-    if (!StoredMethod.isMarked(method)) {
+    if (!isChild && !StoredMethod.isMarked(method)) {
       super.processScheduled(scheduled, method, bean);
     }
   }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import tools.jackson.databind.JsonNode;
@@ -30,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class ScheduleBeans {
 
   private final ListableBeanFactory beans;
+  private final String application;
   private final ScheduleFields fields;
   private final ScheduledFields scheduled;
   private final BuildTime build;
@@ -38,6 +40,12 @@ final class ScheduleBeans {
   ScheduleBeans(
       ListableBeanFactory beans, Environment environment, BuildTime build, JsonMapper json) {
     this.beans = beans;
+    this.application =
+        environment.getProperty(
+            "spring.application.name",
+            AutoConfigurationPackages.has(beans)
+                ? AutoConfigurationPackages.get(beans).stream().findFirst().orElse("")
+                : "");
     this.fields = new ScheduleFields(environment, json);
     this.scheduled = new ScheduledFields(new BeanClasses(beans).placeholders());
     this.build = build;
@@ -57,6 +65,9 @@ final class ScheduleBeans {
         beans,
         (bean, task) -> {
           Method method = task.method();
+          if (type[0] == null) {
+            type[0] = method.getDeclaringClass();
+          }
           for (Schedule schedule :
               AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Schedule.class)) {
             String id = schedule.id().isEmpty() ? task.name() : schedule.id();
@@ -71,7 +82,8 @@ final class ScheduleBeans {
         });
     return type[0] == null
         ? DeclaredSchedules.NONE
-        : new DeclaredSchedules(build.of(type[0]), hash(found), found);
+        : new DeclaredSchedules(
+            application, build.of(type[0]), found.isEmpty() ? "" : hash(found), found);
   }
 
   /** Adds the schedules of Spring's own annotation, and returns whether there are any. */

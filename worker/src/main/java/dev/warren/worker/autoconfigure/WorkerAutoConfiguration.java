@@ -65,7 +65,8 @@ public class WorkerAutoConfiguration {
 
   @Bean
   TaskRegistry warrenTaskRegistry(WireFormat wire, WorkerProperties properties) {
-    return new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results());
+    return new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results())
+        .retryingByDefault(properties.defaultRetries());
   }
 
   @Bean
@@ -283,7 +284,7 @@ public class WorkerAutoConfiguration {
     private static void declare(
         DeclaredSchedules schedules, TaskRegistry registry, WorkerRuntime runtime) {
       registry.declare(schedules);
-      if (!schedules.schedules().isEmpty()) {
+      if (!schedules.equals(DeclaredSchedules.NONE)) {
         runtime.heartbeat().add("schedules", schedules::summary);
       }
     }

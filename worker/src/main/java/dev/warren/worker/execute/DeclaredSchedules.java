@@ -8,14 +8,17 @@ import org.jspecify.annotations.Nullable;
  * The schedules that the code of a worker declares. Producers see build and hash in each heartbeat,
  * and ask for the schedules if they do not know the hash.
  *
+ * @param application the same for all builds of the code; empty if it is not known
  * @param build when the code was built
- * @param hash changes with the schedules
+ * @param hash changes with the schedules; empty if there is none
  * @param schedules by id; see {@link Declared}
  */
-public record DeclaredSchedules(Instant build, String hash, Map<String, Declared> schedules) {
+public record DeclaredSchedules(
+    String application, Instant build, String hash, Map<String, Declared> schedules) {
 
   /** No schedule. */
-  public static final DeclaredSchedules NONE = new DeclaredSchedules(Instant.EPOCH, "", Map.of());
+  public static final DeclaredSchedules NONE =
+      new DeclaredSchedules("", Instant.EPOCH, "", Map.of());
 
   /**
    * A schedule in code.
@@ -38,11 +41,19 @@ public record DeclaredSchedules(Instant build, String hash, Map<String, Declared
 
   /** What heartbeats contain. */
   public Map<String, String> summary() {
-    return Map.of("build", build.toString(), "hash", hash);
+    return Map.of("application", application, "build", build.toString(), "hash", hash);
   }
 
   /** The answer to the command {@code declared_schedules}. */
   public Map<String, Object> answer() {
-    return Map.of("build", build.toString(), "hash", hash, "schedules", schedules);
+    return Map.of(
+        "application",
+        application,
+        "build",
+        build.toString(),
+        "hash",
+        hash,
+        "schedules",
+        schedules);
   }
 }

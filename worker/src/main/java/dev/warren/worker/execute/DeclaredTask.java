@@ -194,12 +194,12 @@ public record DeclaredTask(
       Supplier<OnceTransactions.@Nullable OfTask> once) {
     TaskRules rules =
         annotation == null
-            ? TaskRules.NONE
+            ? TaskRules.NONE.retrying(defaultRetries(registry))
             : new TaskRules(
                 annotation.isolation(),
                 duration("softTimeLimit", annotation.softTimeLimit()),
                 duration("timeLimit", annotation.timeLimit()),
-                retries(annotation),
+                retries(annotation, defaultRetries(registry)),
                 quota(annotation));
     names.forEach(name -> registry.register(name, callable, rules));
     if (api != null) {
@@ -324,13 +324,19 @@ public record DeclaredTask(
     }
   }
 
-  private RetryPolicy retries(Task task) {
+  /** A durable task retries its steps instead. */
+  private int defaultRetries(TaskRegistry registry) {
+    return isDurable() ? 0 : registry.defaultRetries();
+  }
+
+  private RetryPolicy retries(Task task, int byDefault) {
+    int most = task.maxRetries() == -1 ? byDefault : task.maxRetries();
 
     Duration backoff = duration("backoff", task.backoff());
     Duration maxBackoff = duration("maxBackoff", task.maxBackoff());
-    boolean isFit = task.maxRetries() >= 0 && task.jitter() >= 0 && task.jitter() <= 1;
+    boolean isFit = most >= 0 && task.jitter() >= 0 && task.jitter() <= 1;
     if (!isFit || backoff == null || maxBackoff == null) {
-      if (task.maxRetries() == 0) {
+      if (most == 0) {
         return RetryPolicy.NONE;
       }
       throw new ConfigurationException(
@@ -340,7 +346,7 @@ public record DeclaredTask(
           null);
     }
     return new RetryPolicy(
-        task.maxRetries(),
+        most,
         backoff,
         maxBackoff,
         task.jitter(),

@@ -1,7 +1,6 @@
 package dev.warren.worker.execute;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.codec.SecretModule;
 import dev.warren.wire.codec.WrittenValue;
 import dev.warren.worker.CeleryProperties.Results;
@@ -20,8 +19,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.core.Base64Variant;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.JsonGeneratorDelegate;
@@ -41,7 +38,7 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
  * @see <a href="https://github.com/celery/kombu/blob/main/kombu/utils/json.py">json.py</a>
  */
 final class PythonValues {
-  private static final Logger log = LoggerFactory.getLogger(PythonValues.class);
+
   private static final Set<Class<?>> PLAIN =
       Set.of(String.class, Integer.class, Long.class, Boolean.class, Double.class);
   private static final Set<Class<?>> TYPED =
@@ -62,7 +59,6 @@ final class PythonValues {
 
   private final Results results;
   private final ObjectWriter writer;
-  private final OncePerMinute warnings = new OncePerMinute();
 
   PythonValues(JsonMapper mapper, Results results) {
     this.results = results;
@@ -82,10 +78,10 @@ final class PythonValues {
   }
 
   /** The result of a task, in a form that any mapper writes as the caller wants it. */
-  @Nullable Object of(String task, @Nullable Object value) {
+  @Nullable Object of(@Nullable Object value) {
     return value == null || PLAIN.contains(value.getClass())
         ? value
-        : new WrittenValue(value, json -> writer.writeValue(new Scalars(json, task), value));
+        : new WrittenValue(value, json -> writer.writeValue(new Scalars(json), value));
   }
 
   private static JsonGenerator begin(JsonGenerator json, String type) {
@@ -98,11 +94,8 @@ final class PythonValues {
 
   /** Decimals and bytes, which are seen here also if they come from a tree of JSON. */
   private final class Scalars extends JsonGeneratorDelegate {
-    private final String task;
-
-    Scalars(JsonGenerator json, String task) {
+    Scalars(JsonGenerator json) {
       super(json, false);
-      this.task = task;
     }
 
     @Override
@@ -111,12 +104,10 @@ final class PythonValues {
         case TYPED -> typed(delegate, "decimal", number.toString());
         case TEXT -> delegate.writeString(number.toString());
         case JSON -> {
-          delegate.writeNumber(number);
-          if (losesDigits(number) && warnings.tryAcquire(task)) {
-            log.warn(
-                "a result of task {} has a decimal with more digits than its caller's float keeps;"
-                    + " set warren.worker.celery.results to typed or text",
-                task);
+          if (losesDigits(number)) {
+            typed(delegate, "decimal", number.toString());
+          } else {
+            delegate.writeNumber(number);
           }
         }
       }

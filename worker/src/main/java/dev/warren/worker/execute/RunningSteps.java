@@ -330,7 +330,7 @@ final class RunningSteps implements Steps {
       INSIDE.set(new Inside(begun.name(), names.get(names.size() - 1), isOnce));
       try {
         step = run(begun, retry, isOnce, type, code);
-        UUID key = isOnce && names.size() > 1 ? UUID.fromString(idempotencyKey()) : null;
+        UUID key = isOnce && names.size() > 1 ? UUID.fromString(onceMarker()) : null;
         journal.record(List.of(step.withMarker(key)));
       } finally {
         INSIDE.remove();
@@ -421,7 +421,7 @@ final class RunningSteps implements Steps {
   }
 
   private String inTransaction(String name, int tries, Callable<String> code) throws Exception {
-    String marker = idempotencyKey();
+    String marker = onceMarker();
     Instant startedAt = wire.clock().now();
     Callable<byte[]> work =
         () -> {
@@ -509,7 +509,14 @@ final class RunningSteps implements Steps {
       throw new IllegalStateException(
           "only the code of a step has an idempotency key, on the step's thread");
     }
-    return StepRecord.idempotencyKey(journal.scope(), step.firstName).toString();
+    return journal.idempotencyKey(List.of(step.name, step.firstName)).toString();
+  }
+
+  /** A marker belongs to one task: the undo of that task finds out whether it has committed. */
+  private String onceMarker() {
+    return StepRecord.idempotencyKey(
+            journal.scope(), Objects.requireNonNull(INSIDE.get()).firstName)
+        .toString();
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
@@ -167,6 +168,7 @@ final class StepJournal {
   private String queue = "";
   private @Nullable String lastEffect; // the last step or child of the task's own thread
   private UUID scope;
+  private @Nullable StepKeys keys; // null unless an earlier task has left them
   private @Nullable Instant buildSince; // null if this build has recorded all steps
   private int lastStepAtResume; // J9
   private int running;
@@ -209,6 +211,7 @@ final class StepJournal {
             : grant.buildSince();
     StepAnswer.Repair repair = Objects.requireNonNullElse(grant.repair(), StepAnswer.Repair.NONE);
     lastStepAtResume = repair.lastStepAtResume();
+    keys = repair.keys();
     hasHistory = !page.steps().isEmpty();
     isUndoReplay = isCancelled;
     while (true) {
@@ -246,6 +249,12 @@ final class StepJournal {
   /** Stands for the task in the ids of its children and the keys of its steps. */
   synchronized UUID scope() {
     return scope;
+  }
+
+  /** Returns the idempotency key of a step, given its name and then its former names. */
+  synchronized UUID idempotencyKey(List<String> names) {
+    return StepRecord.idempotencyKey(
+        keys == null ? scope : keys.scopeOf(names), names.get(names.size() - 1));
   }
 
   /** The latest that is known of a child. Unwinds the run if J5 has deferred its start. */

@@ -55,6 +55,7 @@ public final class TaskRegistry {
   private final SharedValues shared;
   private CallClock clock = new CallClock(); // set by a constructor
   private @Nullable WireFormat wire; // the same
+  private int defaultRetries; // set before any task is registered
   private final Map<String, SecretPlaces> secrets = new ConcurrentHashMap<>();
   private final PythonNames pythonNames;
   private final PythonValues pythonValues;
@@ -110,6 +111,16 @@ public final class TaskRegistry {
     handlers.put(MapTask.STARMAP, new MapTask(this, true));
     handlers.put(AccumulateTask.NAME, new AccumulateTask());
     handlers.put(PlanFormat.ERASE, new EraseTask(payloads, () -> null));
+  }
+
+  /** Sets the retries of the tasks that are registered from now on, and name none. Returns this. */
+  public TaskRegistry retryingByDefault(int retries) {
+    defaultRetries = retries;
+    return this;
+  }
+
+  int defaultRetries() {
+    return defaultRetries;
   }
 
   /** As below, without rules. */

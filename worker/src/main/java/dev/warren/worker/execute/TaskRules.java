@@ -44,6 +44,13 @@ public record TaskRules(
         quota == null ? others.quota : quota);
   }
 
+  /** These rules with a number of retries, and the default waits. */
+  TaskRules retrying(int times) {
+    return times == 0
+        ? this
+        : new TaskRules(isolation, softTimeLimit, timeLimit, retries.atMost(times), quota);
+  }
+
   /** These rules for a chunk, which is never retried as a whole. */
   TaskRules withoutRetries() {
     return new TaskRules(isolation, softTimeLimit, timeLimit, retries.atMost(0), quota);

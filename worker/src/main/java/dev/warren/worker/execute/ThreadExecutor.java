@@ -276,7 +276,7 @@ public final class ThreadExecutor implements TaskExecutor {
     if (value instanceof BatchTask.Ends batch) {
       return new BatchMessage.Outcomes(batch.items().stream().map(this::outcome).toList());
     }
-    return hasCeleryCaller(task) ? registry.pythonValues().of(task.task(), value) : value;
+    return hasCeleryCaller(task) ? registry.pythonValues().of(value) : value;
   }
 
   /** Whether the result goes to a program that is not Warren. */

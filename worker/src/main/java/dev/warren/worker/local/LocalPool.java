@@ -66,7 +66,9 @@ final class LocalPool implements OwnProcesses {
     this.pool = pool;
     this.listener = listener;
     this.properties = properties(pool);
-    this.registry = new TaskRegistry(pool.wire(), Map.of(), properties.celery().results());
+    this.registry =
+        new TaskRegistry(pool.wire(), Map.of(), properties.celery().results())
+            .retryingByDefault(properties.defaultRetries());
     PoolClasses classes = new PoolClasses(pool);
     classes.register(registry);
     this.orders = classes.orders(properties);

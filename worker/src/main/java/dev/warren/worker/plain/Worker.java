@@ -214,7 +214,8 @@ public final class Worker implements AutoCloseable {
               : new WireFormat(settings.maxMessageBytes());
       codecs.forEach(wire.payloads()::add);
       TaskRegistry registry =
-          new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results());
+          new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results())
+              .retryingByDefault(properties.defaultRetries());
       List<DeclaredTask> tasks =
           objects.stream()
               .flatMap(object -> PlainTasks.register(object, registry).stream())

@@ -54,6 +54,7 @@ public record PlainChild(
   private static final String LOGS = "plain.capture-logs";
   private static final String STACK_AT = "plain.stack-at";
   private static final String RESULTS = "plain.results";
+  private static final String RETRIES = "plain.default-retries";
   private static final String EXCEPTION = "plain.exception.";
 
   /** A variable or a system property, as name=value, that leads to the broker. */
@@ -117,6 +118,7 @@ public record PlainChild(
     all.put(INITIALIZER_ARGS, Objects.toString(worker.initializerArgs(), ""));
     all.put(LOGS, worker.captureLogs().name());
     all.put(STACK_AT, String.valueOf(worker.stackAt()));
+    all.put(RETRIES, String.valueOf(worker.defaultRetries()));
     all.put(RESULTS, worker.celery().results().name());
     worker.celery().exceptions().forEach((java, python) -> all.put(EXCEPTION + java, python));
     return new ProcessOrders(all, systemProperties, tasks.stream().map(Class::getName).toList());
@@ -137,7 +139,8 @@ public record PlainChild(
     create(orders, CODECS, PayloadCodec.class).forEach(wire.payloads()::add);
     TaskRegistry registry =
         new TaskRegistry(
-            wire, exceptions(orders), CeleryProperties.Results.valueOf(text(orders, RESULTS)));
+                wire, exceptions(orders), CeleryProperties.Results.valueOf(text(orders, RESULTS)))
+            .retryingByDefault(Integer.parseInt(text(orders, RETRIES)));
     List<Object> objects = orders.sources().stream().map(PlainChild::create).toList();
     objects.stream()
         .filter(object -> !PlainTasks.of(object.getClass()).isEmpty())

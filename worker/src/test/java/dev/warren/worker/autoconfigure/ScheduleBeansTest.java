@@ -45,7 +45,7 @@ class ScheduleBeansTest {
     assertThat(JSON.writeValueAsString(found.schedules().get("report.daily").definition()))
         .isEqualTo(
             "{\"when\":[{\"cron\":\"0 3 * * *\"}],\"task\":\"report.daily\","
-                + "\"zone\":\"Europe/Berlin\",\"catchUpWindow\":\"24h\",\"catchUp\":\"last\","
+                + "\"zone\":\"Europe/Berlin\",\"catchUpWindow\":\"366d\",\"catchUp\":\"last\","
                 + "\"overlap\":\"skip\",\"args\":[\"${tick}\"],\"kwargs\":{},\"options\":{}}");
     assertThat(found.schedules().get("hourly").definition()).containsEntry("overlap", "queueOne");
     assertThat(found.schedules().get("hourly").override()).isTrue();
@@ -145,7 +145,8 @@ class ScheduleBeansTest {
       DeclaredSchedules all = beans.find();
 
       beans.requireFit(
-          new DeclaredSchedules(all.build(), "", Map.of("unnamed", all.schedules().get("unnamed"))),
+          new DeclaredSchedules(
+              "", all.build(), "", Map.of("unnamed", all.schedules().get("unnamed"))),
           registry);
       assertThatThrownBy(() -> beans.requireFit(all, registry))
           .isInstanceOf(ConfigurationException.class)

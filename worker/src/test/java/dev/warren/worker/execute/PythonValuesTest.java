@@ -22,11 +22,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** What Python sends comes back as it was. */
 class PythonValuesTest {
@@ -62,7 +59,6 @@ class PythonValuesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "JSON,  python,         1234567890.123456789012",
     "TEXT,  python,         '''1234567890.123456789012'''",
     "TYPED, warren.reply.1, 1234567890.123456789012"
   })
@@ -71,13 +67,10 @@ class PythonValuesTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void aDecimalThatPythonWillRoundIsLogged(CapturedOutput log) {
-    echo(Results.JSON, "python", "decimal", "19.90");
-    assertThat(log).doesNotContain("warren.worker.celery.results");
-
-    echo(Results.JSON, "python", "decimal", DECIMAL);
-    assertThat(log).contains("task decimal", "warren.worker.celery.results");
+  void onlyADecimalThatAFloatWouldRoundIsTypedByDefault() {
+    assertThat(echo(Results.JSON, "python", "decimal", "19.90")).isEqualTo("19.90");
+    assertThat(echo(Results.JSON, "python", "decimal", DECIMAL))
+        .isEqualTo(echo(Results.TYPED, "python", "decimal", DECIMAL));
   }
 
   @Test

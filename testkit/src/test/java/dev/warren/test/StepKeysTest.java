@@ -1,0 +1,87 @@
+package dev.warren.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.warren.TaskId;
+import dev.warren.worker.TaskContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Which steps of a retry keep their idempotency keys. */
+@Timeout(120)
+class StepKeysTest extends UndoFixture {
+  private final Map<String, List<String>> keys = new HashMap<>();
+
+  private void note(String step, TaskContext c) {
+    keys.computeIfAbsent(step, first -> new ArrayList<>()).add(c.idempotencyKey());
+  }
+
+  private void cutOff(String step, TaskContext c) throws InterruptedException {
+    note(step, c);
+    tasks.cancel(TaskId.of(c.id()));
+    throw new InterruptedException();
+  }
+
+  private TaskId<Object> retried(TaskId<Object> id) {
+    TaskId<Object> next = tasks.retry(id);
+    probe.drain();
+    return next;
+  }
+
+  private long distinct(String step, int runs) {
+    assertThat(keys.get(step)).hasSize(runs);
+    return keys.getOrDefault(step, List.of()).stream().distinct().count();
+  }
+
+  @Test
+  void aStepThatWasCutOffKeepsItsKeyInEachRetryAndAnUndoneOneGetsANewOne() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("reserve", () -> note("reserve", c));
+              c.undoWith("release", BOOK.with("release"));
+              c.step("charge", () -> cutOff("charge", c));
+            });
+
+    retried(retried(id));
+
+    assertThat(distinct("charge", 3)).isOne();
+    assertThat(distinct("reserve", 3)).isEqualTo(3);
+  }
+
+  @Test
+  void aStepWhoseOwnUndoHasRunGetsANewKey() {
+    retried(
+        start(
+            c ->
+                c.step(
+                    "charge",
+                    () -> {
+                      c.undoWith("refund", BOOK.with("refund"));
+                      cutOff("charge", c);
+                    })));
+
+    assertThat(ledger).contains("refund");
+    assertThat(distinct("charge", 2)).isEqualTo(2);
+  }
+
+  @Test
+  void aStepThatIsRepeatedOnRequestGetsANewKey() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("mail", () -> note("mail", c));
+              c.step("charge", () -> cutOff("charge", c));
+            });
+
+    var unused = acceptRetryFrom(stored(retried(id)), "mail");
+    probe.drain();
+
+    assertThat(distinct("mail", 2)).isEqualTo(2);
+    assertThat(distinct("charge", 3)).isOne();
+  }
+}
