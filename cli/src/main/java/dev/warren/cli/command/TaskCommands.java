@@ -136,7 +136,7 @@ public final class TaskCommands {
           read(filters, Objects.requireNonNullElse(terms, "") + " is:retried")
               .rows()
               .forEach(row -> retried.add(row.path("id")));
-        } catch (CliException e) { // earlier producers lack that term
+        } catch (CliException e) {
           note("failed to see which of these tasks have run again: " + e.getMessage());
         }
       }

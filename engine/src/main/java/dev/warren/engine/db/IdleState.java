@@ -30,8 +30,8 @@ public final class IdleState {
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
 
   /**
-   * Other engines, also those of earlier releases, show by the name of their connections. Where the
-   * user chooses that name, any connection may be an engine's.
+   * Other engines show by the name of their connections. Where the user chooses that name, any
+   * connection may be an engine's.
    */
   private static final String IS_BUSY =
       """

@@ -36,7 +36,7 @@ record UndoPlan(StepTables tables) {
   /** An undo that has waited so long for what may still commit needs an operator. */
   static final Duration PATIENCE = Duration.ofMinutes(10);
 
-  /** The end of a descendant wakes the undo, unless an engine of an earlier release records it. */
+  /** The end of a descendant wakes the undo sooner. */
   private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);
 
   /** Another engine may have stored a map, by its own clock. */

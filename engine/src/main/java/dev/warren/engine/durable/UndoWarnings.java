@@ -134,7 +134,6 @@ record UndoWarnings(StepTables tables, StoredTask task, List<StepRecord> outline
             .formatted(step));
   }
 
-  /** A worker of an earlier release reports no child as passed, so all are named then. */
   List<String> ofChildren() {
     List<String> names = unpassedChildren();
     return names.isEmpty()

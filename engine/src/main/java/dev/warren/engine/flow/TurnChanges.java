@@ -60,7 +60,7 @@ final class TurnChanges {
 
   private static final int RETURNING = -1;
 
-  /** The end of an undo asks for a review, unless an engine of an earlier release records it. */
+  /** The end of an undo asks for a review sooner. */
   private static final Duration LOOK_AT_UNDO = Duration.ofMinutes(1);
 
   private static final Duration RETRY_AFTER_UNDO = Duration.ofSeconds(1);

@@ -221,16 +221,12 @@ record ClientRequests(
     return Map.of();
   }
 
-  /**
-   * An answer with a cursor is not final. Workers of earlier releases know no cursor, and get none.
-   */
+  /** An answer with a cursor is not final. */
   private Map<String, Object> unneeded(JsonNode request) {
     Set<UUID> ids =
         new HashSet<>(request.path("ids").valueStream().map(ClientRequests::id).toList());
     BlobOwners.Found found =
-        request.has("cursor")
-            ? runs.blobs.search(ids, id(request.path("cursor")), Deadline.in(Duration.ofSeconds(1)))
-            : new BlobOwners.Found(runs.blobs.needed(ids), null);
+        runs.blobs.search(ids, id(request.path("cursor")), Deadline.in(Duration.ofSeconds(1)));
     ids.removeAll(found.needed());
     UUID next = found.next();
     return next == null ? Map.of("unneeded", ids) : Map.of("unneeded", ids, "cursor", next);

@@ -63,7 +63,7 @@ final class QueueStalls {
             - sum(workers, queue.name(), "running");
   }
 
-  /** Workers of Celery and of earlier releases do not say enough. */
+  /** Workers of Celery do not say enough. */
   private static boolean isMostlyIdle(WorkerEvent worker) {
     int blocked = worker.warren("blocked").asInt(0);
     int working = worker.active() - Math.max(blocked, worker.warren("overdue").asInt(0));

@@ -23,6 +23,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -162,7 +164,8 @@ class GivenInputTest {
     "PUT schedules/sent, json"
   })
   void restGuessesNoCodePage(String call, String type) throws Exception {
-    Result refused = sent(call, type, TASK.getBytes(Charset.forName("windows-1252")));
+    String body = call.endsWith("groups") ? TASK.replace("args", "items") : TASK;
+    Result refused = sent(call, type, body.getBytes(Charset.forName("windows-1252")));
 
     assertThat(refused.exitCode()).isEqualTo(400);
     assertThat(refused.err()).contains("not UTF-8", "charset=windows-1252");
@@ -240,21 +243,23 @@ class GivenInputTest {
   @ParameterizedTest
   @ValueSource(strings = {"%1$s\n%1$s", "[%1$s, %1$s]"})
   void requestsMayBeIndentedAndSpelledAsOtherProgramsDo(String form) {
+    LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
     String request =
         """
         {
           "task": "text.word_count",
           "args": ["a"],
-          "options": {"priority": 7.0, "maxRetries": 12.0, "eta": "2030-01-02 03:04:05+00:00"}
+          "options": {"priority": 7.0, "maxRetries": 12.0, "eta": "%s 03:04:05+00:00"}
         }\
-        """;
+        """
+            .formatted(day);
 
     Result result = piped(form.formatted(request), "task submit -");
 
     assertThat(result.out().lines())
         .as(result.err())
         .hasSize(2)
-        .allSatisfy(task -> assertThat(task).contains("\"maxRetries\":12", "2030-01-02T03:04:05"));
+        .allSatisfy(task -> assertThat(task).contains("\"maxRetries\":12", day + "T03:04:05"));
   }
 
   @Test
