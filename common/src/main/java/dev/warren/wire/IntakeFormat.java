@@ -65,7 +65,7 @@ public final class IntakeFormat {
     ROOM,
     /**
      * The task {@code id}. With the {@code attempt} and any {@code ticket} of a message, only
-     * whether that is {@code stale}; an earlier release does not say.
+     * whether that is {@code stale}.
      */
     FIND,
     /**

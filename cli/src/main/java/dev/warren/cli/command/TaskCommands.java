@@ -275,16 +275,11 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
-      String to = holderOf == null ? ShortId.resolve(api(), id) : id;
-      String path =
-          name.matches("\\w[\\w.-]*") // earlier producers know only this route
-              ? "tasks/" + Api.encoded(to) + "/signals/" + name
-              : "signals?to=" + Api.encoded(to) + "&name=" + Api.encoded(name);
-      if (holderOf != null) {
-        path =
-            "signals?task=%s&unique=%s&name=%s"
-                .formatted(Api.encoded(holderOf), Api.encoded(id), Api.encoded(name));
-      }
+      String target =
+          holderOf == null
+              ? "to=" + Api.encoded(ShortId.resolve(api(), id))
+              : "task=%s&unique=%s".formatted(Api.encoded(holderOf), Api.encoded(id));
+      String path = "signals?" + target + "&name=" + Api.encoded(name);
       Answer stored = api().submit(path, Body.json(value), Duration.ZERO);
       write(stored, "id");
       try {

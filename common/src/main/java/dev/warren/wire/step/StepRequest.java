@@ -56,7 +56,7 @@ public record StepRequest(
    * @param loose steps that later runs need not ask for, or not in their order
    * @param warnings for the task's page
    * @param progress the latest, if it is new; a run that waits has no time to report it otherwise
-   * @param tries that have failed since the last request; null from workers of earlier releases
+   * @param tries that have failed since the last request, or null
    * @param passedChildren whose results the code has read and gone on from, as in {@link Condition}
    * @param caughtChildren the text of all {@link CaughtFailures}; null if unchanged
    * @param order the text of the {@link StepOrder}; null if unchanged
@@ -102,9 +102,9 @@ public record StepRequest(
    *
    * @param losses the part of the ticket's turn that counts lost workers
    * @param name the task's name in the message
-   * @param life the {@link Life} in the message; null from a worker that knows no lives
+   * @param life the {@link Life} in the message
    * @param attempt the attempt of a task without steps; null for a durable one, whose store counts
-   * @param code null for a task without steps, and from a worker of an earlier release
+   * @param code null for a task without steps
    * @param lineage the text in {@link Ticket#CLAIM}, or null
    */
   public record RunClaim(

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * A page of the tasks that a rehearsal tries.
  *
  * @param next the cursor of the next page; null on the last one
- * @param planned an engine of an earlier release sends none
  */
 public record Unfinished(List<Call> tasks, @Nullable String next, List<Planned> planned) {
   public Unfinished {

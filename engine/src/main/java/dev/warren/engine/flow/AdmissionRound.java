@@ -247,8 +247,8 @@ public final class AdmissionRound {
   }
 
   /**
-   * Lets the next rounds judge the children behind stopped keys anew, because an engine of an
-   * earlier release lets none of them pass.
+   * Lets the next rounds judge the children behind stopped keys anew, because an earlier release
+   * may have left them waiting in the store.
    */
   public void reviewStoppedKeys() {
     List<Request> reviews =

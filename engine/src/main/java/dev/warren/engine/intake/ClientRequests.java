@@ -240,7 +240,7 @@ record ClientRequests(
     return id;
   }
 
-  /** Returns the constant that a request names. A later release may have more. */
+  /** Returns the constant that a request names. */
   static <E extends Enum<E>> E known(Class<E> type, JsonNode name) {
     try {
       return Enum.valueOf(type, name.asString(""));
