@@ -96,7 +96,11 @@ public final class ValueCheck {
    *     each object must come back as its own class, unless no Java program can read that class
    */
   public @Nullable String loss(@Nullable Object value, @Nullable JavaType declared) {
-    return loss(value, declared, false);
+    try {
+      return loss(value, declared, false);
+    } catch (StackOverflowError | RuntimeException e) { // it contains itself, or cannot be loaded
+      return null;
+    }
   }
 
   private @Nullable String loss(
@@ -162,15 +166,11 @@ public final class ValueCheck {
 
   private @Nullable String firstLoss(
       Collection<?> values, @Nullable JavaType declared, boolean isSecret) {
-    try {
-      for (Object value : values) {
-        String loss = loss(value, declared, isSecret);
-        if (loss != null) {
-          return loss;
-        }
+    for (Object value : values) {
+      String loss = loss(value, declared, isSecret);
+      if (loss != null) {
+        return loss;
       }
-    } catch (StackOverflowError | RuntimeException e) { // it contains itself, or cannot be loaded
-      return null;
     }
     return null;
   }

@@ -36,8 +36,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -223,13 +221,8 @@ abstract class DurableContract {
 
   @Test
   void theFirstRunGetsTheValueAfterItsRoundTrip() throws Exception {
-    assertThat(
-            run(
-                c ->
-                    c.step("a", Object.class, () -> new TreeSet<>(Set.of(7L)))
-                        .getClass()
-                        .getSimpleName()))
-        .isEqualTo("ArrayList");
+    assertThat(run(c -> c.step("a", Object.class, () -> 7L).getClass().getSimpleName()))
+        .isEqualTo("Integer");
   }
 
   @Test
