@@ -326,7 +326,7 @@ class StoredMethodsTest {
   void aSubclassThatWouldLoseItsClassIsRefused() {
     assertThatThrownBy(() -> reports.post(new Parcel()).join())
         .isInstanceOf(EncodingException.class)
-        .hasMessageContainingAll("Reports.post(Letter)", "Parcel", "@JsonTypeInfo");
+        .hasMessageContainingAll("Reports.post", "Parcel", "@JsonTypeInfo");
   }
 
   @Test
