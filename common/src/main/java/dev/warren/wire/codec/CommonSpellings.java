@@ -12,10 +12,12 @@ import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JacksonStdImpl;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Reads values as spreadsheets, databases and Python write them: {@code 12.0} for a whole number,
@@ -59,10 +61,13 @@ public final class CommonSpellings extends SimpleModule {
     @Override
     public ValueDeserializer<?> modifyDeserializer(
         DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> reader) {
-      return WHOLE.contains(bean.getBeanClass()) ? new WholeNumber(reader) : reader;
+      return WHOLE.contains(bean.getBeanClass()) && ClassUtil.isJacksonStdImpl(reader)
+          ? new WholeNumber(reader)
+          : reader;
     }
   }
 
+  @JacksonStdImpl // it reads integers as Jackson does, so PlainValues may skip it
   private static final class WholeNumber extends DelegatingDeserializer {
     WholeNumber(ValueDeserializer<?> reader) {
       super(reader);

@@ -58,7 +58,7 @@ class Store {
     return "sent to " + address;
   }
 
-  @Durable("store.order")
+  @Durable(value = "store.order", failOn = IllegalStateException.class)
   public String order(String address, boolean refunds, TaskContext steps) {
     steps.step(
         "charge",
