@@ -21,7 +21,6 @@ final class Applications {
 
   private static final String PRODUCER_MAIN = "dev.warren.producer.ProducerApplication";
   private static final String REFUSAL = "Warren does not start: ";
-  private static final String UNREACHABLE = "the broker cannot be reached";
 
   /** Spring reports a failed start before the application's own, clearer line. */
   private static final Pattern QUIET =
@@ -41,7 +40,6 @@ final class Applications {
   private final int managementPort;
   private final boolean isEmbedded;
   private volatile @Nullable String refusal;
-  private volatile boolean isBrokerStarting = true;
 
   Applications(UpOptions options, StackBroker broker, Checkout checkout, Ports ports, Log log)
       throws IOException, InterruptedException {
@@ -115,14 +113,6 @@ final class Applications {
     } catch (InterruptedException e) {
       // the stack stops
     }
-  }
-
-  /**
-   * Shows warnings about an unreachable broker from now on. During the broker's start, they are
-   * expected.
-   */
-  void brokerHasStarted() {
-    isBrokerStarting = false;
   }
 
   int managementPort() {
@@ -223,8 +213,7 @@ final class Applications {
     if (line.startsWith(REFUSAL)) {
       refusal = line;
     }
-    boolean isExpected = isBrokerStarting && line.contains(UNREACHABLE);
-    its.add(line, isExpected || QUIET.matcher(line).find());
+    its.add(line, QUIET.matcher(line).find());
   }
 
   private boolean producerIsReady() {

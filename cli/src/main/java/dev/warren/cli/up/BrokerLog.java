@@ -14,11 +14,14 @@ import java.util.regex.Pattern;
  */
 final class BrokerLog implements Consumer<String>, AutoCloseable {
 
-  /** Lines of lower levels, the banner, details of messages, and errors that the client reports. */
+  /**
+   * Lines of lower levels, the banner, details of messages, a new store's notice, and errors that
+   * the client reports.
+   */
   private static final Pattern QUIET =
       Pattern.compile(
           "^$|^ |\\[(debug|info|notice)\\]|\\] <[0-9.]*>  | Channel error on connection "
-              + "| a channel exception |^epmd: .* partial packet");
+              + "| a channel exception |^epmd: .* partial packet|rebuilding indices from scratch");
 
   private final PrintWriter file;
   private final Log log;

@@ -95,32 +95,22 @@ final class Stack {
     return starting.isEmpty() ? "preparing the applications" : "starting " + starting;
   }
 
-  /**
-   * The producer starts beside the broker, and connects when it can. Only an application that
-   * starts after the broker refuses a queue with other settings. So without workers, the producer
-   * waits for the broker.
-   */
+  /** The applications start after the broker, so they refuse a queue with other settings. */
   private void startServices(StackBroker chosen) throws IOException, InterruptedException {
     List<Service> parts = chosen.prepare();
     Applications started = new Applications(options, chosen, checkout, ports, log);
     applications = started;
-    Service api = started.producer();
-    producer = api;
-    if (options.workers > 0) {
-      api.start(seconds());
-    }
     for (Service service : parts) {
       brokerServices.add(service);
       service.start(seconds());
       leftovers.note(all());
       awaitReady(service, BROKER_LIMIT);
     }
-    started.brokerHasStarted();
     checkout.write(StackBroker.URI_FILE, chosen.uri());
     describeQueue();
-    if (options.workers == 0) {
-      api.start(seconds());
-    }
+    Service api = started.producer();
+    producer = api;
+    api.start(seconds());
     for (int i = 1; i <= (chosen.isEmbedded() ? 0 : options.workers); i++) {
       Service worker = started.worker(i);
       workers.add(worker);

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Keeps a process away from quorum queues that have no leader. RabbitMQ closes the whole connection
  * of their consumer, and blocks the channel of their publisher, with the messages of all other
  * queues. It also closes the connection that uses a half-created stream. So such a queue is probed
- * on a connection of its own, until it has a leader or is deleted. Thread-safe; never blocks.
+ * on a connection of its own, until it has a leader or is deleted. Thread-safe; only {@link
+ * #awaitCreation} blocks.
  */
 @NullMarked
 public final class LeaderlessQueues {
@@ -34,6 +35,7 @@ public final class LeaderlessQueues {
   private static final Set<String> STREAMS = Set.of(Topology.REVOCATIONS, WorkerTopology.PAUSES);
 
   private static final int MAX_SUSPECTS = 8;
+  private static final Duration CREATION = Duration.ofSeconds(3);
   private static final int ABORT_MILLIS = 2_000;
   private static final String REMEDY =
       "it has no leader. Start all nodes of the broker. If it has none minutes later, a crash has left it half created: delete it";
@@ -100,6 +102,21 @@ public final class LeaderlessQueues {
     if (queues.add(queue)) {
       log.error("{}", describe(queue));
       Threads.named("warren-leader-probe").newThread(() -> awaitLeader(queue)).start();
+    }
+  }
+
+  /**
+   * Waits briefly for a stream that looks new. While another process creates it, it exists, but is
+   * still half created.
+   */
+  public void awaitCreation(Connection connection, String stream)
+      throws IOException, TimeoutException, InterruptedException {
+    if (QueueInspection.counts(connection, List.of(stream))
+        .contains(new QueueInspection.Count(0, 0))) {
+      Deadline end = Deadline.in(CREATION);
+      while (lacksLeader(stream) && !end.hasPassed()) {
+        Thread.sleep(200);
+      }
     }
   }
 

@@ -35,8 +35,9 @@ class UpTest {
         StackLauncher.start(checkout, "--workers=1", "--http-port=" + port)) {
       stack.awaitLine("Warren is up");
       assertThat(stack.log())
-          .containsSubsequence("producer is starting", "broker is ready", "worker-1 is starting");
-      assertThat(stack.log()).doesNotContain(" INFO ");
+          .containsSubsequence("broker is ready", "producer is starting", "worker-1 is starting");
+      assertThat(stack.log()).doesNotContain(" INFO ", "WARN", "[warning]");
+      assertThat(checkout.resolve(".warren/log/producer.log")).content().doesNotContain(" WARN ");
       assertThat(checkout.resolve(".warren/log/worker-1.log")).content().contains(" INFO ");
       TaskApi tasks = new TaskApi(new Rest("http://127.0.0.1:" + port, LocalKey::header));
       assertThat(result(tasks, "one two")).isEqualTo(2);

@@ -104,6 +104,9 @@ public final class CommandLog {
     Date begin = new Date(System.currentTimeMillis() - OVERLAP.toMillis());
     try {
       declaration.open(connection);
+      if (from == null && !isFailureLogged && broker.inProcess() == null) {
+        broker.consuming().leaderless().awaitCreation(connection, stream);
+      }
       Channel channel = Channels.open(connection, fresh -> fresh.basicQos(PREFETCH));
       try {
         awaitPublisher();
