@@ -101,7 +101,8 @@ final class LineSubmission {
       throw CliException.usage("the array is empty: no task was submitted");
     }
     if (!isAllRead) {
-      command.note("only the first " + sent + " requests were sent");
+      command.note(
+          sent == 0 ? "no task was submitted" : "nothing after request " + sent + " was submitted");
     }
   }
 

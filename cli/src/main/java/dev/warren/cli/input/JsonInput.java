@@ -114,9 +114,16 @@ public final class JsonInput implements AutoCloseable {
     try {
       return step.get();
     } catch (JacksonException e) {
+      String cause = String.valueOf(e.getOriginalMessage());
       throw CliException.usage(
-          "line %d of %s is not JSON: %s. If the file is not in Unicode, name its encoding, as --encoding windows-1252"
-              .formatted(parser.currentLocation().getLineNr(), name, e.getOriginalMessage()));
+          "line %d of %s is not JSON: %s%s"
+              .formatted(
+                  parser.currentLocation().getLineNr(),
+                  name,
+                  cause,
+                  cause.startsWith("Invalid UTF-")
+                      ? ". Name its encoding, as --encoding windows-1252"
+                      : ""));
     }
   }
 

@@ -44,7 +44,8 @@ class PrefetchBudgetTest {
                 return mock(SlotConsumer.class);
               });
       WorkerQueues queues = new WorkerQueues(List.of(new ConsumedQueue("q", 1)), queue -> false);
-      Consumers consumers = new Consumers(mock(), mock(), mock(), queues, 1);
+      Consumers consumers = new Consumers(mock(RETURNS_MOCKS), mock(), mock(), queues, 1);
+      consumers.start();
       AdaptivePrefetch batches = new AdaptivePrefetch();
       batches.atLeast(1_000_000); // too many large calls for any heap
       consumers.adaptPrefetch(batches, Set.of(), 0);
