@@ -156,12 +156,16 @@ class OneStoreTest {
     @Stored
     @Scheduled(fixedRate = 1, timeUnit = TimeUnit.DAYS)
     void daily() {
-      on("daily");
+      note("daily");
     }
 
     @Stored
     @TransactionalEventListener
     void on(String tag) {
+      note(tag);
+    }
+
+    private void note(String tag) {
       new JdbcTemplate(source).update("insert into effect values (?, 'ran')", tag);
     }
   }
