@@ -19,6 +19,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
@@ -325,7 +326,7 @@ class ValueCheckTest {
             new Priced(LocalDateTime.of(2030, 3, 1, 0, 30)),
             ZonedDateTime.parse("2030-03-01T00:30:00+01:00[Europe/Berlin]"),
             new Tags(new HashSet<>(List.of(new Line(), new Line(), new Line()))),
-            new Date(5),
+            Date.from(Instant.ofEpochMilli(5)),
             Map.of("day", LocalDate.of(2030, 3, 1)),
             new OnlyWritten(1, 2));
 

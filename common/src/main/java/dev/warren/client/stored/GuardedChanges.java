@@ -41,7 +41,7 @@ final class GuardedChanges {
     }
 
     @Override
-    public List<Status> list() {
+    public List<Limits.Status> list() {
       return limits.list();
     }
 
@@ -58,12 +58,12 @@ final class GuardedChanges {
     }
 
     @Override
-    public Status status() {
+    public StoredMap.Status status() {
       return map.status();
     }
 
     @Override
-    public Status await(Duration timeout) throws InterruptedException {
+    public StoredMap.Status await(Duration timeout) throws InterruptedException {
       return map.await(timeout);
     }
 

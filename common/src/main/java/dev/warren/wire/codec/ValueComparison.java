@@ -146,18 +146,14 @@ final class ValueComparison {
   }
 
   private static boolean isSameNumber(Number one, Number other) {
-    return Double.isFinite(one.doubleValue()) && Double.isFinite(other.doubleValue())
+    return (Double.isFinite(one.doubleValue()) && Double.isFinite(other.doubleValue()))
         ? new BigDecimal(one.toString()).compareTo(new BigDecimal(other.toString())) == 0
         : one.toString().equals(other.toString());
   }
 
   private @Nullable String inScalars(Object sent, Object copy, JavaType type) {
     if (sent instanceof Date one && copy instanceof Date other) {
-      // The text of a java.sql.Date has only its day, and that of a Timestamp has its nanoseconds.
-      return valueIf(
-          one.getClass() == other.getClass() && one.getClass() != Date.class
-              ? one.toString().equals(other.toString())
-              : other.equals(one));
+      return valueIf(isSameDate(one, other));
     }
     if (sent instanceof Calendar one && copy instanceof Calendar other) {
       return valueIf(one.compareTo(other) == 0);
@@ -178,6 +174,13 @@ final class ValueComparison {
     return sent.getClass() != copy.getClass()
         ? otherClass(sent, copy, type)
         : valueIf(!sent.getClass().isArray() && !hasEquals(sent.getClass()));
+  }
+
+  /** The text of a java.sql.Date has only its day, and that of a Timestamp has its nanoseconds. */
+  @SuppressWarnings("JavaUtilDate") // the class of a user's value
+  private static boolean isSameDate(Date one, Date other) {
+    boolean isSql = one.getClass() == other.getClass() && one.getClass() != Date.class;
+    return isSql ? one.toString().equals(other.toString()) : one.getTime() == other.getTime();
   }
 
   private static boolean hasEquals(Class<?> type) {

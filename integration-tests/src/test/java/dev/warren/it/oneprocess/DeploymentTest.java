@@ -44,19 +44,19 @@ class DeploymentTest {
     final Queue<Long> billed = new ConcurrentLinkedQueue<>();
 
     @Task("bill")
-    public String bill(Order order) {
+    public String bill(Old.Order order) {
       billed.add(order.id());
       return "old";
     }
 
     @Task("batch")
     @Batch
-    public List<String> batch(List<Order> orders) {
+    public List<String> batch(List<Old.Order> orders) {
       return orders.stream().map(this::bill).toList();
     }
 
     @Durable("durable")
-    public String durable(Order order, TaskContext context) {
+    public String durable(Old.Order order, TaskContext context) {
       return context.step("bill", String.class, () -> bill(order));
     }
   }
@@ -65,18 +65,18 @@ class DeploymentTest {
     record Order(long id, @Nullable String coupon) {}
 
     @Task("bill")
-    public String bill(Order order, @Nullable String note) {
+    public String bill(New.Order order, @Nullable String note) {
       return note == null ? String.valueOf(order.coupon()) : note;
     }
 
     @Task("batch")
     @Batch
-    public List<String> batch(List<Order> orders) {
+    public List<String> batch(List<New.Order> orders) {
       return orders.stream().map(order -> bill(order, null)).toList();
     }
 
     @Durable("durable")
-    public String durable(Order order, TaskContext context) {
+    public String durable(New.Order order, TaskContext context) {
       return context.step("bill", String.class, () -> bill(order, null));
     }
   }

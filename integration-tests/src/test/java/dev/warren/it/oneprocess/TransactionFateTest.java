@@ -86,7 +86,7 @@ class TransactionFateTest {
         List.of(
             way -> way.cancel(shipment),
             way -> way.retry(shipment),
-            way -> way.retryUnlessRetried(shipment).orElseThrow(),
+            way -> assertThat(way.retryUnlessRetried(shipment)).isEmpty(),
             way -> way.resume(shipment),
             way -> way.fail(shipment, false),
             way -> way.cancelAll(all),
