@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.warren.rabbit.connection.Threads;
@@ -30,7 +31,14 @@ public abstract class EmbeddedApp implements AutoCloseable {
     Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     root.getLoggerContext().getLogger("dev.warren").setLevel(Level.INFO);
     root.iteratorForAppenders()
-        .forEachRemaining(console -> console.addFilter(new OwnLog(root.getLoggerContext())));
+        .forEachRemaining(
+            appender -> {
+              if (appender
+                  instanceof
+                  OutputStreamAppender) { // a worker may have added one for its tasks' logs
+                appender.addFilter(new OwnLog(root.getLoggerContext()));
+              }
+            });
     SLF4JBridgeHandler.removeHandlersForRootLogger(); // for Tomcat's lines
     SLF4JBridgeHandler.install();
   }
