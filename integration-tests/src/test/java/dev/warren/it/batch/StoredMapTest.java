@@ -437,7 +437,7 @@ class StoredMapTest {
       assertThat(ends(tasks.map(TAGGED.with(tag), List.of("a", "b"), 2)))
           .containsExactly("t[a, b]", "t[a, b]");
     }
-    assertThat(blobs).isEmptyDirectory();
+    assertThat(blobs).isNotEmptyDirectory(); // the stored map still has the value
     try (Warren without = Warren.connect(uri)) {
       if (!TestBroker.isInProcess()) {
         assertThatThrownBy(() -> without.pool().share("t"))
