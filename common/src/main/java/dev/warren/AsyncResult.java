@@ -85,7 +85,8 @@ public interface AsyncResult<R> {
   /**
    * Returns a future that completes when the broker has accepted the task. After that, the task
    * survives this process. If the broker does not accept the task, the future fails, for instance
-   * with {@link WarrenException.QueueFullException}.
+   * with {@link WarrenException.QueueFullException}. A map sends its items as it goes, so it may be
+   * accepted only near its end.
    */
   CompletableFuture<Void> acceptance();
 

@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.WarrenException.QueueClosedException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * machines. The equivalent of Python's {@code multiprocessing.Queue}. This object is one process's
  * handle of the queue. The items outlive the handle, its process and a restart of the broker, until
  * somebody calls {@link #delete} or {@link QueueSettings#expiry} has passed.
+ *
+ * <p>Without RabbitMQ, the queue is in the memory of one process, which shares it with its
+ * children.
  *
  * <p><b>Bound.</b> The bound counts waiting items. Taking an item frees its place at once, and no
  * handle prefetches items for its callers. On a classic queue, the default, the bound is exact. A
@@ -79,6 +83,29 @@ public interface BoundedQueue<T> extends AutoCloseable {
    * @see #put(Object) for the exceptions
    */
   boolean offer(@Nullable T item);
+
+  /**
+   * Adds items in their order, and waits for room without a time limit. On RabbitMQ this is many
+   * times faster than a put for each. There, an item may overtake earlier ones of the same call if
+   * another producer fills the queue meanwhile, or the connection breaks.
+   *
+   * @see #put(Object) for the exceptions; the items before the one at fault are in the queue
+   */
+  void putAll(Iterable<? extends @Nullable T> items) throws InterruptedException;
+
+  /**
+   * Moves the waiting items into a collection, the oldest first, and waits for no others. On
+   * RabbitMQ this is many times faster than a take for each, unless the queue is joinable.
+   *
+   * @return how many items were moved
+   * @see #poll() for the exceptions; the items before the one at fault are in the collection
+   */
+  int drainTo(Collection<? super T> target, int maxItems);
+
+  /** Like {@link #drainTo(Collection, int)}, for all waiting items. */
+  default int drainTo(Collection<? super T> target) {
+    return drainTo(target, size());
+  }
 
   /**
    * Removes and returns the oldest item. While the queue is empty, waits without a time limit.

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits for a map, and shows on standard error how far it is. Without a terminal, it writes a line
- * every ten seconds.
+ * every ten seconds. It counts the items that have succeeded.
  *
  * <pre>{@code
  * List<Long> squares = ProgressBar.await(pool.mapAsync(SQUARE, numbers));
@@ -38,27 +38,33 @@ public final class ProgressBar {
   public static <R> @Nullable R await(AsyncResult<R> map) throws InterruptedException {
     ProgressBar bar = new ProgressBar(map.progress());
     while (!map.await(LOOK)) {
-      bar.show(map.progress(), false);
+      bar.show(map.progress(), "", false);
     }
-    bar.show(map.progress(), true);
+    bar.show(map.progress(), map.isSuccessful() ? "" : "  failed", true);
     return map.get();
   }
 
   /** Waits until all items have ended, and throws as {@link StoredMap#status()}. */
   public static StoredMap.Status await(StoredMap<?> map) throws InterruptedException {
     StoredMap.Status status = map.status();
-    ProgressBar bar = new ProgressBar(status.progress());
+    ProgressBar bar = new ProgressBar(succeeded(status));
     while (!status.isFinished()) {
-      bar.show(status.progress(), false);
+      bar.show(succeeded(status), "", false);
       status = map.await(LOOK);
     }
-    bar.show(status.progress(), true);
+    Progress last = succeeded(status);
+    bar.show(last, last.current() == last.total() ? "" : "  failed", true);
     return status;
   }
 
-  private void show(Progress progress, boolean isLast) {
+  private static Progress succeeded(StoredMap.Status status) {
+    return new Progress(status.done() - status.failed(), status.items());
+  }
+
+  private void show(Progress progress, String failure, boolean isLast) {
     Duration time = Duration.ofNanos(System.nanoTime() - began);
-    String line = line(progress, progress.current() - before, time);
+    String line =
+        line(progress, failure.isEmpty() ? progress.current() - before : 0, time) + failure;
     if (isTerminal) {
       length = Math.max(length, line.length());
       out.print(

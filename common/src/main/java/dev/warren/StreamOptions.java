@@ -3,7 +3,8 @@ package dev.warren;
 /**
  * How {@code imap} and {@code imapUnordered} read their input.
  *
- * @param chunkSize items per message, at least 1. Default: 1, as in Python
+ * @param chunkSize the most items in a message, at least 1. With the default of 1, each item is
+ *     sent as soon as it is read, and short items that wait anyway travel together
  * @param bufferSize how many messages, each with {@code chunkSize} items, may be submitted before
  *     the reader has taken their results, at least 1. The input is never read further ahead.
  *     Default: {@value #DEFAULT_BUFFER}

@@ -1,5 +1,6 @@
 package dev.warren;
 
+import dev.warren.client.LocalWarren;
 import dev.warren.client.RabbitWarren;
 import dev.warren.telemetry.WarrenTelemetry;
 import java.util.List;
@@ -55,9 +56,9 @@ public interface Warren extends AutoCloseable {
   }
 
   /**
-   * Returns a Warren that needs no RabbitMQ: its broker is in this JVM. No other process can reach
-   * it, and its tasks and items end with it. It has no stored tasks, and does not keep the JVM
-   * alive.
+   * Returns a Warren that needs no RabbitMQ: its tasks and items are in the memory of this JVM, and
+   * end with it. Only its own child processes can reach it. It has no stored tasks, and does not
+   * keep the JVM alive.
    *
    * <pre>{@code
    * try (Warren warren = Warren.local(new MailTasks())) {
@@ -67,8 +68,8 @@ public interface Warren extends AutoCloseable {
    * }</pre>
    *
    * <p>Tasks need the dependency {@code warren-worker}. For a worker with other settings, use
-   * {@code Worker.builder(warren)}. {@link #close} lets the tasks finish that run in threads, for
-   * up to 30 s.
+   * {@code Worker.builder(warren)}. {@link #close} first runs all accepted tasks that have a
+   * worker.
    *
    * @param tasks objects with tasks for {@link #pool()}. They run in as many threads as there are
    *     processors
@@ -81,7 +82,7 @@ public interface Warren extends AutoCloseable {
 
   /** Like {@link #local(Object...)}, with settings. */
   static Warren local(WarrenSettings settings, Object... tasks) {
-    return RabbitWarren.local(settings, List.of(tasks));
+    return LocalWarren.start(settings, List.of(tasks));
   }
 
   /** Returns a pool for the default queue. Like {@link #pool(String)}. */
@@ -221,6 +222,9 @@ public interface Warren extends AutoCloseable {
    * confirmed none for {@link WarrenSettings#confirmTimeout()}. Handles that are not ready fail
    * with {@link WarrenException.PoolClosedException}; their tasks may still run. Closing twice has
    * no effect.
+   *
+   * <p>A {@link #local} Warren first runs all that it and its pools have accepted, except in queues
+   * without a worker. An interrupt ends that wait, and drops the rest.
    */
   @Override
   void close();

@@ -146,6 +146,17 @@ public class WarrenException extends RuntimeException {
       this.remoteTrace = remoteTrace == null ? "" : remoteTrace;
     }
 
+    /** Returns the same failure for an item of a map, such as {@code item 7 of images.scale}. */
+    public TaskFailedException(String item, TaskFailedException failure) {
+      super(
+          "%s failed: %s: %s".formatted(item, failure.remoteType, failure.remoteMessage),
+          failure.getCause());
+      this.taskId = failure.taskId;
+      this.remoteType = failure.remoteType;
+      this.remoteMessage = failure.remoteMessage;
+      this.remoteTrace = failure.remoteTrace;
+    }
+
     /** Returns the id of the failed task. */
     public String taskId() {
       return taskId;
@@ -192,6 +203,11 @@ public class WarrenException extends RuntimeException {
     /** Creates an exception with the known details of the losses. */
     public WorkerLostException(String taskId, String message) {
       super("task %s: %s".formatted(taskId, message));
+    }
+
+    /** Returns the same failure for an item of a map, such as {@code item 7 of images.scale}. */
+    public WorkerLostException(String item, WorkerLostException failure) {
+      super(item + ", " + failure.getMessage());
     }
   }
 

@@ -134,15 +134,13 @@ public interface WorkerPool {
    * Runs the task once for each item, spread over all workers, and waits for all results. While the
    * queue is full, the map waits for room: a bounded queue never makes a map fail.
    *
-   * <p>Items travel in chunks, as in Python. By default each listening slot gets four chunks. The
-   * items of a chunk run one after the other. If an item fails, the items behind it in its chunk do
-   * not run; the other chunks do. A chunk that is too large for one message is split in half until
-   * it fits.
+   * <p>Each item behaves as its own task: it fails alone, and has its own retries and time limit.
+   * Short items travel in chunks, which are cut as the map goes.
    *
    * @param items the items; an {@code Iterable} that is not a collection is first copied into a
    *     list
    * @return the results in the order of the items
-   * @throws WarrenException the first failure that arrived, once all chunks have ended
+   * @throws WarrenException the first failure that arrived, once all items have ended
    * @throws InterruptedException if interrupted while waiting; submitted chunks continue
    */
   default <R> List<@Nullable R> map(TaskRef<R> task, Iterable<? extends @Nullable Object> items)
@@ -153,7 +151,7 @@ public interface WorkerPool {
   /**
    * Like {@link #map(TaskRef, Iterable)}, with a chunk size.
    *
-   * @param chunkSize items per message, at least 1
+   * @param chunkSize the most items in a chunk, at least 1
    * @throws IllegalArgumentException if {@code chunkSize} is less than 1
    */
   default <R> List<@Nullable R> map(

@@ -71,7 +71,7 @@ public class WarrenAutoConfiguration {
     InProcessBroker broker = new InProcessBroker();
     if (EmbeddedSettings.isChildOfEmbedded(environment)) {
       broker.refuseMessages(
-          "with warren.embedded=true a task in a child process cannot reach Warren: enqueue in a"
+          "with warren.embedded=true a task in a child process cannot store a task: enqueue in a"
               + " transaction, start a child of a durable task, run this task in a thread, or use RabbitMQ");
     }
     return broker;

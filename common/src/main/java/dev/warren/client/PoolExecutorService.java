@@ -36,7 +36,7 @@ public final class PoolExecutorService implements ExecutorService {
 
   /** Returns the view of a pool that passes its calls on to one of a {@link RabbitWarren}. */
   public static ExecutorService of(WorkerPool front, WorkerPool behind) {
-    return ((RabbitWorkerPool) behind).asExecutorService(front);
+    return ((QueuePool) behind).asExecutorService(front);
   }
 
   @Override

@@ -3,33 +3,29 @@ package dev.warren.client;
 import dev.warren.Callbacks;
 import dev.warren.ResultStream;
 import dev.warren.StreamOptions;
+import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.WarrenException;
-import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.WarrenException.NoSuchQueueException;
-import dev.warren.client.result.ChunkSize;
-import dev.warren.client.result.ItemSender;
 import dev.warren.client.result.MapResult;
 import dev.warren.client.submit.ChunkSender;
-import dev.warren.client.submit.ClientContext;
+import dev.warren.client.submit.GroupSender;
+import dev.warren.client.submit.InputFeeders;
+import dev.warren.client.submit.ItemStream;
+import dev.warren.client.submit.PoolContext;
 import dev.warren.client.submit.PoolLifecycle;
 import dev.warren.client.submit.PoolTasks;
-import dev.warren.client.submit.RabbitResultStream;
-import dev.warren.process.OwnProcesses;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.process.TaskWaits;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The maps, groups and result streams of one pool, and the default chunk size. Thread-safe. */
+/** The maps, groups and result streams of one pool. Thread-safe. */
 final class PoolMaps {
-
-  private static final long PAUSE_MILLIS = 100;
-
-  private final ClientContext warren;
+  private final PoolContext warren;
   private final PoolTasks tasks;
   private final PoolLifecycle life;
 
@@ -37,41 +33,77 @@ final class PoolMaps {
   private final Set<MapResult<?>> maps = ConcurrentHashMap.newKeySet();
 
   /** The streams that have not ended. */
-  private final Set<RabbitResultStream<?>> streams = ConcurrentHashMap.newKeySet();
+  private final Set<ItemStream<?>> streams = ConcurrentHashMap.newKeySet();
 
-  PoolMaps(ClientContext warren, PoolTasks tasks, PoolLifecycle life) {
+  PoolMaps(PoolContext warren, PoolTasks tasks, PoolLifecycle life) {
     this.warren = warren;
     this.tasks = tasks;
     this.life = life;
   }
 
-  /** Fails all streams and maps that have not ended. */
-  void giveUp(WarrenException why) {
+  /** Fails all streams and maps that have not ended. Returns how many items that leaves undone. */
+  long giveUp(WarrenException why) {
+    long items =
+        streams.stream().mapToLong(ItemStream::unfinished).sum()
+            + maps.stream().mapToLong(MapResult::unfinished).sum();
     streams.forEach(stream -> stream.abort(why));
-    maps.forEach(map -> map.fail(why));
+    maps.forEach(map -> map.abort(why));
+    return items;
   }
 
-  /** Sends a map or group in the background. */
-  <R> MapResult<R> start(
-      ItemSender<R> sending,
+  /**
+   * Sends a map in the background.
+   *
+   * @param chunkSize the most items in a chunk; null for no limit
+   */
+  <R> MapResult<R> map(
+      TaskRef<R> task,
+      boolean star,
       Collection<? extends @Nullable Object> items,
-      ChunkSize chunkSize,
+      @Nullable Integer chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
     int size = items.size();
-    MapResult<R> map =
-        new MapResult<>(
-            sending,
-            size,
-            size == 0 ? Callbacks.none() : callbacks, // as in Python
-            warren.callbacks(),
-            warren.revoker());
-    track(maps, map, map.future());
-    if (size == 0) {
-      map.succeed(List.of());
-    } else {
-      warren.feeders().feed(() -> map.feed(items, chunkSize), map.future(), map::fail);
+    MapResult<R> map = newMap(Set.of(tasks.queueName()), size, callbacks);
+    ChunkSender sender = ChunkSender.ofMap(tasks, task, star, chunkSize, map);
+    if (begin(map, sender)) {
+      sender.send(items, size);
     }
     return map;
+  }
+
+  /** Sends the calls of a group in the background. */
+  <R> MapResult<R> group(List<TaskCall<R>> calls) {
+    Set<String> queues =
+        calls.stream().map(call -> tasks.target(call.queue())).collect(Collectors.toSet());
+    MapResult<R> map = newMap(queues, calls.size(), Callbacks.none());
+    GroupSender<R> sender = new GroupSender<>(tasks, map);
+    if (begin(map, sender)) {
+      warren.feeders().feed(() -> sender.send(calls), map::fail);
+    }
+    return map;
+  }
+
+  private <R> MapResult<R> newMap(
+      Set<String> queues, int size, Callbacks<? super List<@Nullable R>> callbacks) {
+    return new MapResult<>(
+        queues,
+        size,
+        size == 0 ? Callbacks.none() : callbacks, // as in Python
+        warren.callbacks());
+  }
+
+  /** Returns whether the map has items to send. */
+  private <R> boolean begin(MapResult<R> map, MapResult.Sender sender) {
+    map.isSentBy(sender);
+    track(maps, map, map.future());
+    TaskWaits.made(map.future(), tasks::queueName);
+    warren
+        .feeders()
+        .track(new InputFeeders.Input(map::isSending, () -> {}, map::fail), map.future());
+    if (map.unfinished() == 0) {
+      map.succeed(List.of());
+    }
+    return !map.hasEnded();
   }
 
   /** Starts a stream, whose input is read and sent in the background. */
@@ -80,25 +112,23 @@ final class PoolMaps {
       Iterable<? extends @Nullable Object> items,
       StreamOptions options,
       boolean ordered) {
-    RabbitResultStream<R> stream =
-        new RabbitResultStream<>(
-            new ChunkSender<>(tasks, task, false, true),
-            items,
-            options,
-            ordered,
-            warren.feeders(),
-            warren.revoker());
+    ItemStream<R> stream = new ItemStream<>(tasks, task, items, options, ordered);
     track(streams, stream, stream.done());
     if (!life.isRunning()) {
       stream.poolClosed(); // close() may not have seen the stream
     }
-    warren.feeders().feed(stream::feed, stream.done(), stream::abort);
+    warren
+        .feeders()
+        .track(
+            new InputFeeders.Input(stream::isSending, stream::poolClosed, stream::abort),
+            stream.done());
+    warren.feeders().feed(stream::feed, stream::abort);
     return stream;
   }
 
   /** Notifies all streams that the pool is closed. */
   void poolClosed() {
-    streams.forEach(RabbitResultStream::poolClosed);
+    streams.forEach(ItemStream::poolClosed);
   }
 
   /** Counts a map or stream as a call of the pool, and keeps it in a set, until it ends. */
@@ -111,37 +141,5 @@ final class PoolMaps {
               open.remove(call);
               tasks.end();
             });
-  }
-
-  /** The chunk size of Python's {@code Pool.map}: four chunks for each slot. */
-  ChunkSize defaultChunkSize(int items) {
-    return () -> {
-      OwnProcesses owned = tasks.processes();
-      int slots = owned == null ? listeningSlots() : owned.maximum();
-      long chunks = 4L * Math.max(1, slots);
-      return (int) Math.max(1, (items + chunks - 1) / chunks);
-    };
-  }
-
-  /**
-   * Returns how many slots consume from the queue. While the broker is unavailable, asks again
-   * until the publish timeout.
-   */
-  private int listeningSlots() throws InterruptedException {
-    Deadline deadline =
-        Deadline.in(warren.broker().patience(warren.broker().settings().publishTimeout()));
-    while (true) {
-      try {
-        warren.requireOpen();
-        return warren.broker().queueStatus(tasks.queueName()).consumers();
-      } catch (NoSuchQueueException e) {
-        return 0; // publishing declares it again
-      } catch (BrokerUnavailableException e) {
-        if (deadline.hasPassed()) {
-          throw e;
-        }
-      }
-      Thread.sleep(PAUSE_MILLIS);
-    }
   }
 }

@@ -18,12 +18,12 @@ import org.slf4j.LoggerFactory;
  * <p>No internal object may refer to this object. The streams and executors of the pool do refer to
  * it, because they need the pool.
  */
-final class ProcessPool extends RabbitWorkerPool {
+final class ProcessPool extends QueuePool {
 
   private static final Logger log = LoggerFactory.getLogger(ProcessPool.class);
   private static final Cleaner CLEANER = Cleaner.create(Threads.named("warren-pool-cleaner"));
 
-  ProcessPool(RabbitWorkerPool pool) {
+  ProcessPool(QueuePool pool) {
     super(pool);
     CLEANER.register(this, new Forgotten(pool));
   }
@@ -32,7 +32,7 @@ final class ProcessPool extends RabbitWorkerPool {
    * Closes a pool that became unreachable. Submitted tasks still finish, because their handles may
    * still be in use.
    */
-  private record Forgotten(RabbitWorkerPool pool) implements Runnable {
+  private record Forgotten(QueuePool pool) implements Runnable {
     @Override
     public void run() {
       if (pool.isRunning()) {

@@ -2,95 +2,77 @@ package dev.warren.client;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
-import dev.warren.BoundedQueue;
-import dev.warren.CallInterceptor;
-import dev.warren.JoinableQueue;
-import dev.warren.PayloadCodec;
 import dev.warren.ProcessPoolSettings;
-import dev.warren.QueueSettings;
+import dev.warren.QueueStatus;
 import dev.warren.QueueType;
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
-import dev.warren.client.result.CallbackRunner;
-import dev.warren.client.result.PendingResults;
-import dev.warren.client.result.ResultReader;
 import dev.warren.client.result.Revoker;
 import dev.warren.client.stored.RabbitStoredTasks;
-import dev.warren.client.submit.Acceptances;
 import dev.warren.client.submit.ClientContext;
-import dev.warren.client.submit.InputFeeders;
-import dev.warren.client.submit.Interceptors;
+import dev.warren.client.submit.PoolProcesses;
 import dev.warren.client.submit.UnservedQueues;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
+import dev.warren.process.TaskPort;
+import dev.warren.process.TaskPorts;
+import dev.warren.process.WorkerProcessPool;
 import dev.warren.queue.ItemQueues;
+import dev.warren.queue.MemoryQueues;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.event.SentEvents;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.type.TypeReference;
 
 /**
  * The implementation of {@link Warren} on a {@link Broker}. All pools share the connections and one
  * reply queue.
  */
-public final class RabbitWarren implements Warren, ClientContext {
+public final class RabbitWarren extends WarrenClient implements ClientContext {
 
   private static final Logger log = LoggerFactory.getLogger(RabbitWarren.class);
 
   private final Broker broker;
   private final boolean ownsBroker;
-  private final WireFormat wire;
-  private final PendingResults pending;
-  private final ResultReader results;
   private final ControlSender control;
-  private final CallbackRunner callbacks = new CallbackRunner(CallbackRunner.LIMIT);
-  private final InputFeeders feeders;
   private final ItemQueues queues;
+  private final LocalWorkers.@Nullable Parent parent; // of a child of an embedded application
   private final SentEvents events;
-  private final ScheduledExecutorService timer = Threads.scheduler("warren-retry");
-  private final Acceptances acceptances = new Acceptances(timer);
 
   /** Whether the queues of earlier pools are replicated, by name. */
   private final Map<String, Boolean> replicatedQueues = new ConcurrentHashMap<>();
 
-  private final WarrenTelemetry telemetry;
-  private final OwnedPools owned;
   private final UnservedQueues unserved;
-  private final Deque<Runnable> closedLast = new ArrayDeque<>(); // guarded by this
-  private final Interceptors interceptors = new Interceptors();
   private final RabbitStoredTasks stored;
   private final StoredTasks storedForCallers;
   private volatile @Nullable ReplyListener replies; // set once, under this lock
   private @Nullable LostTaskDetector lostTasks; // guarded by this
-  private volatile boolean closed;
+  // Only with a broker in this process. Each is set once, under this lock.
+  private volatile @Nullable LocalWorkers workers;
+  private volatile @Nullable TaskPort port;
 
   private RabbitWarren(
       Broker broker,
@@ -98,18 +80,22 @@ public final class RabbitWarren implements Warren, ClientContext {
       WarrenTelemetry telemetry,
       boolean ownsBroker,
       UnaryOperator<StoredTasks> around) {
+    super(broker.settings(), wire, telemetry.on(broker.consuming()::node));
+    InProcessBroker inProcess = broker.inProcess();
     this.broker = broker;
-    this.telemetry = telemetry.on(broker.consuming()::node);
-    this.owned = new OwnedPools(broker, timer);
-    this.unserved = new UnservedQueues(broker.inProcess(), timer);
-    this.wire = wire;
+    this.unserved = new UnservedQueues(inProcess, timer());
     this.ownsBroker = ownsBroker;
-    this.results = new ResultReader(wire);
-    this.pending = new PendingResults(broker.settings().maxPending());
     this.control = new ControlSender(broker, wire);
     this.events = new SentEvents(broker, wire);
-    this.queues = new ItemQueues(broker, wire, this::requireOpen);
-    this.feeders = new InputFeeders(broker.settings().publishTimeout(), this.telemetry);
+    this.parent =
+        inProcess == null || System.getProperty(PARENT) == null
+            ? null
+            : LocalWorkers.load().parent(localWire());
+    this.queues =
+        inProcess == null
+            ? ItemQueues.on(broker, wire, this::requireOpen)
+            : ItemQueues.on(
+                () -> parent == null ? items() : parent, localWire(), this::requireOpen);
     this.stored = new RabbitStoredTasks(this);
     this.storedForCallers = around.apply(stored);
   }
@@ -130,43 +116,6 @@ public final class RabbitWarren implements Warren, ClientContext {
     return new RabbitWarren(broker, wire, telemetry, true, UnaryOperator.identity());
   }
 
-  /** Starts a broker in this process; see {@link Warren#local(WarrenSettings, Object...)}. */
-  public static Warren local(WarrenSettings settings, List<Object> tasks) {
-    for (Object object : tasks) {
-      if (object instanceof Class<?> type) {
-        throw new IllegalArgumentException(
-            "Warren.local takes objects: pass new %1$s(), or run the class in processes with pool(4, %1$s.class)"
-                .formatted(type.getSimpleName()));
-      }
-    }
-    InProcessBroker inProcess = new InProcessBroker();
-    Broker broker = new Broker(inProcess, settings, "warren-client");
-    broker.start();
-    WireFormat wire = new WireFormat(settings.maxMessageBytes());
-    RabbitWarren warren =
-        new RabbitWarren(broker, wire, WarrenTelemetry.NONE, true, UnaryOperator.identity());
-    warren.closeLast(inProcess::close);
-    try {
-      if (!tasks.isEmpty()) {
-        LocalWorkers.load().start(warren, tasks);
-      }
-      return warren;
-    } catch (RuntimeException e) {
-      warren.close();
-      throw e;
-    }
-  }
-
-  /**
-   * Adds an action to the end of {@link #close}, before those that were added earlier.
-   *
-   * @throws PoolClosedException if this Warren is closed
-   */
-  public synchronized void closeLast(Runnable action) {
-    requireOpen();
-    closedLast.push(action);
-  }
-
   /** Returns a Warren on a broker connection that the caller opens and closes. */
   public static Warren on(Broker broker, WireFormat wire, WarrenTelemetry telemetry) {
     return on(broker, wire, telemetry, UnaryOperator.identity());
@@ -182,14 +131,13 @@ public final class RabbitWarren implements Warren, ClientContext {
   }
 
   @Override
-  public WorkerPool pool() {
-    return pool(broker.settings().defaultQueue());
-  }
-
-  @Override
   public WorkerPool pool(String queue) {
     requireOpen();
     WarrenSettings.requireQueueName("a pool's queue", queue);
+    TaskPort way = portTo(queue);
+    if (way != null) {
+      return new QueuePool(this, queue, way::replyQueue, null);
+    }
     Boolean known = replicatedQueues.get(queue);
     boolean replicated = known == null ? declare(queue) : known;
     ReplyListener listener = replies(replicated ? QueueType.QUORUM : replyQueueType());
@@ -197,29 +145,7 @@ public final class RabbitWarren implements Warren, ClientContext {
       listener.outliveNodes(); // no effect on a quorum reply queue
     }
     listener.awaitOpen();
-    return new RabbitWorkerPool(this, queue, listener::queue, null);
-  }
-
-  @Override
-  public Warren intercept(CallInterceptor interceptor) {
-    interceptors.add(interceptor);
-    return this;
-  }
-
-  @Override
-  public Warren codec(PayloadCodec codec) {
-    wire.payloads().add(codec);
-    return this;
-  }
-
-  @Override
-  public ResultReader results() {
-    return results;
-  }
-
-  @Override
-  public Interceptors interceptors() {
-    return interceptors;
+    return new QueuePool(this, queue, listener::queue, null);
   }
 
   @Override
@@ -254,84 +180,92 @@ public final class RabbitWarren implements Warren, ClientContext {
   }
 
   @Override
-  public long unacceptedTasks() {
-    return acceptances.unaccepted();
-  }
-
-  @Override
   public UnservedQueues unserved() {
     return unserved;
   }
 
   @Override
-  public boolean belongsToSpring() {
-    return !ownsBroker;
-  }
-
-  @Override
-  public Acceptances acceptances() {
-    return acceptances;
-  }
-
-  @Override
-  public <T> BoundedQueue<T> queue(String name, int maxSize, Class<T> type) {
-    return queues.open(name, QueueSettings.bounded(maxSize), wire.mapper().constructType(type));
-  }
-
-  @Override
-  public <T> BoundedQueue<T> queue(String name, QueueSettings settings, TypeReference<T> type) {
-    return queues.open(name, settings, wire.mapper().getTypeFactory().constructType(type));
-  }
-
-  @Override
-  public <T> JoinableQueue<T> joinableQueue(String name, int maxSize, Class<T> type) {
-    return queues.openJoinable(
-        name, QueueSettings.bounded(maxSize), wire.mapper().constructType(type));
-  }
-
-  @Override
-  public <T> JoinableQueue<T> joinableQueue(
-      String name, QueueSettings settings, TypeReference<T> type) {
-    return queues.openJoinable(name, settings, wire.mapper().getTypeFactory().constructType(type));
-  }
-
-  @Override
-  public WorkerPool pool(ProcessPoolSettings settings) {
-    requireOpen();
-    if (settings.taskClasses().isEmpty()) {
-      return pool(settings.running(demoTasks()));
+  QueuePool ownPool(String queue, ProcessPoolSettings processes) {
+    if (broker.inProcess() != null) {
+      return localPool(workers(), port(), queue, processes);
     }
-    if (Boolean.getBoolean(ProcessOrders.STARTING)) {
-      throw new ConfigurationException(
-          "a process of a pool creates a pool while it starts, which would never end; the classes in ProcessPoolSettings.running(...) must only have tasks, and no code that uses them",
-          null);
-    }
-    String queue = Topology.newPoolQueue();
     ReplyListener listener = replies(replyQueueType()).awaitOpen();
-    RabbitWorkerPool pool = new RabbitWorkerPool(this, queue, listener::queue, settings);
+    ProcessOrders orders =
+        PoolProcesses.orders(this, queue, processes, broker.connectionProperties());
+    QueuePool pool =
+        new QueuePool(
+            this,
+            queue,
+            listener::queue,
+            (unfinished, events) -> new WorkerProcessPool(processes, orders, unfinished, events));
+    PoolQueue own = new PoolQueue(broker, queue);
+    owned().add(pool, own::delete);
     try {
-      owned.open(pool);
-      requireOpen(); // close() may not have seen the pool
+      own.open(timer());
     } catch (RuntimeException e) {
       pool.terminate();
       throw e instanceof RejectedExecutionException ? closed() : e;
     }
-    return new ProcessPool(pool);
+    return pool;
   }
 
-  private static Class<?> demoTasks() {
-    try {
-      return Class.forName(
-          "dev.warren.demo.AllDemoTasks", false, Thread.currentThread().getContextClassLoader());
-    } catch (ClassNotFoundException e) {
-      throw new IllegalArgumentException(
-          "name the classes that have the pool's tasks: warren.pool(4, MyTasks.class); for the demo tasks, put examples/demo-worker/target/classes on the class path",
-          e);
+  /**
+   * Returns the workers of the pools that own their processes, which also serve the calls of all
+   * children. Only for a broker in this process.
+   */
+  public synchronized LocalWorkers workers() {
+    requireOpen();
+    LocalWorkers made = workers;
+    if (made == null) {
+      TaskPorts elsewhere = parent == null ? replies -> new BrokerPort(this, replies) : parent;
+      made =
+          LocalWorkers.load()
+              .create(
+                  new LocalWorkers.Client(
+                      settings(), localWire(), this::items, elsewhere, !ownsBroker));
+      workers = made;
     }
+    return made;
   }
 
-  OwnedPools owned() {
-    return owned;
+  private MemoryQueues items() {
+    return MemoryQueues.of(Objects.requireNonNull(broker.inProcess()), settings());
+  }
+
+  private synchronized TaskPort port() {
+    TaskPort open = port;
+    if (open == null) {
+      open = workers().open(pending()::onReply);
+      port = open;
+    }
+    return open;
+  }
+
+  @Override
+  public @Nullable TaskPort portTo(String queue) {
+    boolean isLocal = parent != null || (broker.inProcess() != null && Topology.isPoolQueue(queue));
+    return isLocal ? port() : null;
+  }
+
+  @Override
+  ItemQueues queues() {
+    return queues;
+  }
+
+  @Override
+  QueueStatus status(String queue) {
+    TaskPort way = portTo(queue);
+    return way == null ? broker.queueStatus(queue) : way.status(queue);
+  }
+
+  @Override
+  boolean isOneMachine() {
+    return broker.inProcess() != null;
+  }
+
+  @Override
+  public boolean isStepped() {
+    return broker.isStepped();
   }
 
   /**
@@ -343,9 +277,9 @@ public final class RabbitWarren implements Warren, ClientContext {
     requireOpen();
     ReplyListener listener = replies;
     if (listener == null) {
-      LostTaskDetector search = new LostTaskDetector(broker, wire, pending, control);
-      listener = new ReplyListener(broker, wire, type, search.listeningFor(pending));
-      pending.awaitRepliesIn(listener::unreadQueues);
+      LostTaskDetector search = new LostTaskDetector(broker, wire(), pending(), control);
+      listener = new ReplyListener(broker, wire(), type, search.listeningFor(pending()));
+      pending().awaitRepliesIn(listener::unreadQueues);
       search.start(listener::queue);
       replies = listener;
       lostTasks = search;
@@ -372,30 +306,23 @@ public final class RabbitWarren implements Warren, ClientContext {
     ReplyListener listener;
     LostTaskDetector search;
     synchronized (this) {
-      if (closed) {
+      if (!markClosed()) {
         return;
       }
-      closed = true;
       listener = replies;
       search = lostTasks;
     }
-    acceptances.await(broker.settings().confirmTimeout());
+    acceptances().await(broker.settings().confirmTimeout());
     if (search != null) {
       search.close();
     }
     queues.close();
     stored.close();
-    timer.shutdownNow();
-    feeders.endAll();
-    pending.failAll(
-        id ->
-            new PoolClosedException(
-                "closed before task " + id + " had a result; it may still run"));
-    acceptances.report();
-    feeders.close();
-    owned.endAll();
-    callbacks.close();
-    results.close();
+    endCalls("it may still run");
+    LocalWorkers own = workers;
+    if (own != null) {
+      own.close();
+    }
     control.close();
     events.close();
     if (listener != null) {
@@ -404,18 +331,6 @@ public final class RabbitWarren implements Warren, ClientContext {
     if (ownsBroker) {
       broker.close();
     }
-    closedLast.forEach(Runnable::run); // nothing is added any more
-  }
-
-  @Override
-  public void requireOpen() {
-    if (closed) {
-      throw closed();
-    }
-  }
-
-  private static PoolClosedException closed() {
-    return new PoolClosedException("this Warren is closed");
   }
 
   @Override
@@ -424,42 +339,24 @@ public final class RabbitWarren implements Warren, ClientContext {
   }
 
   @Override
-  public WireFormat wire() {
-    return wire;
-  }
-
-  @Override
-  public PendingResults pending() {
-    return pending;
-  }
-
-  @Override
-  public CallbackRunner callbacks() {
-    return callbacks;
-  }
-
-  @Override
   public Revoker revoker() {
-    return control::revoke;
+    return ids -> {
+      TaskPort open = port;
+      if (open != null) {
+        open.revoke(ids);
+      }
+      if (parent == null) {
+        control.revoke(ids);
+      }
+    };
   }
 
-  @Override
-  public WarrenTelemetry telemetry() {
-    return telemetry;
+  void revokeOnBroker(Collection<String> ids) {
+    control.revoke(ids);
   }
 
   @Override
   public SentEvents events() {
     return events;
-  }
-
-  @Override
-  public InputFeeders feeders() {
-    return feeders;
-  }
-
-  @Override
-  public ScheduledExecutorService timer() {
-    return timer;
   }
 }

@@ -9,9 +9,6 @@ public interface OwnProcesses {
   /** After so many failed starts in a row, tasks that only these processes can run fail. */
   int MOST_FAILED_STARTS = 3;
 
-  /** The largest number of processes. */
-  int maximum();
-
   /** Starts processes if there are too few for the tasks. Cheap; called for every task. */
   void need(int tasks);
 

@@ -1,6 +1,7 @@
 package dev.warren.process;
 
 import java.lang.management.ManagementFactory;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -101,5 +102,12 @@ public record ProcessOrders(
   @Override
   public String toString() {
     return "ProcessOrders" + properties.keySet() + sources;
+  }
+
+  /** Returns these orders with one more system property. */
+  public ProcessOrders withSystemProperty(String name, String value) {
+    Map<String, String> all = new HashMap<>(systemProperties);
+    all.put(name, value);
+    return new ProcessOrders(properties, all, sources, defaults);
   }
 }

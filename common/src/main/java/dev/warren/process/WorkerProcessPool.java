@@ -111,15 +111,10 @@ public final class WorkerProcessPool implements OwnProcesses {
   }
 
   @Override
-  public int maximum() {
-    return settings.processes();
-  }
-
-  @Override
   public void need(int tasks) {
     if (!ending
         && broken == null
-        && running < Math.min(tasks, maximum())
+        && running < Math.min(tasks, settings.processes())
         && asked.compareAndSet(false, true)) {
       onSupervisor(this::startMissing);
     }
@@ -184,7 +179,7 @@ public final class WorkerProcessPool implements OwnProcesses {
 
   private void startMissing() {
     asked.set(false);
-    int wanted = Math.min(unfinished.getAsInt(), maximum());
+    int wanted = Math.min(unfinished.getAsInt(), settings.processes());
     while (!ending && broken == null && !pausing && processes.size() < wanted) {
       start();
     }

@@ -24,6 +24,10 @@ public record ItemQueue(String name, QueueSettings settings, JavaType type) {
 
   /** The largest number of waiting items; {@link Integer#MAX_VALUE} if the queue has no bound. */
   int bound() {
+    return bound(settings);
+  }
+
+  static int bound(QueueSettings settings) {
     Integer maxLength = settings.maxLength();
     return maxLength == null || !settings.isBounded() ? Integer.MAX_VALUE : maxLength;
   }

@@ -9,33 +9,58 @@ import dev.warren.rabbit.Broker;
 import dev.warren.wire.WireFormat;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import tools.jackson.databind.JavaType;
 
 /** This process's open handles of item queues. Thread-safe. */
 public final class ItemQueues {
+  /** Creates the handle of a queue, which calls its listener when it is closed. */
+  private interface Opener {
+    BoundedQueue<?> open(ItemQueue queue, boolean isJoinable, Consumer<BoundedQueue<?>> whenClosed);
+  }
 
-  private final Broker broker;
-  private final WireFormat wire;
+  private final Opener opener;
   private final Runnable requireOpen;
 
   /** A closed handle removes itself. */
-  private final Set<RabbitQueue<?>> open = ConcurrentHashMap.newKeySet();
+  private final Set<BoundedQueue<?>> open = ConcurrentHashMap.newKeySet();
 
   private volatile boolean closed;
 
+  private ItemQueues(Opener opener, Runnable requireOpen) {
+    this.opener = opener;
+    this.requireOpen = requireOpen;
+  }
+
   /**
+   * Returns the handles of queues on RabbitMQ.
+   *
    * @param requireOpen throws if the Warren is closed
    */
-  public ItemQueues(Broker broker, WireFormat wire, Runnable requireOpen) {
-    this.broker = broker;
-    this.wire = wire;
-    this.requireOpen = requireOpen;
+  public static ItemQueues on(Broker broker, WireFormat wire, Runnable requireOpen) {
+    return new ItemQueues(
+        (queue, isJoinable, whenClosed) ->
+            isJoinable
+                ? new RabbitJoinableQueue<>(
+                    broker, wire, new HoldingItemConsumer<>(broker, queue, wire), whenClosed)
+                : new RabbitQueue<>(
+                    broker, wire, new PushItemConsumer<>(broker, queue, wire), whenClosed),
+        requireOpen);
+  }
+
+  /** As above, for queues that need no broker. */
+  public static ItemQueues on(Supplier<ItemPort> port, WireFormat wire, Runnable requireOpen) {
+    return new ItemQueues(
+        (queue, isJoinable, whenClosed) ->
+            new LocalQueue<>(queue, port.get(), wire, isJoinable, whenClosed),
+        requireOpen);
   }
 
   /** Closes all handles, including those that are just being opened. */
   public void close() {
     closed = true;
-    open.forEach(RabbitQueue::close);
+    open.forEach(BoundedQueue::close);
   }
 
   /**
@@ -45,28 +70,26 @@ public final class ItemQueues {
    * @throws WarrenException.BrokerUnavailableException if the broker is unavailable
    */
   public <T> BoundedQueue<T> open(String name, QueueSettings settings, JavaType type) {
-    var intake = new PushItemConsumer<T>(broker, itemQueue(name, settings, type), wire);
-    return keep(new RabbitQueue<>(broker, wire, intake, open::remove));
+    return open(name, settings, type, false);
   }
 
   /** Opens an end of a joinable queue, as {@link #open(String, QueueSettings, JavaType)}. */
   public <T> JoinableQueue<T> openJoinable(String name, QueueSettings settings, JavaType type) {
-    var intake = new HoldingItemConsumer<T>(broker, itemQueue(name, settings, type), wire);
-    return keep(new RabbitJoinableQueue<>(broker, wire, intake, open::remove));
+    return (JoinableQueue<T>) this.<T>open(name, settings, type, true);
   }
 
-  private ItemQueue itemQueue(String name, QueueSettings settings, JavaType type) {
+  @SuppressWarnings("unchecked") // its items are bound to the type
+  private <T> BoundedQueue<T> open(
+      String name, QueueSettings settings, JavaType type, boolean isJoinable) {
     requireOpen.run();
     WarrenSettings.requireQueueName("a queue of items", name);
-    return new ItemQueue(name, settings, type);
-  }
-
-  private <Q extends RabbitQueue<?>> Q keep(Q queue) {
+    BoundedQueue<?> queue =
+        opener.open(new ItemQueue(name, settings, type), isJoinable, open::remove);
     open.add(queue);
     if (closed) {
       queue.close();
     }
     requireOpen.run();
-    return queue;
+    return (BoundedQueue<T>) queue;
   }
 }

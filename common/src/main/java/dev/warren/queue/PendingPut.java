@@ -12,6 +12,7 @@ import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.PublishRetries;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -97,13 +98,21 @@ final class PendingPut {
     }
   }
 
-  private PublishOutcome answer() throws InterruptedException {
-    CompletableFuture<PublishOutcome> answer = published;
-    if (answer == null) {
+  /** Publishes the item unless an answer is outstanding, and does not wait. */
+  void begin() {
+    if (published == null) {
       requireOpen();
-      answer = broker.publisher().publish(queue.name(), properties, body);
-      published = answer;
+      published = broker.publisher().publish(queue.name(), properties, body);
     }
+  }
+
+  int bytes() {
+    return body.length;
+  }
+
+  private PublishOutcome answer() throws InterruptedException {
+    begin();
+    CompletableFuture<PublishOutcome> answer = Objects.requireNonNull(published);
     try {
       PublishOutcome outcome = Waits.get(answer, Deadline.NEVER); // the publisher sets the limit
       published = null;

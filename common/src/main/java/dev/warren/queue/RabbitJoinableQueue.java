@@ -7,6 +7,7 @@ import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.WireFormat;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.function.Consumer;
 
 /** One end of a joinable queue on RabbitMQ. */
@@ -86,5 +87,11 @@ public final class RabbitJoinableQueue<T> extends RabbitQueue<T> implements Join
 
   private static Duration atMost(Deadline limit, Duration pause) {
     return Duration.ofNanos(Math.min(pause.toNanos(), limit.leftNanos()));
+  }
+
+  /** Each item stays with the handle until it is done, so they come one by one. */
+  @Override
+  int drainMany(Collection<? super T> target, int maxItems) {
+    return 0;
   }
 }

@@ -15,6 +15,7 @@ import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -79,6 +80,29 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
     return Waits.uninterruptibly(putting(item, Deadline.in(Duration.ZERO))::run);
   }
 
+  @Override
+  public void putAll(Iterable<? extends @Nullable T> items) throws InterruptedException {
+    PendingPuts.run(
+        items.iterator(), this::remainingCapacity, item -> putting(item, Deadline.NEVER));
+  }
+
+  @Override
+  public int drainTo(Collection<? super T> target, int maxItems) {
+    requireOpen();
+    int count = drainMany(target, maxItems);
+    // One look more, which also sets an unreadable item aside.
+    for (Taken<T> taken; count < maxItems && (taken = takeNow()) != null; ) {
+      target.add(taken.item());
+      count += 1 + drainMany(target, maxItems - count - 1);
+    }
+    return count;
+  }
+
+  /** Takes waiting items in fewer round trips than one for each, and returns their number. */
+  int drainMany(Collection<? super T> target, int maxItems) {
+    return ItemDrain.<T>run(broker, wire, queue, maxItems, target::add);
+  }
+
   private PendingPut putting(@Nullable T item, Deadline room) {
     requireOpen();
     WireMessage message = wire.writeItem(CheckedValue.of(item, queue.type()));
@@ -104,12 +128,16 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
   }
 
   @Override
-  @SuppressWarnings("NullAway") // it does not know that a type argument may be nullable
   public @Nullable T poll() {
+    Taken<T> taken = takeNow();
+    return taken == null ? null : taken.item();
+  }
+
+  @SuppressWarnings("NullAway") // it does not know that a type argument may be nullable
+  private @Nullable Taken<T> takeNow() {
     PendingTake<T> taker = taker(Deadline.in(Duration.ZERO));
     try {
-      Taken<T> taken = Waits.uninterruptibly(taker::await);
-      return taken == null ? null : taken.item();
+      return Waits.uninterruptibly(taker::await);
     } finally {
       intake.leave(taker);
     }

@@ -36,7 +36,7 @@ final class ItemFormat {
     return tree == null ? decoded.cast() : bind(tree, type);
   }
 
-  private <T> Decoded<Optional<T>> bind(JsonNode tree, JavaType type) {
+  <T> Decoded<Optional<T>> bind(JsonNode tree, JavaType type) {
     try {
       return Decoded.of(
           Optional.<T>ofNullable(json.mapper().treeToValue(Secrets.reveal(tree), type)));

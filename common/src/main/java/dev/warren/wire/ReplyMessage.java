@@ -48,6 +48,12 @@ public record ReplyMessage(
     return extras.dueAt();
   }
 
+  /** Returns this reply with another form of its result. */
+  public ReplyMessage withResult(Object other) {
+    return new ReplyMessage(
+        taskId, status, other, error, worker, attempt, startedAt, doneAt, extras);
+  }
+
   /** Returns this reply without the log. */
   ReplyMessage withoutLog() {
     ReplyExtras rest =

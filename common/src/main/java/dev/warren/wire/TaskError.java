@@ -38,8 +38,8 @@ public record TaskError(
   /** The type of the error of a stored chunk that has ended early, with no item at fault. */
   public static final String CHUNK_FULL = "ChunkFull";
 
-  /** As {@link #CHUNK_FULL}, but the next item may be at fault, and must run without a batch. */
-  public static final String SUSPECT_ITEM = "SuspectItem";
+  /** As {@link #CHUNK_FULL}, but the remaining items go on as chunks of one. */
+  public static final String CHUNK_APART = "SuspectItem";
 
   /** The type of the error of a task whose arguments a payload codec cannot decode. */
   public static final String NOT_DECODABLE = "PayloadNotDecodable";
@@ -59,6 +59,6 @@ public record TaskError(
 
   /** Returns whether this error only asks a store to send the remaining items of a chunk. */
   public boolean continuesChunk() {
-    return type.equals(CHUNK_FULL) || type.equals(SUSPECT_ITEM);
+    return type.equals(CHUNK_FULL) || type.equals(CHUNK_APART);
   }
 }

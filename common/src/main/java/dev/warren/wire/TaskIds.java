@@ -2,7 +2,9 @@ package dev.warren.wire;
 
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaskIds {
 
-  private static final SecureRandom RANDOM = new SecureRandom();
   private static final int TIME_SHIFT = 16;
   private static final int VERSION_SHIFT = 12;
   private static final long VARIANT = 0x8000_0000_0000_0000L;
@@ -27,17 +28,31 @@ public final class TaskIds {
     return at(System.currentTimeMillis(), 7).toString();
   }
 
+  /** As {@link #next}, for a task that no other machine sees. Its id is easier to guess. */
+  public static String nextLocal() {
+    return at(System.currentTimeMillis(), 7, ThreadLocalRandom.current()).toString();
+  }
+
   /**
    * Returns a new id with a given timestamp.
    *
    * @param version 7, or 8 if the caller gives some of the random bits a meaning
    */
   public static UUID at(long epochMillis, int version) {
+    return at(epochMillis, version, Secure.RANDOM);
+  }
+
+  /** Its creation takes a while, and a local pool never needs it. */
+  private static final class Secure {
+    static final SecureRandom RANDOM = new SecureRandom();
+  }
+
+  private static UUID at(long epochMillis, int version, Random random) {
     long high =
         epochMillis << TIME_SHIFT
             | (long) version << VERSION_SHIFT
-            | RANDOM.nextInt(1 << VERSION_SHIFT);
-    return new UUID(high, RANDOM.nextLong() & BELOW_VARIANT | VARIANT);
+            | random.nextInt(1 << VERSION_SHIFT);
+    return new UUID(high, random.nextLong() & BELOW_VARIANT | VARIANT);
   }
 
   /** Returns the UUID that a text is in its usual form; null for any other text. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A task, as {@link WireFormat} writes and reads it. Values of {@code args} and {@code kwargs} are
@@ -169,6 +170,16 @@ public record TaskMessage(
     return copy.message();
   }
 
+  /** Returns a call with its own id, and all else as this task has it. */
+  public TaskMessage asCall(String itsId, String itsTask, List<JsonNode> itsArgs) {
+    Copy copy = new Copy();
+    copy.id = itsId;
+    copy.correlationId = itsId;
+    copy.task = itsTask;
+    copy.args = itsArgs;
+    return copy.message();
+  }
+
   /** Returns this task with another canvas. */
   public TaskMessage in(Canvas newCanvas) {
     return with(copy -> copy.canvas = newCanvas);
@@ -209,6 +220,8 @@ public record TaskMessage(
 
   /** A modifiable copy of a task's variable fields. */
   private final class Copy {
+    String id = id();
+    String correlationId = correlationId();
     String task = task();
     List<? extends @Nullable Object> args = args();
     Map<String, ? extends @Nullable Object> kwargs = kwargs();

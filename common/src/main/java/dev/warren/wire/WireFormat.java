@@ -10,12 +10,15 @@ import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.MalformedException;
+import dev.warren.wire.codec.PackedValues;
 import dev.warren.wire.codec.PlainValues;
 import dev.warren.wire.codec.ValueCheck;
 import dev.warren.wire.codec.WireMessage;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JacksonModule;
@@ -77,6 +80,8 @@ public final class WireFormat {
 
   /** The header of a task whose caller wants the log of its attempts in the replies. */
   public static final String WANTS_LOG = CustomHeaders.WANTS_LOG;
+
+  private static final int FIELDS_BYTES = 64;
 
   private final Json json;
   private final TaskFormat tasks;
@@ -172,6 +177,18 @@ public final class WireFormat {
    */
   public WireMessage writeTask(TaskMessage task) {
     return tasks.write(task);
+  }
+
+  /** As {@link #writeTask}, also for a task that has lost attempts, or whose items are packed. */
+  public WireMessage writeAttempt(TaskMessage task) {
+    ChunkItems packed = ChunkItems.in(task);
+    WireMessage message = writeTask(packed == null ? task : packed.unpackedIn(task));
+    if (task.lostAttempts() == 0) {
+      return message;
+    }
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(message.headers());
+    headers.put(LOST_ATTEMPTS, task.lostAttempts());
+    return message.withHeaders(headers);
   }
 
   /** Returns the task in a message, or the reason why there is none. */
@@ -315,5 +332,44 @@ public final class WireFormat {
   /** Returns the check that a user's value passes before it is written. */
   public ValueCheck values() {
     return json.check();
+  }
+
+  /** Binds an item that was read to its type, as {@link #readItem} does. */
+  public <T> Decoded<Optional<T>> bindItem(JsonNode item, JavaType type) {
+    @SuppressWarnings("unchecked") // it is read as the type
+    T plain = (T) plainValues.read(item, type);
+    return plain == null ? items.bind(item, type) : Decoded.of(Optional.of(plain));
+  }
+
+  /** Returns the same format without its payload codecs. */
+  public WireFormat withoutCodecs() {
+    return new WireFormat(json, control, zone, new Payloads(json), clock);
+  }
+
+  /** Returns the same format with another size limit. */
+  public WireFormat limitedTo(int maxBytes) {
+    return maxBytes == json.maxBytes()
+        ? this
+        : new WireFormat(json.limitedTo(maxBytes), control, zone, payloads, clock);
+  }
+
+  /** Returns an empty row of values. */
+  public PackedValues pack() {
+    return unpack(new byte[2 * PackedValues.OVERHEAD], 0, 0, 0);
+  }
+
+  /** Returns so many packed values in a range of an array, without a copy. */
+  public PackedValues unpack(byte[] data, int start, int end, int count) {
+    return new PackedValues(json, plainValues.isUsable(), data, start, end, count);
+  }
+
+  /** Returns a row for the fields of a frame, which no limit and no module concerns. */
+  public PackedValues fields() {
+    return fields(new byte[FIELDS_BYTES], 0, 0, 0);
+  }
+
+  /** As {@link #unpack}, for fields. */
+  public PackedValues fields(byte[] frame, int start, int end, int count) {
+    return new PackedValues(json.ofAnySize(), true, frame, start, end, count);
   }
 }

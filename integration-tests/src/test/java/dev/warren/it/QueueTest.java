@@ -766,4 +766,25 @@ class QueueTest {
       throws InterruptedException, ExecutionException, TimeoutException {
     future.get(60, TimeUnit.SECONDS);
   }
+
+  @Test
+  void putAllKeepsTheOrderAndTheBoundAndDrainToTakesWhatWaits() throws Exception {
+    BoundedQueue<Integer> queue = queue(50);
+    List<Integer> items = IntStream.range(0, 500).boxed().toList();
+    CompletableFuture<Void> put =
+        CompletableFuture.runAsync(
+            () -> assertThatCode(() -> queue.putAll(items)).doesNotThrowAnyException());
+    Deadline.await("the queue is full", Deadline.TASK, queue::isFull);
+    assertThat(queue.size()).isEqualTo(50);
+    assertThat(put).isNotDone();
+
+    List<Integer> taken = new ArrayList<>();
+    assertThat(queue.drainTo(taken, 20)).isEqualTo(20);
+    Deadline.await(
+        "all are taken", Deadline.TASK, () -> queue.drainTo(taken) >= 0 && taken.size() >= 500);
+
+    put.get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
+    assertThat(taken).isEqualTo(items);
+    assertThat(queue.drainTo(taken, 10)).isZero();
+  }
 }

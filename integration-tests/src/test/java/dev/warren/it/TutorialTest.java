@@ -47,6 +47,7 @@ class TutorialTest {
 
     assertThat(python).containsExactly("[42, None, 'hello']");
     assertThat(warren).containsExactly("[42, null, hello]");
+    assertThat(run(warren("queue"), Map.of())).as("without a broker").isEqualTo(warren);
   }
 
   @BeforeAll

@@ -18,9 +18,9 @@ import java.lang.annotation.Target;
  * pool.applyAsync(EMBED, "small", "one text"); // gets one vector
  * }</pre>
  *
- * <p>A parameter of type {@code List} has one argument of each call. Any other parameter splits
- * batches: calls run together only if they have the same value for it. The method returns one
- * result for each call, in their order, or nothing.
+ * <p>A parameter of type {@code List} has one argument of each call, and is unmodifiable. Any other
+ * parameter splits batches: calls run together only if they have the same value for it. The method
+ * returns one result for each call, in their order, or nothing.
  *
  * <p>If it throws, it is called again with each half of the calls, until the one that fails is
  * alone. So a batch that fails should leave no effect. {@link RetryLater}, {@link Snooze} and

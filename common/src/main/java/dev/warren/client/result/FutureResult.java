@@ -4,13 +4,17 @@ import dev.warren.AsyncResult;
 import dev.warren.Callbacks;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskFailedException;
+import dev.warren.process.TaskWaits;
+import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.wire.codec.Causes;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +30,6 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
   private final CompletableFuture<Void> accepted = new CompletableFuture<>();
   private final CompletableFuture<R> result = new CompletableFuture<>();
   private final AtomicBoolean ended = new AtomicBoolean();
-  private volatile BooleanSupplier hasWaiter = () -> true; // written once, by the caller
-  private volatile boolean isAskedFor; // written by callers; the feeder of a chord adds stages, too
 
   protected FutureResult(String id, Callbacks<? super R> callbacks, CallbackRunner runner) {
     this.id = id;
@@ -38,26 +40,8 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
   /** Describes the handle and its state, for the message of a timeout. */
   protected abstract String whereabouts();
 
-  /**
-   * Notes that only the caller adds waiters and stages from now on. Without one, and without a
-   * callback, nobody waits for the result.
-   *
-   * @param isPoolRunning once it is not, the caller may wait in the pool's join
-   */
-  public final void passesToCaller(BooleanSupplier isPoolRunning) {
-    if (callbacks.isEmpty()) {
-      int own = result.getNumberOfDependents();
-      hasWaiter =
-          () ->
-              (isAskedFor && result.getNumberOfDependents() > own)
-                  || (!accepted.isDone() && accepted.getNumberOfDependents() > 0)
-                  || !isPoolRunning.getAsBoolean();
-    }
-  }
-
-  final boolean mayBeAwaited() {
-    return hasWaiter.getAsBoolean();
-  }
+  /** Returns the queues of the tasks that the handle waits for, as far as they are known. */
+  protected abstract Set<String> awaitedQueues();
 
   // --- ending ----------------------------------------------------------------------------------
 
@@ -123,9 +107,11 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final @Nullable R get() throws InterruptedException {
-    isAskedFor = true;
+
     try {
-      return result.get();
+      return result.isDone() ? result.get() : await(Long.MAX_VALUE);
+    } catch (TimeoutException e) {
+      throw new IllegalStateException("a wait without a limit has ended", e);
     } catch (ExecutionException e) {
       throw unwrapped(e);
     }
@@ -133,9 +119,9 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final @Nullable R get(Duration timeout) throws InterruptedException, TimeoutException {
-    isAskedFor = true;
+
     try {
-      return result.get(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), TimeUnit.NANOSECONDS);
+      return await(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)));
     } catch (ExecutionException e) {
       throw unwrapped(e);
     } catch (TimeoutException e) {
@@ -145,14 +131,22 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final boolean await(Duration timeout) throws InterruptedException {
-    isAskedFor = true;
+
     try {
-      result.get(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), TimeUnit.NANOSECONDS);
+      await(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)));
       return true;
     } catch (ExecutionException e) {
       return true;
     } catch (TimeoutException e) {
       return false;
+    }
+  }
+
+  @SuppressWarnings("try") // the wait is only closed
+  private @Nullable R await(long nanos)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    try (TaskWaits.Wait waiting = TaskWaits.awaiting(this::awaitedQueues)) {
+      return nanos == Long.MAX_VALUE ? result.get() : result.get(nanos, TimeUnit.NANOSECONDS);
     }
   }
 
@@ -181,11 +175,30 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
 
   @Override
   public final CompletableFuture<R> toCompletableFuture() {
-    isAskedFor = true;
-    return result.isDone()
-        ? result.copy()
-        : result.whenCompleteAsync(
-            (value, failure) -> {}, OpenHandles.propagate(runner::runStages));
+
+    if (result.isDone()) {
+      return result.copy();
+    }
+    CompletableFuture<R> future = new AwaitedFuture<>(() -> AwaitedFuture.queuesOf(this));
+    var unused =
+        result.whenCompleteAsync(
+            (value, failure) -> {
+              if (failure == null) {
+                future.complete(value);
+              } else {
+                future.completeExceptionally(new CompletionException(failure));
+              }
+            },
+            runner::runStages);
+    return future;
+  }
+
+  /** Returns what a future of a handle has failed with, or what a sender has thrown. */
+  public static WarrenException failureOf(Throwable thrown) {
+    Throwable cause = Causes.unwrap(thrown);
+    return cause instanceof WarrenException known
+        ? known
+        : new WarrenException("the task could not be submitted: " + ErrorText.of(cause), cause);
   }
 
   private static WarrenException unwrapped(ExecutionException e) {

@@ -4,157 +4,96 @@ import dev.warren.Callbacks;
 import dev.warren.Progress;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskRevokedException;
-import java.util.ArrayList;
+import dev.warren.wire.TaskIds;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handle of one map or group. Sends the items in chunks, and collects the results in the order
- * of the items.
+ * The handle of one map or group, which collects the results in the order of the items.
  *
- * <p>The handle ends after all its chunks have ended. The first failure that arrived becomes the
- * handle's failure, as in Python.
+ * <p>The handle ends after all its items have. The first failure that arrived becomes the handle's
+ * failure, as in Python.
  */
-public final class MapResult<R> extends FutureResult<List<@Nullable R>> {
+public final class MapResult<R> extends FutureResult<List<@Nullable R>> implements ItemResults {
+  /** Sends the items. */
+  public interface Sender {
+    /** Sends no more, and cancels the items that are on their way. */
+    void cancel(WarrenException why);
 
-  /**
-   * How many chunks may be on their way to the queue at once. The number keeps the queue busy, and
-   * is small while the queue is full.
-   */
-  private static final int MOST_UNACCEPTED = 64;
+    /** Returns whether more tasks are about to be sent, although no result arrives. */
+    boolean isSending();
+  }
 
-  private final ItemSender<R> sender;
-  private final Revoker revoker;
-  private final Semaphore unaccepted = new Semaphore(MOST_UNACCEPTED);
+  private final Set<String> queues;
 
   /** The values, each at the index of its item. */
   private final @Nullable Object[] values;
 
-  /** The running chunks by handle, because a chunk's hash code would depend on the user's items. */
-  private final Map<PendingResult<?>, Chunk<R>> running = new ConcurrentHashMap<>();
-
-  private final AtomicLong itemsDone = new AtomicLong();
+  private final AtomicLong succeeded = new AtomicLong();
+  private final AtomicLong unfinished;
   private final AtomicReference<@Nullable WarrenException> firstFailure = new AtomicReference<>();
-
-  /** Chunks that the broker has not accepted, plus one while the input is read. */
-  private final AtomicLong toBeAccepted = new AtomicLong(1);
-
-  /** Chunks that have not ended, plus one while the input is read. */
-  private final AtomicLong open = new AtomicLong(1);
+  private volatile @Nullable Sender sender; // written once, before the caller gets this handle
 
   /**
+   * @param queues those of the items
    * @param size how many items there are
    */
   public MapResult(
-      ItemSender<R> sender,
+      Set<String> queues,
       int size,
       Callbacks<? super List<@Nullable R>> callbacks,
-      CallbackRunner runner,
-      Revoker revoker) {
-    super(UUID.randomUUID().toString(), callbacks, runner);
-    this.sender = sender;
-    this.revoker = revoker;
+      CallbackRunner runner) {
+    super(TaskIds.nextLocal(), callbacks, runner);
+    this.queues = queues;
     this.values = new Object[size];
+    this.unfinished = new AtomicLong(size);
   }
 
-  /**
-   * Reads the input and sends it in chunks. Blocks while the queue has no room. The handle does not
-   * keep the items.
-   *
-   * @param items must not change until this method returns
-   * @param chunkSizes gives the number of items per chunk
-   */
-  public void feed(Collection<? extends @Nullable Object> items, ChunkSize chunkSizes) {
-    try {
-      int chunkSize = chunkSizes.items();
-      Iterator<? extends @Nullable Object> input = items.iterator();
-      for (int from = 0; from < values.length && !hasEnded(); from += chunkSize) {
-        send(read(input, Math.min(chunkSize, values.length - from)), from);
-      }
-      acceptedIfLast();
-    } catch (InterruptedException e) {
-      noteFailure(new WarrenException("interrupted while a map or group was submitted", e));
-    } catch (WarrenException e) {
-      noteFailure(e);
-    } catch (Throwable e) { // the user's collection may throw anything
-      noteFailure(new WarrenException("the input of the map failed: " + e, e));
-    } finally {
-      endIfLast();
-    }
+  public void isSentBy(Sender its) {
+    sender = its;
   }
 
-  private static List<@Nullable Object> read(
-      Iterator<? extends @Nullable Object> input, int count) {
-    List<@Nullable Object> part = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      part.add(input.next());
-    }
-    return part;
+  /** As {@link Sender#isSending}. */
+  public boolean isSending() {
+    Sender its = sender;
+    return its != null && !hasEnded() && its.isSending();
   }
 
-  private void send(List<? extends @Nullable Object> part, int from) throws InterruptedException {
-    int[] offset = {from};
-    sender.send(
-        part,
-        chunk -> {
-          unaccepted.acquire(); // released by every handle, accepted or failed
-          int at = offset[0];
-          offset[0] += chunk.size();
-          open.incrementAndGet();
-          toBeAccepted.incrementAndGet();
-          running.put(chunk.handle(), chunk);
-          chunk.handle().isAwaitedThrough(this);
-          chunk.handle().acceptance().whenComplete((done, failure) -> accepted(failure));
-          chunk.values().whenComplete((list, failure) -> ended(chunk, at, list, failure));
-          if (hasEnded()) { // cancelled meanwhile
-            chunk.handle().fail(cancelled());
-          }
-        });
+  /** Records that all unfinished items are in their queue, and need this client no more. */
+  public void allAccepted() {
+    accepted();
   }
 
-  private void accepted(@Nullable Throwable failure) {
-    unaccepted.release();
-    if (failure == null) {
-      acceptedIfLast();
-    }
+  @Override
+  public void succeeded(long index, @Nullable Object[] some) {
+    System.arraycopy(some, 0, values, (int) index, some.length);
+    succeeded.addAndGet(some.length);
+    ended(some.length);
   }
 
-  private void acceptedIfLast() {
-    if (toBeAccepted.decrementAndGet() == 0) {
-      accepted();
-    }
+  @Override
+  public void failed(long index, WarrenException failure) {
+    neverSent(1, failure);
   }
 
-  private void ended(
-      Chunk<R> chunk, int offset, @Nullable List<R> list, @Nullable Throwable failure) {
-    running.remove(chunk.handle());
-    itemsDone.addAndGet(chunk.size());
-    if (failure != null) {
-      noteFailure(Chunk.failure(failure));
-    } else if (list != null) {
-      for (int i = 0; i < list.size(); i++) {
-        values[offset + i] = list.get(i);
-      }
-    }
-    endIfLast();
-  }
-
-  private void noteFailure(WarrenException failure) {
+  /** Fails so many items, which have no results. */
+  public void neverSent(long items, WarrenException failure) {
     firstFailure.compareAndSet(null, failure);
+    ended(items);
+  }
+
+  /** Returns how many items have not ended. */
+  public long unfinished() {
+    return unfinished.get();
   }
 
   @SuppressWarnings("unchecked") // only values that were bound to R are in the array
-  private void endIfLast() {
-    if (open.decrementAndGet() > 0) {
+  private void ended(long items) {
+    if (unfinished.addAndGet(-items) > 0) {
       return;
     }
     WarrenException failure = firstFailure.get();
@@ -167,31 +106,32 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> {
 
   @Override
   public Progress progress() {
-    long done = itemsDone.get();
-    for (Chunk<R> chunk : running.values()) {
-      done += chunk.itemsDone();
-    }
-    return new Progress(Math.min(done, values.length), values.length);
+    return new Progress(succeeded.get(), values.length);
   }
 
   @Override
   public boolean cancel() {
-    boolean first = fail(cancelled()); // before the chunks, so that feed() stops
-    List<String> revoked = PendingResult.failAll(running.keySet(), handle -> cancelled());
-    if (!revoked.isEmpty()) {
-      revoker.revoke(revoked);
-    }
-    return first;
+    return abort(new TaskRevokedException(id(), "cancelled by its caller"));
   }
 
-  private TaskRevokedException cancelled() {
-    return new TaskRevokedException(id(), "cancelled by its caller");
+  /** Fails this handle at once, and cancels its items. Returns whether this was its first end. */
+  public boolean abort(WarrenException why) {
+    boolean isFirst = fail(why);
+    Sender its = sender;
+    if (isFirst && its != null) {
+      its.cancel(why);
+    }
+    return isFirst;
+  }
+
+  @Override
+  protected Set<String> awaitedQueues() {
+    return queues;
   }
 
   @Override
   protected String whereabouts() {
-    Progress progress = progress();
     return "map or group %s has done %d of %d items"
-        .formatted(id(), progress.current(), progress.total());
+        .formatted(id(), values.length - unfinished(), values.length);
   }
 }

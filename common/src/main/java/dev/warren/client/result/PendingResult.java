@@ -8,6 +8,7 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenException.WorkerLostException;
+import dev.warren.process.TaskWaits;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.ReplyMessage;
@@ -21,8 +22,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -48,9 +52,24 @@ public final class PendingResult<R> extends FutureResult<R> {
   private volatile @Nullable String queue; // written once, after lastSign
   private volatile @Nullable String replyQueue; // written before the task is sent
   private volatile @Nullable PendingResult<?> whole; // written before the task is sent
+  private volatile boolean isOnBroker = true; // written before the queue
   private volatile boolean keepsBlobs; // written before a task of the whole is sent
   private volatile boolean isDecoding; // written by the reply thread
-  private volatile FutureResult<?> callersHandle = this; // written before the task is sent
+  private volatile @Nullable Reader<R> own; // written before the task is sent
+  private volatile List<PendingResult<?>> parts = List.of(); // written before a part is sent
+
+  /** Reads the replies of a chunk. */
+  public interface Reader<R> {
+    /** Returns the value of the handle for the result of the last reply. */
+    R read(@Nullable Object result);
+
+    /**
+     * Takes the result of a progress reply.
+     *
+     * @param mayBlock whether decoding its values needs a blob store
+     */
+    void progressed(@Nullable Object result, boolean mayBlock);
+  }
 
   public PendingResult(
       String id,
@@ -65,12 +84,29 @@ public final class PendingResult<R> extends FutureResult<R> {
     this.resultType = resultType;
     this.reader = reader;
     this.revoker = revoker;
-    OpenHandles.add(future(), () -> callersHandle.mayBeAwaited() ? queue : null);
+    TaskWaits.made(future(), this::queue);
   }
 
-  /** Names the handle that the caller gets in place of this one. */
-  void isAwaitedThrough(FutureResult<?> handle) {
-    callersHandle = handle;
+  public void isReadBy(Reader<R> reader) {
+    own = reader;
+  }
+
+  /** Returns the latest reply; null if there was none. */
+  public @Nullable ReplyMessage latest() {
+    return latest;
+  }
+
+  /** Names the tasks that run before this one, in a chain or a chord. */
+  public void follows(List<PendingResult<?>> earlier) {
+    parts = earlier;
+  }
+
+  @Override
+  protected Set<String> awaitedQueues() {
+    return Stream.concat(parts.stream(), Stream.of(this))
+        .filter(part -> !part.hasEnded())
+        .flatMap(part -> Stream.ofNullable(part.queue))
+        .collect(Collectors.toSet());
   }
 
   // --- blobs -----------------------------------------------------------------------------------
@@ -78,7 +114,6 @@ public final class PendingResult<R> extends FutureResult<R> {
   /** Makes this a task of a chain or a chord, whose blobs stay until that has succeeded. */
   public void isPartOf(PendingResult<?> last) {
     whole = last;
-    isAwaitedThrough(last);
   }
 
   /**
@@ -127,6 +162,19 @@ public final class PendingResult<R> extends FutureResult<R> {
     lastSign = System.nanoTime();
     queue = taskQueue;
     accepted();
+  }
+
+  /** Records that the task is in a queue on this machine, where none gets lost. */
+  public void acceptedByPort(String taskQueue) {
+    isOnBroker = false;
+    Objects.requireNonNullElse(whole, this).isOnBroker = false;
+    acceptedBy(taskQueue);
+  }
+
+  /** Returns whether the search for lost tasks has to look after this one. */
+  boolean isOnBroker() {
+    PendingResult<?> last = whole;
+    return isOnBroker && (last == null || last.isOnBroker);
   }
 
   /**
@@ -200,26 +248,28 @@ public final class PendingResult<R> extends FutureResult<R> {
       }
       case FAILURE, REVOKED ->
           fail(failure(id(), reply.status() == TaskStatus.REVOKED, reply.error()));
-      case PROGRESS -> progress = read(reply.result());
+      case PROGRESS -> progressed(reply.result());
       case STARTED, RETRY -> {}
     }
   }
 
+  private void progressed(@Nullable Object result) {
+    Reader<R> chunk = own;
+    if (chunk != null) {
+      chunk.progressed(result, result instanceof JsonNode json && reader.payloads().mayBlock(json));
+    } else if (result instanceof JsonNode json) {
+      progress = new Progress(json.path("current").asLong(0), json.path("total").asLong(0));
+    }
+  }
+
   private void succeedWith(@Nullable Object value) {
+    Reader<R> chunk = own;
     R bound;
     try {
-      bound = value instanceof JsonNode json ? bind(json) : null;
-    } catch (EncodingException e) {
-      fail(
-          new EncodingException(
-              "the result of task %s (%s) cannot be read: %s".formatted(id(), task, e.getMessage()),
-              e));
-      return;
-    } catch (JacksonException e) {
-      fail(unfit(e.getOriginalMessage(), e));
-      return;
+      bound =
+          chunk != null ? chunk.read(value) : value instanceof JsonNode json ? bind(json) : null;
     } catch (RuntimeException | Error e) { // the result type's own code may throw anything
-      fail(unfit(e.toString(), e));
+      fail(unreadable(e));
       return;
     }
     if (value instanceof JsonNode json) {
@@ -233,11 +283,17 @@ public final class PendingResult<R> extends FutureResult<R> {
     return (R) reader.bind(json, resultType);
   }
 
-  private EncodingException unfit(String why, Throwable cause) {
+  /** Returns the failure for what the reading of a result has thrown. */
+  public EncodingException unreadable(Throwable thrown) {
+    String why =
+        thrown instanceof EncodingException
+            ? "cannot be read: " + thrown.getMessage()
+            : "is not a %s: %s"
+                .formatted(
+                    resultType.toCanonical(),
+                    thrown instanceof JacksonException e ? e.getOriginalMessage() : thrown);
     return new EncodingException(
-        "the result of task %s (%s) is not a %s: %s"
-            .formatted(id(), task, resultType.toCanonical(), why),
-        cause);
+        "the result of task %s (%s) %s".formatted(id(), task, why), thrown);
   }
 
   /** Returns the exception for the error of a task. */
@@ -253,30 +309,6 @@ public final class PendingResult<R> extends FutureResult<R> {
               ? new TaskRevokedException(id, error.message())
               : new TaskFailedException(id, error.type(), error.message(), error.trace());
     };
-  }
-
-  private Progress read(@Nullable Object value) {
-    return value instanceof JsonNode json
-        ? new Progress(json.path("current").asLong(0), json.path("total").asLong(0))
-        : progress;
-  }
-
-  /**
-   * Returns the values that a failed chunk reported for the items before the failing one.
-   *
-   * @return null if the chunk reported none
-   */
-  @Nullable R partial() {
-    ReplyMessage reply = latest;
-    try {
-      return reply != null
-              && reply.status() == TaskStatus.FAILURE
-              && reply.result() instanceof JsonNode json
-          ? bind(json)
-          : null;
-    } catch (RuntimeException | Error e) { // not such a list: the chunk reported none
-      return null;
-    }
   }
 
   /** Returns the task's name. */
@@ -320,7 +352,7 @@ public final class PendingResult<R> extends FutureResult<R> {
   private String state() {
     ReplyMessage reply = latest;
     if (reply == null) {
-      return isAccepted() ? "waits in the queue or runs" : "is not yet taken over by the broker";
+      return isAccepted() ? "waits in the queue or runs" : "is not in its queue yet";
     }
     TaskError error = reply.error();
     return "is "

@@ -86,6 +86,7 @@ public final class PendingResults implements ReplyListener.Handler, LostTaskDete
     for (PendingResult<?> handle : byId.values()) {
       String queue = handle.queue();
       if (queue != null
+          && handle.isOnBroker()
           && handle.lastSign() - since <= 0
           && !unread.contains(String.valueOf(handle.replyQueue()))) {
         silent.add(new Silent(handle.id(), queue, handle.lastSign(), handle.mayBeDelayed()));
@@ -147,5 +148,10 @@ public final class PendingResults implements ReplyListener.Handler, LostTaskDete
                         + ". The task may have run, or may still run"));
           }
         });
+  }
+
+  /** Returns how many handles are not ready. */
+  public int size() {
+    return byId.size();
   }
 }

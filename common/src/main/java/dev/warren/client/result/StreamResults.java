@@ -1,68 +1,149 @@
 package dev.warren.client.result;
 
+import dev.warren.WarrenException;
+import dev.warren.process.TaskWaits;
 import dev.warren.rabbit.connection.Deadline;
-import java.util.Collections;
-import java.util.Iterator;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the results of a stream for its reader. Any thread may add results; one thread at a time
- * reads.
+ * Keeps the results of a stream for its reader, and bounds how far its input is read ahead. Any
+ * thread may add results; one thread at a time reads.
+ *
+ * <ul>
+ *   <li>S1: At most so many items as the capacity are read from the input and not yet taken.
+ *   <li>S2: The reader gets the outcome of each item once, and then the end. After {@link #abort}
+ *       it gets the end at once.
+ * </ul>
  */
-public final class StreamResults<R> {
+public final class StreamResults<R> implements ItemResults {
+  /** The input is woken for so large a part of the buffer, and not for each item. */
+  private static final int PARTS = 16;
 
-  /**
-   * The outcomes of a chunk. An entry without outcomes is the end of the stream, with an optional
-   * exception.
-   */
-  private record Entry<R>(
-      @Nullable CompletableFuture<List<ItemOutcome<R>>> outcomes, @Nullable RuntimeException end) {}
+  private record Failure(WarrenException cause) {}
 
-  /** In the order of the items. For an unordered stream, in the order in which the chunks end. */
-  private final BlockingQueue<Entry<R>> entries = new LinkedBlockingQueue<>();
+  private final String queue;
+  private final boolean isOrdered;
+  private final int step;
 
-  private final Runnable whenChunkTaken;
-  private volatile boolean closed;
+  // guarded by this
+  private final Map<Long, @Nullable Object[]> arrived = new HashMap<>(); // by their first place
+  private long arrivals;
+  private long capacity;
+  private long read;
+  private long taken;
+  private boolean isInputOver;
+  private boolean isAborted;
+  private @Nullable RuntimeException end;
 
   // Only the reader uses these.
-  private @Nullable Entry<R> current;
-  private Iterator<ItemOutcome<R>> outcomes = Collections.emptyIterator();
-  private @Nullable RuntimeException lastException;
-  private boolean atEnd;
+  private @Nullable Object[] current = {};
+  private int position;
+  private int unreported;
+  private long nextPlace;
+
+  private volatile boolean isClosed;
 
   /**
-   * @param whenChunkTaken called when the reader has taken the last result of a chunk
+   * @param capacity in items
    */
-  public StreamResults(Runnable whenChunkTaken) {
-    this.whenChunkTaken = whenChunkTaken;
+  public StreamResults(String queue, boolean isOrdered, long capacity) {
+    this.queue = queue;
+    this.isOrdered = isOrdered;
+    this.capacity = capacity;
+    this.step = (int) Math.max(1, Math.min(Integer.MAX_VALUE, capacity / PARTS));
   }
 
-  /** Adds the outcomes of a chunk. The future may complete later. */
-  public void add(CompletableFuture<List<ItemOutcome<R>>> outcomes) {
-    entries.add(new Entry<>(outcomes, null));
+  // --- the input ---------------------------------------------------------------------------------
+
+  /** Waits until so many items may be read. Returns how many may; 0 once the input is over. */
+  public synchronized int awaitRoom(int items) throws InterruptedException {
+    while (!isInputOver && !hasRoom(items)) {
+      wait();
+    }
+    return isInputOver ? 0 : (int) Math.min(Integer.MAX_VALUE, capacity - (read - taken));
+  }
+
+  /** Returns whether the input may be read further. */
+  public synchronized boolean hasRoom(int items) {
+    return !isInputOver && capacity - (read - taken) >= items;
+  }
+
+  /** Counts items that were read, and will have outcomes. Returns false if it is too late. */
+  public synchronized boolean expect(int items) {
+    read += isInputOver ? 0 : items;
+    return !isInputOver;
+  }
+
+  /** Lets the input be read to its end, whatever the reader does. */
+  public synchronized void unbound() {
+    capacity = Long.MAX_VALUE;
+    notifyAll();
   }
 
   /**
-   * Adds the end of the stream.
+   * Ends the input. The first call decides how the stream ends.
    *
    * @param why thrown to the reader after the last result; null for a normal end
    */
-  public void end(@Nullable RuntimeException why) {
-    entries.add(new Entry<>(null, why));
+  public synchronized void endInput(@Nullable RuntimeException why) {
+    if (!isInputOver) {
+      isInputOver = true;
+      end = why;
+      notifyAll();
+    }
+  }
+
+  /** Returns whether the input is over, and all its items have ended. */
+  public synchronized boolean isComplete() {
+    return isAborted || (isInputOver && arrivals == read);
+  }
+
+  /** Returns how many of the items that were read have not ended. */
+  public synchronized long unfinished() {
+    return read - arrivals;
+  }
+
+  /** Ends the stream behind the results that the reader can take now. */
+  public synchronized void abort(@Nullable RuntimeException why) {
+    if (!isComplete()) {
+      isInputOver = true;
+      isAborted = true;
+      end = why;
+      notifyAll();
+    }
   }
 
   /** Ends the stream for the reader, without the remaining results. */
-  public void close() {
-    closed = true;
+  public synchronized void close() {
+    isClosed = true;
+    abort(null);
+    arrived.clear();
   }
+
+  // --- the outcomes ------------------------------------------------------------------------------
+
+  @Override
+  public synchronized void succeeded(long index, @Nullable Object[] values) {
+    if (!isAborted) {
+      arrived.put(isOrdered ? index : arrivals, values);
+      arrivals += values.length;
+      notifyAll();
+    }
+  }
+
+  @Override
+  public void failed(long index, WarrenException failure) {
+    succeeded(index, new Object[] {new Failure(failure)});
+  }
+
+  // --- the reader --------------------------------------------------------------------------------
 
   /**
    * Waits for the next result and returns it.
@@ -70,58 +151,66 @@ public final class StreamResults<R> {
    * @param nanos longest wait; {@link Long#MAX_VALUE} waits without a limit
    * @throws NoSuchElementException at the end of the stream
    */
+  @SuppressWarnings("unchecked") // only values that were bound to R arrive
   public @Nullable R next(long nanos) throws TimeoutException, InterruptedException {
     if (!await(nanos)) {
       throw new NoSuchElementException("the stream has ended");
     }
-    RuntimeException last = lastException;
-    if (last != null) {
-      lastException = null;
-      throw last;
+    if (position == current.length) {
+      throw takeEnd();
     }
-    ItemOutcome<R> outcome = outcomes.next();
-    if (!outcomes.hasNext()) {
-      whenChunkTaken.run();
+    Object outcome = current[position];
+    current[position++] = null;
+    if (++unreported >= step) {
+      reportTaken();
     }
-    if (outcome.failure() != null) {
-      throw FutureResult.askedForHere(outcome.failure());
+    if (outcome instanceof Failure failure) {
+      throw FutureResult.askedForHere(failure.cause);
     }
-    return outcome.value();
+    return (R) outcome;
+  }
+
+  private synchronized RuntimeException takeEnd() {
+    RuntimeException last = Objects.requireNonNull(end);
+    end = null;
+    return last;
+  }
+
+  private synchronized void reportTaken() {
+    taken += unreported;
+    unreported = 0;
+    notifyAll();
   }
 
   /** Waits until there is a result or a final exception. Returns false at the end of the stream. */
   public boolean await(long nanos) throws InterruptedException, TimeoutException {
-    Deadline deadline = Deadline.inNanos(nanos);
-    while (!outcomes.hasNext() && lastException == null) {
-      if (atEnd || closed) {
-        return false;
-      }
-      Entry<R> entry = current;
-      if (entry == null) {
-        entry = entries.poll(deadline.leftNanos(), TimeUnit.NANOSECONDS);
-      }
-      if (entry == null) {
-        throw new TimeoutException("no result in time; a later call may have one");
-      }
-      current = entry; // kept for the next call, in case this one times out
-      take(entry, deadline.leftNanos());
-      current = null;
-    }
-    return true;
+    return !isClosed && (position < current.length || awaitMore(Deadline.inNanos(nanos)));
   }
 
-  private void take(Entry<R> entry, long nanos) throws InterruptedException, TimeoutException {
-    if (entry.outcomes() == null) {
-      atEnd = true;
-      lastException = entry.end();
-      return;
+  @SuppressWarnings("try") // the wait is only closed
+  private synchronized boolean awaitMore(Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    while (!isClosed) {
+      @Nullable Object[] next = arrived.remove(nextPlace);
+      if (next != null) {
+        current = next;
+        position = 0;
+        nextPlace += next.length;
+        return true;
+      }
+      if (isComplete()) {
+        return end != null;
+      }
+      if (deadline.hasPassed()) {
+        throw new TimeoutException("no result in time; a later call may have one");
+      }
+      if (unreported > 0) {
+        reportTaken();
+      }
+      try (TaskWaits.Wait waiting = TaskWaits.awaiting(() -> Set.of(queue))) {
+        TimeUnit.NANOSECONDS.timedWait(this, deadline.leftNanos());
+      }
     }
-    try {
-      outcomes = entry.outcomes().get(nanos, TimeUnit.NANOSECONDS).iterator();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("the future of an outcome never fails", e);
-    } catch (TimeoutException e) {
-      throw new TimeoutException("no result in time; a later call may have one");
-    }
+    return false;
   }
 }

@@ -12,9 +12,9 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.client.result.FutureResult;
-import dev.warren.client.result.OpenHandles;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.submit.ClientContext;
+import dev.warren.process.TaskWaits;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,7 @@ final class AwaitedResults {
     } else {
       watchSoon(handle.id());
     }
-    OpenHandles.add(handle.future(), handle::queue);
+    TaskWaits.made(handle.future(), handle::queue);
     return handle;
   }
 
@@ -228,12 +229,18 @@ final class AwaitedResults {
     private final TaskId<R> task;
     private final BooleanSupplier isOnItsWay;
     private final @Nullable Follower<R> follower;
-    private final boolean isOfTask = OpenHandles.isInSlot();
+    private final boolean isOfTask = TaskWaits.isInSlot();
     private volatile Deadline patience = patience(); // these four are written when an answer comes
     private volatile @Nullable Deadline mayStillArrive;
     private volatile @Nullable TaskStatus<R> latest;
     private volatile boolean isDecoding;
     private volatile @Nullable CompletableFuture<String> queue; // written by a worker's upkeep
+
+    @Override
+    protected Set<String> awaitedQueues() {
+      String name = queue();
+      return name == null ? Set.of() : Set.of(name);
+    }
 
     Handle(TaskId<R> task, BooleanSupplier isOnItsWay, @Nullable Follower<R> follower) {
       super(task.toString(), Callbacks.none(), warren.callbacks());

@@ -24,10 +24,10 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
-import dev.warren.client.result.OpenHandles;
 import dev.warren.client.stored.IntakeSender.Origin;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
+import dev.warren.process.TaskWaits;
 import dev.warren.wire.ClientAction;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
@@ -405,7 +405,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     long begun = ends.get();
     return new OutputReader(
         (operation, members) -> {
-          if (ends.get() != begun && !OpenHandles.isInSlot()) {
+          if (ends.get() != begun && !TaskWaits.isInSlot()) {
             throw stopping();
           }
           return ask(operation, members);

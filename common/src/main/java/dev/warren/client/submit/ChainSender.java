@@ -3,7 +3,7 @@ package dev.warren.client.submit;
 import dev.warren.Chain;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException;
-import dev.warren.client.result.Chunk;
+import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.PendingResult;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.TaskIds;
@@ -40,6 +40,7 @@ public final class ChainSender {
     }
     PendingResult<R> result = handle(last, chain.last());
     handles.forEach(step -> step.isPartOf(result));
+    result.follows(List.copyOf(handles));
     handles.add(result);
     tasks.begin(result);
     tasks.follow(handles.get(0), true);
@@ -50,7 +51,7 @@ public final class ChainSender {
         tasks.watch(handles.get(i), false);
       }
       tasks.publish(
-          handles.get(0), tasks.encode(message(links)), links.get(0).call().queue(), false);
+          handles.get(0), tasks.encode(message(links), links.get(0).call().queue()), false);
     } catch (WarrenException e) {
       failAll(e);
     } catch (InterruptedException e) {
@@ -100,7 +101,7 @@ public final class ChainSender {
                 if (failure == null) {
                   next.isNext(eta);
                 } else {
-                  next.fail(Chunk.failure(failure));
+                  next.fail(FutureResult.failureOf(failure));
                 }
               });
     }
@@ -109,7 +110,7 @@ public final class ChainSender {
         .whenComplete(
             (value, failure) -> {
               if (failure != null) {
-                failAll(Chunk.failure(failure));
+                failAll(FutureResult.failureOf(failure));
               }
             });
   }

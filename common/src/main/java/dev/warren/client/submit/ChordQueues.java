@@ -41,7 +41,7 @@ public final class ChordQueues {
    *
    * @param goesOn checked before each attempt; false ends the attempts without a declared queue
    */
-  void declare(String replies, BooleanSupplier goesOn) throws InterruptedException {
+  public void declare(String replies, BooleanSupplier goesOn) throws InterruptedException {
     QueueType type = warren.broker().settings().queue(queue).type();
     attempt(
         "the queue of a chord's results was not declared within %s: %s",
@@ -53,7 +53,7 @@ public final class ChordQueues {
     try {
       warren
           .feeders()
-          .execute(
+          .tryRun(
               () -> {
                 try {
                   attempt(

@@ -9,14 +9,13 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.ResultLostException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenException.WorkerLostException;
-import dev.warren.client.result.Chunk;
+import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.PendingResult;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.celery.Signature;
-import dev.warren.wire.codec.WireMessage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +36,7 @@ public final class ChordSender<R> {
   private static final int MOST_UNACCEPTED = 64;
 
   private final PoolTasks tasks;
-  private final ChordQueues queues;
+  private final @Nullable ChordQueues queues; // null without a broker
   private final Chord<R> chord;
   private final String replies = ChordReplies.newQueue();
   private final List<String> parts = new ArrayList<>();
@@ -52,7 +51,7 @@ public final class ChordSender<R> {
   private volatile boolean mayBeDeclared; // written by the feeder
   private volatile boolean callbackSent; // written by the feeder
 
-  public ChordSender(PoolTasks tasks, ChordQueues queues, Chord<R> chord) {
+  public ChordSender(PoolTasks tasks, @Nullable ChordQueues queues, Chord<R> chord) {
     this.tasks = tasks;
     this.queues = queues;
     this.chord = chord;
@@ -71,14 +70,18 @@ public final class ChordSender<R> {
     tasks.begin(handle);
     tasks.follow(handle, false);
     // In the background, because sending may wait for room.
-    tasks.client().feeders().feed(this::send, handle.future(), handle::fail);
+    InputFeeders feeders = tasks.client().feeders();
+    feeders.track(
+        new InputFeeders.Input(() -> !handle.acceptedFuture().isDone(), () -> {}, handle::fail),
+        handle.future());
+    feeders.feed(this::send, handle::fail);
     handle
         .future()
         .whenComplete(
             (value, failure) -> {
               if (failure != null) {
-                onTheirWay.forEach(part -> part.fail(Chunk.failure(failure)));
-                deleteQueueIfOver(Chunk.failure(failure));
+                onTheirWay.forEach(part -> part.fail(FutureResult.failureOf(failure)));
+                deleteQueueIfOver(FutureResult.failureOf(failure));
               }
             });
     return handle;
@@ -96,6 +99,12 @@ public final class ChordSender<R> {
             || failure instanceof ResultLostException
             || failure instanceof OutcomeUnknownException;
     if (mayBeDeclared && !(callbackSent && mayRun)) {
+      deleteQueue();
+    }
+  }
+
+  private void deleteQueue() {
+    if (queues != null) {
       queues.delete(replies);
     }
   }
@@ -109,7 +118,9 @@ public final class ChordSender<R> {
   private void send() {
     try {
       mayBeDeclared = true;
-      queues.declare(replies, () -> !handle.hasEnded());
+      if (queues != null) {
+        queues.declare(replies, () -> !handle.hasEnded());
+      }
       sendParts();
       WarrenException failure = refused.get();
       if (failure != null) {
@@ -125,7 +136,7 @@ public final class ChordSender<R> {
       giveUp(new WarrenException("the chord could not be submitted: " + ErrorText.of(e), e));
     }
     if (handle.hasEnded() && !callbackSent) { // the queue may have been declared after the end
-      queues.delete(replies);
+      deleteQueue();
     }
   }
 
@@ -154,13 +165,13 @@ public final class ChordSender<R> {
             (done, failure) -> {
               onTheirWay.remove(part);
               if (failure != null) {
-                refused.compareAndSet(null, Chunk.failure(failure));
+                refused.compareAndSet(null, FutureResult.failureOf(failure));
               }
               unaccepted.release();
             });
     try {
-      WireMessage message = tasks.encode(Messages.of(id, call).replyingTo(replies));
-      tasks.submit(part, message, call.queue(), true);
+      tasks.submit(
+          part, tasks.encode(Messages.of(id, call).replyingTo(replies), call.queue()), true);
       tasks.needProcesses(parts.size(), handle);
     } catch (WarrenException e) {
       part.fail(e);
@@ -192,8 +203,8 @@ public final class ChordSender<R> {
     tasks.publish(
         handle,
         tasks.encode(
-            Messages.withOptions(message.write(handle.id()), call).replyingTo(tasks.replyQueue())),
-        call.queue(),
+            Messages.withOptions(message.write(handle.id()), call).replyingTo(tasks.replyQueue()),
+            call.queue()),
         true);
   }
 }

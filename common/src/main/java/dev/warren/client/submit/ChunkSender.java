@@ -1,96 +1,391 @@
 package dev.warren.client.submit;
 
-import dev.warren.Callbacks;
 import dev.warren.TaskRef;
+import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.client.result.Chunk;
-import dev.warren.client.result.ItemSender;
+import dev.warren.client.result.FutureResult;
+import dev.warren.client.result.ItemResults;
+import dev.warren.client.result.MapResult;
+import dev.warren.client.result.PendingResult;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.ChunkMessage;
-import dev.warren.wire.TaskIds;
+import dev.warren.wire.ChunkReport;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
-import dev.warren.wire.codec.WireMessage;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JavaType;
-import tools.jackson.databind.type.TypeFactory;
 
 /**
- * Sends the items of one map or stream in chunks. A chunk is a {@code celery.map} or {@code
- * celery.starmap} message, which Celery workers also understand. A chunk of one item is the plain
- * task.
+ * Sends the items of one map or stream in chunks, which it cuts as they go. A chunk is a {@code
+ * celery.map} or {@code celery.starmap} message, which Celery's workers also understand. A chunk of
+ * one item is the plain task. Thread-safe.
+ *
+ * <ul>
+ *   <li>C1: Each item waits here, is in one {@link SentChunk}, or has ended.
+ *   <li>C2: One thread at a time reads the input and sends. It leaves when the window is full, so a
+ *       waiting map holds no thread.
+ *   <li>C3: A chunk that cannot be encoded is halved, so that only the item at fault fails.
+ * </ul>
  */
-public final class ChunkSender<R> implements ItemSender<R> {
+public final class ChunkSender implements MapResult.Sender {
+  /** How long a chunk should run, so that its way there and back costs a few percent. */
+  private static final Duration LOCAL_TARGET = Duration.ofMillis(5);
+
+  private static final Duration BROKER_TARGET = Duration.ofMillis(25);
+
+  /** While a queue is full, each message on its way to it is published again and again. */
+  private static final int MAX_UNACCEPTED = 64;
+
+  private static final long MAX_BYTES_ON_THEIR_WAY =
+      Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
 
   private final PoolTasks tasks;
-  private final TaskRef<R> task;
+  private final TaskRef<?> task;
   private final boolean star;
-  private final boolean partial;
-  private final JavaType listType;
+  private final ItemResults results;
   private final Map<String, @Nullable Object> headers;
+  private final Runnable pump;
 
-  /**
-   * @param star whether each item is a call's list of arguments instead of its only argument
-   * @param partial whether a failed chunk returns the values of the items before the failure
-   */
-  public ChunkSender(PoolTasks tasks, TaskRef<R> task, boolean star, boolean partial) {
+  // guarded by this
+  private final ChunkSizing sizing;
+  private final Deque<Piece> waiting = new ArrayDeque<>();
+  private final Set<SentChunk> sent = new HashSet<>();
+  private long waitingItems;
+  private long nextIndex;
+  private long unread;
+  private long bytesOnTheirWay;
+  private long ends;
+  private int unaccepted;
+  private int sentTogether; // chunks of several items, which may come back
+  private boolean isPumping;
+  private boolean isWatching;
+  private @Nullable WarrenException cancelled;
+
+  private @Nullable Collection<? extends @Nullable Object>
+      input; // used by the pump, as is the next
+  private @Nullable Iterator<? extends @Nullable Object> unreadItems;
+
+  private ChunkSender(
+      PoolTasks tasks,
+      TaskRef<?> task,
+      boolean star,
+      @Nullable Integer chunkSize,
+      ItemResults results) {
     this.tasks = tasks;
     this.task = task;
     this.star = star;
-    this.partial = partial;
+    this.results = results;
     this.headers = tasks.client().interceptors().headers(task);
-    TypeFactory types = tasks.client().wire().mapper().getTypeFactory();
-    this.listType = types.constructCollectionType(List.class, task.resultType());
+    this.pump = tasks.client().telemetry().wrap(this::pump);
+    this.sizing =
+        tasks.client().isStepped()
+            ? ChunkSizing.fixed(Objects.requireNonNullElse(chunkSize, 1))
+            : ChunkSizing.measuring(tasks.isLocal() ? LOCAL_TARGET : BROKER_TARGET, chunkSize);
   }
 
   /**
-   * Sends the items as one message. If the message is too large, or an item is no JSON, the items
-   * are sent in halves, so that only the unsendable item fails.
+   * Returns the sender of a map, which {@link #send} starts.
+   *
+   * @param star whether each item is a call's list of arguments instead of its only argument
+   * @param chunkSize the most items in a chunk; null for no limit
    */
+  public static ChunkSender ofMap(
+      PoolTasks tasks,
+      TaskRef<?> task,
+      boolean star,
+      @Nullable Integer chunkSize,
+      MapResult<?> map) {
+    return new ChunkSender(tasks, task, star, chunkSize, map);
+  }
+
+  /** Returns the sender of a stream, which gets its items by {@link #add}. */
+  static ChunkSender ofStream(PoolTasks tasks, TaskRef<?> task, int chunkSize, ItemResults stream) {
+    return new ChunkSender(tasks, task, false, chunkSize == 1 ? null : chunkSize, stream);
+  }
+
+  /** Sends all items of a map in the background. */
+  public synchronized void send(Collection<? extends @Nullable Object> items, int size) {
+    input = items;
+    unread = size;
+    wake();
+  }
+
+  /** Sends the next items of a stream in the background. */
+  synchronized void add(List<@Nullable Object> items) {
+    waiting.addLast(new Piece(nextIndex, items, false, null));
+    nextIndex += items.size();
+    waitingItems += items.size();
+    wake();
+  }
+
   @Override
-  public void send(List<? extends @Nullable Object> items, Sink<R> sink)
-      throws InterruptedException {
-    tasks.requireSending();
-    TaskMessage message = message(items);
-    WireMessage encoded;
-    try {
-      encoded = tasks.encode(message);
-    } catch (EncodingException e) {
-      if (items.size() == 1) {
-        Chunk<R> unsendable = chunk(items, message);
-        sink.accept(unsendable);
-        unsendable.handle().fail(e);
-      } else {
-        int half = items.size() / 2;
-        send(items.subList(0, half), sink);
-        send(items.subList(half, items.size()), sink);
-      }
+  public synchronized boolean isSending() {
+    return isPumping || unaccepted > 0;
+  }
+
+  @Override
+  public void cancel(WarrenException why) {
+    List<PendingResult<?>> handles;
+    synchronized (this) {
+      cancelled = why;
+      waiting.clear();
+      handles = sent.stream().<PendingResult<?>>map(SentChunk::handle).toList();
+    }
+    List<String> ids = PendingResult.failAll(handles, handle -> why);
+    if (!ids.isEmpty()) {
+      tasks.revoke(ids);
+    }
+  }
+
+  // --- the pump ----------------------------------------------------------------------------------
+
+  private boolean hasItems() {
+    return cancelled == null && waitingItems + unread > 0;
+  }
+
+  private boolean hasRoom() {
+    return sent.size() < sizing.window()
+        && unaccepted < MAX_UNACCEPTED
+        && bytesOnTheirWay < MAX_BYTES_ON_THEIR_WAY;
+  }
+
+  /** Starts the pump if it has work, and else the watch for a stall. Call it with the lock held. */
+  private void wake() {
+    if (isPumping || !hasItems()) {
       return;
     }
-    Chunk<R> chunk = chunk(items, message);
-    sink.accept(chunk);
+    if (hasRoom()) {
+      isPumping = tasks.client().feeders().tryRun(pump); // else the Warren ends the map
+    } else if (!isWatching && sent.size() >= sizing.window()) {
+      isWatching = true;
+      long endsBefore = ends;
+      Threads.later(tasks.client().timer(), sizing.patience().toMillis(), () -> watch(endsBefore));
+    }
+  }
+
+  private synchronized void watch(long endsBefore) {
+    isWatching = false;
+    if (ends == endsBefore) {
+      sizing.stalled();
+    }
+    wake();
+  }
+
+  private void pump() {
+    for (Piece piece = next(); piece != null; piece = next()) {
+      try {
+        send(piece);
+      } catch (EncodingException e) {
+        halve(piece, e);
+      } catch (Throwable e) { // else the items would never end
+        failAll(piece, FutureResult.failureOf(e));
+      }
+    }
+    acceptIfSafe();
+  }
+
+  /** Returns the next chunk; null if the pump has to leave. */
+  private @Nullable Piece next() {
+    while (true) {
+      int size;
+      synchronized (this) {
+        if (!hasItems() || !hasRoom()) {
+          isPumping = false;
+          wake();
+          return null;
+        }
+        size = sizing.size(waitingItems + unread);
+        if (!waiting.isEmpty()) {
+          return cut(size);
+        }
+      }
+      read(size);
+    }
+  }
+
+  private Piece cut(int size) {
+    Piece first = waiting.removeFirst();
+    int count = first.isApart() ? 1 : Math.min(size, first.size());
+    if (count < first.size()) {
+      waiting.addFirst(first.part(count, first.size(), first.isApart()));
+    }
+    waitingItems -= count;
+    return count == first.size() ? first : first.part(0, count, first.isApart());
+  }
+
+  /** Moves items from the input of a map to the waiting ones. Runs the user's code. */
+  private void read(int count) {
+    @Nullable Object[] items = new Object[count];
+    try {
+      if (unreadItems == null) {
+        unreadItems = Objects.requireNonNull(input).iterator();
+        input = null;
+      }
+      Iterator<? extends @Nullable Object> next = unreadItems;
+      for (int i = 0; i < count; i++) {
+        items[i] = next.next();
+      }
+    } catch (Throwable e) {
+      long lost;
+      synchronized (this) {
+        lost = unread;
+        unread = 0;
+      }
+      ((MapResult<?>) results)
+          .neverSent(lost, new WarrenException("the input of the map failed: " + e, e));
+      return;
+    }
+    synchronized (this) {
+      unread -= count;
+      add(Arrays.asList(items));
+      if (unread == 0) {
+        unreadItems = null; // the handle must not keep the input
+      }
+    }
+  }
+
+  private void send(Piece piece) throws InterruptedException {
+    tasks.requireSending();
+    EncodedCall message = tasks.encode(message(piece), null);
+    SentChunk chunk = new SentChunk(this, tasks, task, piece, message);
+    WarrenException why;
+    synchronized (this) {
+      sizing.encoded(piece.size(), message.bytes());
+      sent.add(chunk);
+      sentTogether += piece.size() > 1 ? 1 : 0;
+      bytesOnTheirWay += message.bytes();
+      unaccepted++;
+      why = cancelled;
+    }
+    chunk.follow();
+    if (why != null) {
+      chunk.handle().fail(why);
+      return;
+    }
     tasks.follow(chunk.handle(), false);
-    tasks.publish(chunk.handle(), encoded, null, true);
+    tasks.publish(chunk.handle(), message, true);
   }
 
-  private TaskMessage message(List<? extends @Nullable Object> items) {
-    TaskMessage chunk =
-        ChunkMessage.of(TaskIds.next(), task.name(), written(items), star).withHeaders(headers);
-    return partial && items.size() > 1 ? chunk.wantingPartial() : chunk;
+  private TaskMessage message(Piece piece) {
+    List<? extends @Nullable Object> items = piece.items();
+    @Nullable Object[] written = new Object[items.size()];
+    for (int i = 0; i < written.length; i++) {
+      Object item = items.get(i);
+      written[i] =
+          star && item instanceof List<?> arguments
+              ? Messages.args(task, arguments)
+              : Messages.argument(task, 0, item);
+    }
+    TaskMessage message =
+        ChunkMessage.of(tasks.newId(), task.name(), Arrays.asList(written), star)
+            .withHeaders(headers);
+    if (piece.resumes() != null) {
+      return nextAttempt(message, piece.resumes());
+    }
+    return piece.size() > 1 ? message.withHeader(ChunkMessage.REPORTS, true) : message;
   }
 
-  private List<? extends @Nullable Object> written(List<? extends @Nullable Object> items) {
-    return star
-        ? items.stream()
-            .<@Nullable Object>map(
-                row -> row instanceof List<?> args ? Messages.args(task, args) : row)
-            .toList()
-        : Messages.args(task, items);
+  private TaskMessage nextAttempt(TaskMessage item, ChunkReport.ItemEnd first) {
+    if (first.fate() == ChunkReport.Fate.LOST) {
+      return item.withLostAttempts(1);
+    }
+    TaskMessage retry =
+        item.retriedTimes(1).notBefore(tasks.client().wire().clock().now().plus(first.pause()));
+    return first.fate() == ChunkReport.Fate.SNOOZE
+        ? retry.withHeader(RetryBudget.SNOOZES, 1)
+        : retry;
   }
 
-  private Chunk<R> chunk(List<? extends @Nullable Object> items, TaskMessage message) {
-    return items.size() == 1
-        ? Chunk.ofOne(items, tasks.<R>handle(message, task.resultType(), Callbacks.none()))
-        : Chunk.ofMany(items, tasks.<List<R>>handle(message, listType, Callbacks.none()));
+  private void halve(Piece piece, EncodingException failure) { // C3
+    int half = piece.size() / 2;
+    if (half == 0) {
+      failAll(piece, failure);
+    } else {
+      sendAgain(piece.part(half, piece.size(), false));
+      sendAgain(piece.part(0, half, false));
+    }
+  }
+
+  // --- what the sent chunks report ---------------------------------------------------------------
+
+  /** Lets items wait ahead of those that were not sent yet. */
+  synchronized void sendAgain(Piece piece) {
+    if (piece.size() > 0) {
+      waiting.addFirst(piece);
+      waitingItems += piece.size();
+      wake();
+    }
+  }
+
+  synchronized void keepApart() {
+    sizing.keepApart();
+  }
+
+  /** Notes that a Celery worker has answered. It fails a whole chunk for one item. */
+  synchronized void metCelery() {
+    if (!(results instanceof MapResult<?>)) {
+      sizing.keepApartUnlessGiven();
+    }
+  }
+
+  void succeeded(long index, @Nullable Object[] values) {
+    if (values.length > 0) {
+      results.succeeded(index, values);
+    }
+  }
+
+  void failAll(Piece piece, WarrenException failure) {
+    synchronized (this) {
+      if (cancelled != null) {
+        return;
+      }
+    }
+    WarrenException named = ItemFailures.of(task.name(), piece.first(), piece.size(), failure);
+    for (int i = 0; i < piece.size(); i++) {
+      results.failed(piece.first() + i, named);
+    }
+  }
+
+  /** Notes that a chunk is in its queue, or will never be. */
+  void hasLeft() {
+    synchronized (this) {
+      unaccepted--;
+      wake();
+    }
+    acceptIfSafe();
+  }
+
+  /** Notes the end of a chunk, as {@link ChunkSizing#ended}. */
+  void ended(SentChunk chunk, int ran, long runNanos, long waitNanos) {
+    synchronized (this) {
+      sent.remove(chunk);
+      sentTogether -= chunk.size() > 1 ? 1 : 0;
+      bytesOnTheirWay -= chunk.bytes();
+      ends++;
+      sizing.ended(chunk.size(), ran, runNanos, waitNanos);
+      wake();
+    }
+    acceptIfSafe();
+  }
+
+  private void acceptIfSafe() {
+    synchronized (this) {
+      if (isPumping || hasItems() || unaccepted + sentTogether > 0) {
+        return;
+      }
+    }
+    if (results instanceof MapResult<?> map) {
+      map.allAccepted();
+    }
   }
 }

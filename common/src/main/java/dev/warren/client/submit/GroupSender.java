@@ -1,56 +1,114 @@
 package dev.warren.client.submit;
 
 import dev.warren.TaskCall;
+import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.client.result.Chunk;
-import dev.warren.client.result.ItemSender;
+import dev.warren.client.result.FutureResult;
+import dev.warren.client.result.MapResult;
 import dev.warren.client.result.PendingResult;
-import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Canvas;
-import dev.warren.wire.codec.WireMessage;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 
-/** Sends the calls of one group, each in its own message. For use by one thread. */
-public final class GroupSender<R> implements ItemSender<R> {
+/** Sends the calls of one group, each in its own message. Thread-safe. */
+public final class GroupSender<R> implements MapResult.Sender {
+  /** While a queue is full, each message on its way to it is published again and again. */
+  private static final int MAX_UNACCEPTED = 64;
 
   private final PoolTasks tasks;
+  private final MapResult<R> results;
   private final String group = UUID.randomUUID().toString();
-  private int sent;
+  private final Semaphore unaccepted = new Semaphore(MAX_UNACCEPTED);
+  private final Set<PendingResult<?>> running = ConcurrentHashMap.newKeySet();
+  private volatile boolean wasRefused;
+  private volatile boolean isSending = true; // written by the feeder
 
-  public GroupSender(PoolTasks tasks) {
+  public GroupSender(PoolTasks tasks, MapResult<R> results) {
     this.tasks = tasks;
+    this.results = results;
+  }
+
+  /** Sends the calls. Blocks while their queue has no room. */
+  public void send(List<TaskCall<R>> calls) {
+    int sent = 0;
+    try {
+      for (; sent < calls.size() && !results.hasEnded(); sent++) {
+        send(sent, calls.get(sent));
+      }
+      unaccepted.acquire(MAX_UNACCEPTED);
+      if (!wasRefused) {
+        results.allAccepted();
+      }
+    } catch (InterruptedException | RuntimeException e) {
+      results.neverSent(calls.size() - sent, FutureResult.failureOf(e));
+    } finally {
+      isSending = false;
+    }
+  }
+
+  private void send(int index, TaskCall<R> call) throws InterruptedException {
+    tasks.requireSending();
+    Canvas place = new Canvas(null, null, group, index, List.of(), List.of(), List.of());
+    TaskMessage alone = Messages.of(tasks.newId(), call);
+    TaskMessage message = alone.in(place.withErrbacks(alone.canvas().errbacks()));
+    unaccepted.acquire(); // released by every handle, accepted or failed
+    PendingResult<R> handle = tasks.handle(message, call.task().resultType(), call.callbacks());
+    handle.silentUntil(call.eta());
+    follow(index, handle);
+    try {
+      EncodedCall encoded = tasks.encode(message, call.queue());
+      tasks.follow(handle, false);
+      tasks.publish(handle, encoded, true);
+    } catch (EncodingException e) {
+      handle.fail(e);
+    } catch (InterruptedException e) { // it has failed the handle
+      Thread.currentThread().interrupt();
+    }
+    if (results.hasEnded()) { // cancel() may not have seen it
+      handle.cancel();
+    }
+  }
+
+  private void follow(int index, PendingResult<R> handle) {
+    running.add(handle);
+    var unused =
+        handle
+            .acceptedFuture()
+            .whenComplete(
+                (done, failure) -> {
+                  if (failure != null) {
+                    wasRefused = true;
+                  }
+                  unaccepted.release();
+                });
+    var ignored =
+        handle
+            .future()
+            .whenComplete(
+                (value, failure) -> {
+                  running.remove(handle);
+                  if (failure == null) {
+                    results.succeeded(index, new Object[] {value});
+                  } else {
+                    results.failed(index, FutureResult.failureOf(failure));
+                  }
+                });
   }
 
   @Override
-  @SuppressWarnings("unchecked") // a group has calls of that type only
-  public void send(List<? extends @Nullable Object> calls, Sink<R> sink)
-      throws InterruptedException {
-    for (Object one : calls) {
-      send((TaskCall<R>) one, sink);
+  public void cancel(WarrenException why) {
+    List<String> ids = PendingResult.failAll(running, handle -> why);
+    if (!ids.isEmpty()) {
+      tasks.revoke(ids);
     }
   }
 
-  private void send(TaskCall<R> call, Sink<R> sink) throws InterruptedException {
-    tasks.requireSending();
-    Canvas place = new Canvas(null, null, group, sent++, List.of(), List.of(), List.of());
-    TaskMessage alone = Messages.of(TaskIds.next(), call);
-    TaskMessage message = alone.in(place.withErrbacks(alone.canvas().errbacks()));
-    PendingResult<R> handle = tasks.handle(message, call.task().resultType(), call.callbacks());
-    handle.silentUntil(call.eta());
-    Chunk<R> chunk = Chunk.ofOne(List.of(call), handle);
-    WireMessage encoded;
-    try {
-      encoded = tasks.encode(message);
-    } catch (EncodingException e) {
-      sink.accept(chunk);
-      handle.fail(e);
-      return;
-    }
-    sink.accept(chunk);
-    tasks.follow(handle, false);
-    tasks.publish(handle, encoded, call.queue(), true);
+  @Override
+  public boolean isSending() {
+    return isSending;
   }
 }

@@ -2,7 +2,6 @@ package dev.warren.client.submit;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolClosedException;
-import dev.warren.client.result.OpenHandles;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
@@ -10,12 +9,12 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +23,16 @@ import org.slf4j.LoggerFactory;
  * Reads the inputs of maps and streams. Each input has its own thread, because reading may block.
  * Thread-safe.
  */
-public final class InputFeeders implements Executor {
+public final class InputFeeders {
+  /**
+   * A map, stream or chord that has not ended.
+   *
+   * @param isSending whether it is about to send tasks, although no result arrives
+   * @param finish lets it send the rest of its input, or stop an endless one
+   * @param end ends it at once; may be called twice
+   */
+  public record Input(
+      BooleanSupplier isSending, Runnable finish, Consumer<? super WarrenException> end) {}
 
   private static final Logger log = LoggerFactory.getLogger(InputFeeders.class);
 
@@ -36,8 +44,7 @@ public final class InputFeeders implements Executor {
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Threads.named("warren-feeder"));
 
-  /** The callbacks that end the maps and streams that have not ended. */
-  private final Set<Consumer<? super WarrenException>> inputs = ConcurrentHashMap.newKeySet();
+  private final Set<Input> inputs = ConcurrentHashMap.newKeySet();
 
   private final Semaphore mayRead = new Semaphore(MOST_INPUTS);
   private volatile boolean closed;
@@ -51,17 +58,41 @@ public final class InputFeeders implements Executor {
     this.telemetry = telemetry;
   }
 
-  /** Runs other work that may block. */
-  @Override
-  public void execute(Runnable work) {
-    OpenHandles.propagate(threads).execute(telemetry.wrap(work));
+  /** Runs work that may block. Returns false if this client is closed. */
+  boolean tryRun(Runnable work) {
+    try {
+      threads.execute(work);
+      return true;
+    } catch (RejectedExecutionException e) {
+      return false;
+    }
+  }
+
+  /** Keeps an input until it is done, so that the closing of this client ends it. */
+  public void track(Input input, CompletableFuture<?> done) {
+    inputs.add(input);
+    var unused = done.whenComplete((nothing, failure) -> inputs.remove(input));
+    if (closed) { // endAll() may not have seen it
+      input.end.accept(closed());
+    }
+  }
+
+  /** Returns whether an input is about to send tasks. */
+  public boolean isSending() {
+    return inputs.stream().anyMatch(input -> input.isSending.getAsBoolean());
+  }
+
+  /** Lets all inputs come to their ends. */
+  public void finishAll() {
+    inputs.forEach(input -> input.finish.run());
   }
 
   /** Ends all maps and streams that have not ended, and those that start later. */
   public void endAll() {
     closed = true;
     inputs.forEach(
-        end -> end.accept(new PoolClosedException("closed before a map or stream had ended")));
+        input ->
+            input.end.accept(new PoolClosedException("closed before a map or stream had ended")));
   }
 
   /** Interrupts the inputs that are being read. */
@@ -77,14 +108,10 @@ public final class InputFeeders implements Executor {
    * Reads an input on its own thread. While {@value #MOST_INPUTS} other inputs are being read,
    * blocks until the timeout.
    *
-   * @param done completes when the map or stream has ended
    * @param end ends the map or stream at once, because the input will not be read; may be called
    *     twice
    */
-  public void feed(
-      Runnable feeder, CompletableFuture<?> done, Consumer<? super WarrenException> end) {
-    inputs.add(end);
-    done.whenComplete((nothing, failure) -> inputs.remove(end));
+  public void feed(Runnable feeder, Consumer<? super WarrenException> end) {
     try {
       if (!mayRead.tryAcquire()
           && !mayRead.tryAcquire(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)) {
@@ -99,23 +126,19 @@ public final class InputFeeders implements Executor {
       end.accept(new WarrenException("interrupted before the input was read", e));
       return;
     }
-    try {
-      execute(
-          () -> {
-            try {
-              feeder.run();
-            } catch (Throwable e) { // else the handle would never end
-              log.error("Failed to read the input of a map, stream or chord", e);
-              end.accept(
-                  new WarrenException("the input could not be submitted: " + ErrorText.of(e), e));
-            } finally {
-              mayRead.release();
-            }
-          });
-      if (closed) { // endAll() may not have seen it
-        end.accept(closed());
-      }
-    } catch (RejectedExecutionException e) {
+    Runnable reading =
+        () -> {
+          try {
+            feeder.run();
+          } catch (Throwable e) { // else the handle would never end
+            log.error("Failed to read the input of a map, stream or chord", e);
+            end.accept(
+                new WarrenException("the input could not be submitted: " + ErrorText.of(e), e));
+          } finally {
+            mayRead.release();
+          }
+        };
+    if (!tryRun(telemetry.wrap(reading))) {
       mayRead.release();
       end.accept(closed());
     }

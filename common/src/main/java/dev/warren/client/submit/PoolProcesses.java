@@ -4,20 +4,17 @@ import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
-import dev.warren.process.LocalWorkers;
-import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
-import dev.warren.process.WorkerProcessPool;
+import dev.warren.wire.WireFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 
 /** The settings that a pool passes to its worker processes. */
-final class PoolProcesses {
+public final class PoolProcesses {
 
   /**
    * A short drain timeout is enough: when a process is asked to stop, only cancelled tasks may
@@ -31,43 +28,18 @@ final class PoolProcesses {
   private PoolProcesses() {}
 
   /**
-   * Prepares the processes of a pool. On RabbitMQ each is a worker. They cannot reach a broker in
-   * this process, so there they are the children of one worker.
-   *
-   * @param unfinished returns the number of unfinished tasks
-   */
-  static OwnProcesses prepare(
-      ClientContext warren,
-      String queue,
-      ProcessPoolSettings pool,
-      IntSupplier unfinished,
-      WorkerProcessPool.Listener listener) {
-    ProcessOrders orders = orders(warren, queue, pool);
-    if (warren.broker().inProcess() == null) {
-      return new WorkerProcessPool(pool, orders, unfinished, listener);
-    }
-    return LocalWorkers.load()
-        .prepare(
-            new LocalWorkers.Pool(
-                warren.broker(), warren.wire(), queue, pool, orders, warren.belongsToSpring()),
-            listener);
-  }
-
-  /**
    * Returns the settings for processes that consume from a queue.
    *
+   * @param connection how they reach their tasks
    * @throws EncodingException if the initializer's arguments cannot be written as JSON
    */
-  static ProcessOrders orders(ClientContext warren, String queue, ProcessPoolSettings pool) {
-    WarrenSettings settings = warren.broker().settings();
+  public static ProcessOrders orders(
+      PoolContext warren, String queue, ProcessPoolSettings pool, Map<String, String> connection) {
+    WarrenSettings settings = warren.settings();
     TaskCall<?> initializer = pool.initializer();
-    Map<String, String> all = new LinkedHashMap<>();
-    if (warren.broker().inProcess() != null) {
-      all.put("warren.embedded", "true");
-    } else {
-      all.putAll(warren.broker().connectionProperties());
-    }
-    all.put("warren.max-message-bytes", String.valueOf(settings.maxMessageBytes()));
+    Map<String, String> all = new LinkedHashMap<>(connection);
+    WireFormat wire = warren.portTo(queue) == null ? warren.wire() : warren.localWire();
+    all.put("warren.max-message-bytes", String.valueOf(wire.maxMessageBytes()));
     all.put("warren.publish-timeout", settings.publishTimeout().toString());
     all.put("warren.confirm-timeout", settings.confirmTimeout().toString());
     all.put("warren.worker.enabled", "true");
@@ -88,7 +60,7 @@ final class PoolProcesses {
     return new ProcessOrders(all, trust(), sources);
   }
 
-  private static String args(ClientContext warren, TaskCall<?> initializer) {
+  private static String args(PoolContext warren, TaskCall<?> initializer) {
     try {
       return warren.wire().mapper().writeValueAsString(Messages.args(initializer));
     } catch (JacksonException e) {

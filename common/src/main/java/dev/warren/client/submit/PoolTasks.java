@@ -1,23 +1,29 @@
 package dev.warren.client.submit;
 
 import dev.warren.Callbacks;
-import dev.warren.ProcessPoolSettings;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.PoolTerminatedException;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.result.Revoker;
 import dev.warren.process.OwnProcesses;
+import dev.warren.process.TaskPort;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.CallEncoder;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.WireMessage;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -28,10 +34,19 @@ import tools.jackson.databind.JavaType;
  */
 public final class PoolTasks {
 
-  private final ClientContext warren;
+  /** Prepares the processes that a pool owns. */
+  public interface Processes {
+    /**
+     * @param unfinished returns the number of unfinished tasks
+     * @throws WarrenException.ConfigurationException if processes cannot be started here
+     */
+    OwnProcesses prepare(IntSupplier unfinished, WorkerProcessPool.Listener listener);
+  }
+
+  private final PoolContext warren;
+  private final @Nullable TaskPort port; // null if the pool's queue is on a broker
   private final String queue;
   private final Supplier<String> replyQueue; // the name may change
-  private final TaskSender sender;
   private final PoolLifecycle life;
   private final @Nullable OwnProcesses owned;
 
@@ -43,25 +58,37 @@ public final class PoolTasks {
    * @throws WarrenException.ConfigurationException if processes cannot be started here
    */
   public PoolTasks(
-      ClientContext warren,
+      PoolContext warren,
       String queue,
       Supplier<String> replyQueue,
       PoolLifecycle life,
-      @Nullable ProcessPoolSettings processes,
+      @Nullable Processes processes,
       WorkerProcessPool.Listener listener) {
     this.warren = warren;
     this.queue = queue;
     this.replyQueue = replyQueue;
-    this.sender = new TaskSender(warren.broker(), warren.wire());
+    this.port = warren.portTo(queue);
     this.life = life;
-    this.owned =
-        processes == null
-            ? null
-            : PoolProcesses.prepare(warren, queue, processes, handles::size, listener);
+    this.owned = processes == null ? null : processes.prepare(handles::size, listener);
   }
 
   public String queueName() {
     return queue;
+  }
+
+  /** Returns the queue of a call, which may name none. */
+  public String target(@Nullable String otherQueue) {
+    return otherQueue == null ? queue : otherQueue;
+  }
+
+  /** Returns whether the pool's tasks need no broker. */
+  public boolean isLocal() {
+    return port != null;
+  }
+
+  /** Returns the id for a new task. */
+  public String newId() {
+    return port == null ? TaskIds.next() : TaskIds.nextLocal();
   }
 
   /** The pool's own processes, or null. */
@@ -105,9 +132,11 @@ public final class PoolTasks {
     }
   }
 
-  /** Fails all handles that have not ended, and revokes their tasks. */
-  public void giveUp(WarrenException why) {
-    revoke(PendingResult.failAll(handles, handle -> why));
+  /** Fails all handles that have not ended, and revokes their tasks. Returns their number. */
+  public int giveUp(WarrenException why) {
+    List<String> ids = PendingResult.failAll(handles, handle -> why);
+    revoke(ids);
+    return ids.size();
   }
 
   String replyQueue() {
@@ -137,7 +166,7 @@ public final class PoolTasks {
     }
   }
 
-  ClientContext client() {
+  PoolContext client() {
     return warren;
   }
 
@@ -162,40 +191,46 @@ public final class PoolTasks {
   }
 
   /**
-   * Encodes a task as a message. The reply goes to this client, unless the task names another reply
+   * Encodes a task for its way. The reply goes to this client, unless the task names another reply
    * queue.
    *
-   * @throws EncodingException if the arguments cannot be written as JSON or the message is too
-   *     large
+   * @param otherQueue null for the pool's queue
+   * @throws EncodingException if the arguments cannot be written as JSON or are too large
    */
-  public WireMessage encode(TaskMessage task) {
-    TaskMessage described =
-        warren.events().describe(CallEncoder.encode(task, warren.wire().payloads(), false));
-    if (task.replyTo() != null) {
-      return warren.wire().writeTask(described);
+  public EncodedCall encode(TaskMessage task, @Nullable String otherQueue) {
+    String target = target(otherQueue);
+    TaskMessage addressed = task.replyTo() == null ? task.replyingTo(replyQueue()) : task;
+    TaskPort way = port != null || otherQueue == null ? port : warren.portTo(target);
+    WireFormat wire = way == null ? warren.wire() : warren.localWire();
+    if (way != null
+        && warren.telemetry() == WarrenTelemetry.NONE
+        && !wire.payloads().hasCodecs()
+        && EncodedCall.isPackable(task)) {
+      return EncodedCall.packed(target, addressed, way, wire);
     }
-    TaskMessage ours = described.replyingTo(replyQueue());
-    boolean coalesces = warren.broker().settings().coalesceReplies();
-    return warren.wire().writeTask(coalesces ? ours.bundlingReplies() : ours);
+    TaskMessage encoded = CallEncoder.encode(addressed, wire.payloads(), false);
+    if (way == null) {
+      encoded = ((ClientContext) warren).events().describe(encoded);
+      boolean coalesces = task.replyTo() == null && warren.settings().coalesceReplies();
+      encoded = coalesces ? encoded.bundlingReplies() : encoded;
+    }
+    WireMessage message = wire.writeAttempt(encoded);
+    return new EncodedCall(target, addressed, message, way, message.body().length);
   }
 
   /**
    * Publishes a task. Every failure fails its handle.
    *
-   * @param otherQueue null for the pool's queue
    * @param waitForRoom whether to wait without a limit for room in this client and in the queue,
    *     instead of failing the handle
    */
-  public void publish(
-      PendingResult<?> handle,
-      WireMessage message,
-      @Nullable String otherQueue,
-      boolean waitForRoom)
+  public void publish(PendingResult<?> handle, EncodedCall message, boolean waitForRoom)
       throws InterruptedException {
     try {
+      requireUnbroken();
       watch(handle, waitForRoom);
-      handle.repliesTo(message.replyTo());
-      submit(handle, message, otherQueue, waitForRoom);
+      handle.repliesTo(message.task().replyTo());
+      submit(handle, message, waitForRoom);
       warren.requireOpen(); // close() may not have seen the handle
     } catch (InterruptedException e) {
       handle.fail(new WarrenException("interrupted while waiting for room to submit", e));
@@ -211,28 +246,72 @@ public final class PoolTasks {
     needProcesses(handles.size(), handle);
   }
 
-  /** Publishes a task without registering its handle for a reply. */
-  void submit(
-      PendingResult<?> handle,
-      WireMessage message,
-      @Nullable String otherQueue,
-      boolean waitForRoom) {
-    handle.isSentAs(message);
-    String target = otherQueue == null ? queue : otherQueue;
-    if (owned == null || !target.equals(queue)) {
-      warren.unserved().watch(target);
+  private void requireUnbroken() {
+    WarrenException broken = owned == null ? null : owned.broken();
+    if (broken != null) {
+      throw broken;
     }
+  }
+
+  /** Publishes a task without registering its handle for a reply. */
+  void submit(PendingResult<?> handle, EncodedCall task, boolean waitForRoom) {
+    TaskPort way = task.port();
+    WireMessage message = task.message();
+    if (message == null) {
+      submit(handle, Objects.requireNonNull(way), task, task.task(), waitForRoom);
+      return;
+    }
+    handle.isSentAs(message);
     warren
         .telemetry()
         .send(
-            target,
+            task.queue(),
             message,
             traced -> {
-              boolean mayDeclare = target.equals(queue);
-              new Submission(warren, sender, target, mayDeclare, handle, traced, waitForRoom)
-                  .publish();
+              if (way == null) {
+                submitToBroker(handle, task.queue(), traced, waitForRoom);
+              } else {
+                submit(handle, way, task, read(traced), waitForRoom);
+              }
               return handle.acceptedFuture();
             });
+  }
+
+  private TaskMessage read(WireMessage message) {
+    Decoded<TaskMessage> read = warren.localWire().readTask(message);
+    if (read.value() == null) {
+      throw new EncodingException("the task cannot be read: " + read.detail(), null);
+    }
+    return read.value();
+  }
+
+  private void submit(
+      PendingResult<?> handle,
+      TaskPort way,
+      EncodedCall task,
+      TaskMessage read,
+      boolean waitForRoom) {
+
+    try {
+      way.submit(task.queue(), read, task.bytes(), waitForRoom);
+      handle.acceptedByPort(task.queue());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      handle.fail(new WarrenException("interrupted while waiting for room to submit", e));
+    } catch (WarrenException e) {
+      handle.fail(e);
+    }
+  }
+
+  private void submitToBroker(
+      PendingResult<?> handle, String target, WireMessage message, boolean waitForRoom) {
+    ClientContext client = (ClientContext) warren;
+    boolean isOwnQueue = target.equals(queue);
+    if (owned == null || !isOwnQueue) {
+      client.unserved().watch(target);
+    }
+    TaskSender sender = new TaskSender(client.broker(), client.wire());
+    new Submission(client, sender, target, isOwnQueue, handle, message, waitForRoom).publish();
   }
 
   /** Registers a handle for its reply. Blocks while this client has too many unfinished tasks. */
@@ -240,7 +319,7 @@ public final class PoolTasks {
     handles.add(handle);
     handle.repliesTo(replyQueue());
     handle.future().whenComplete((value, failure) -> handles.remove(handle));
-    warren.pending().add(handle, waitForRoom ? null : warren.broker().settings().publishTimeout());
+    warren.pending().add(handle, waitForRoom ? null : warren.settings().publishTimeout());
   }
 
   /**

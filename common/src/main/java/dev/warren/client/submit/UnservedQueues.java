@@ -35,7 +35,7 @@ public final class UnservedQueues {
   }
 
   /** Looks at a queue some seconds after a task was sent to it. */
-  void watch(String queue) {
+  public void watch(String queue) {
     if (broker != null && watched.add(queue)) {
       Threads.later(timer, PATIENCE_MILLIS, () -> check(broker, queue));
     }

@@ -7,6 +7,7 @@ import dev.warren.QueueType;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.TopologyMismatchException;
 import dev.warren.rabbit.publish.BrokerClock;
+import dev.warren.wire.TaskIds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -123,6 +124,16 @@ public final class Topology {
   /** A name for the queue of a pool that owns its processes. */
   public static String newPoolQueue() {
     return POOL_QUEUE + UUID.randomUUID();
+  }
+
+  /** As above, for a queue that no other machine sees. */
+  public static String newLocalPoolQueue() {
+    return POOL_QUEUE + TaskIds.nextLocal();
+  }
+
+  /** Whether a queue is that of a pool that owns its processes. */
+  public static boolean isPoolQueue(String queue) {
+    return queue.startsWith(POOL_QUEUE);
   }
 
   /** The queue of tasks that are due after a delay or a retry. */

@@ -59,7 +59,7 @@ public final class CustomHeaders {
   public static final String FROM_JAVA = "warren_from_java";
 
   /** How many of a chunk's first items run one by one, and not as a batch. */
-  public static final String SPLIT_BATCH = "warren_split";
+  public static final String REPORTS = "warren_reports";
 
   private static final Set<String> READABLE =
       Set.of(
@@ -72,7 +72,7 @@ public final class CustomHeaders {
           LIFE,
           SNOOZES,
           FROM_JAVA,
-          SPLIT_BATCH);
+          REPORTS);
 
   /** Headers by which the broker sends copies of a message to other queues. */
   private static final Set<String> ROUTING = Set.of("CC", "BCC");

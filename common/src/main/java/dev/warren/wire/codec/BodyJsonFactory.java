@@ -4,8 +4,6 @@ import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.exc.StreamWriteException;
 import tools.jackson.core.io.IOContext;
@@ -31,23 +29,6 @@ final class BodyJsonFactory extends JsonFactory {
   @Override
   public JsonFactory copy() {
     return new BodyJsonFactory(this);
-  }
-
-  /** Leaves a body to Jackson's own parser, unless its first bytes show UTF-8 without a mark. */
-  @Override
-  protected JsonParser _createParser(
-      ObjectReadContext context, IOContext io, byte[] body, int offset, int length) {
-    boolean isWhole = offset == 0 && length == body.length;
-    if (!isWhole || length < 2 || body[0] <= 0 || body[1] == 0) {
-      return super._createParser(context, io, body, offset, length);
-    }
-    return new IntegerRunParser(
-        context,
-        io,
-        context.getStreamReadFeatures(_streamReadFeatures),
-        context.getFormatReadFeatures(_formatReadFeatures),
-        _byteSymbolCanonicalizer.makeChild(_factoryFeatures),
-        body);
   }
 
   @Override

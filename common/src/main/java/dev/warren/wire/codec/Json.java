@@ -138,7 +138,12 @@ public final class Json {
 
   /** Returns the same format without a size limit. */
   public Json ofAnySize() {
-    return new Json(Integer.MAX_VALUE, this);
+    return limitedTo(Integer.MAX_VALUE);
+  }
+
+  /** Returns the same format with another size limit. */
+  public Json limitedTo(int bytes) {
+    return new Json(bytes, this);
   }
 
   /**
@@ -237,17 +242,19 @@ public final class Json {
       case VALUE_TRUE -> NODES.booleanNode(true);
       case VALUE_FALSE -> NODES.booleanNode(false);
       case START_ARRAY -> array(parser);
-      default ->
-          IntegerNodes.isAtInteger(parser)
-              ? NODES.numberNode(parser.getIntValue())
-              : values.readValue(parser);
+      case VALUE_NUMBER_INT ->
+          switch (parser.getNumberType()) {
+            case INT -> NODES.numberNode(parser.getIntValue());
+            case LONG -> NODES.numberNode(parser.getLongValue());
+            default -> values.readValue(parser);
+          };
+      default -> values.readValue(parser);
     };
   }
 
   private JsonNode array(JsonParser parser) {
     parser.nextToken();
-    List<JsonNode> elements =
-        IntegerNodes.isAtInteger(parser) ? new IntegerNodes(parser) : new ArrayList<>();
+    List<JsonNode> elements = new ArrayList<>();
     for (; parser.currentToken() != JsonToken.END_ARRAY; parser.nextToken()) {
       elements.add(value(parser));
     }
@@ -318,7 +325,7 @@ public final class Json {
     }
   }
 
-  private EncodingException tooLarge(String what) {
+  EncodingException tooLarge(String what) {
     return new EncodingException(
         "%s, once encoded, would have more bytes than warren.max-message-bytes allows (%d); send less, or raise it in all processes"
             .formatted(what, maxBytes),

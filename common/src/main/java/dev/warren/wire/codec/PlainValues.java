@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.BinaryNode;
 import tools.jackson.databind.util.ClassUtil;
 
 /**
@@ -51,6 +52,11 @@ public final class PlainValues {
     if (!usable) {
       return null;
     }
+    if (node instanceof BinaryNode bytes) { // packed as they are; in JSON they are text
+      return type.hasRawClass(byte[].class)
+          ? bytes.binaryValue()
+          : type.isJavaLangObject() ? bytes.asString() : null;
+    }
     return node.isArray() ? list(node, type) : scalar(node, type.getRawClass());
   }
 
@@ -76,6 +82,14 @@ public final class PlainValues {
           ? (Object) node.intValue()
           : raw == long.class || raw == Long.class ? (Object) node.longValue() : null;
     }
+    if (node.isLong()) {
+      return raw == long.class || raw == Long.class ? (Object) node.longValue() : null;
+    }
     return node.isString() && raw == String.class ? node.stringValue() : null;
+  }
+
+  /** Returns whether the mapper reads integers and strings in Jackson's own way. */
+  public boolean isUsable() {
+    return usable;
   }
 }

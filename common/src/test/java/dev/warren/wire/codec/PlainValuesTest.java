@@ -59,7 +59,6 @@ class PlainValuesTest {
   @ParameterizedTest
   @CsvSource({
     "2147483648, Integer",
-    "2147483648, Long",
     "7, Double",
     "7.0, Integer",
     "7, String",

@@ -5,38 +5,25 @@ import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.ChunkMessage;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import java.util.List;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a part of a group is sent as: the items that have no outcome yet. */
 public final class PartMessage {
 
-  private static final Set<String> SUSPICIOUS =
-      Set.of(
-          TaskError.SUSPECT_ITEM,
-          TaskError.WORKER_LOST,
-          TaskError.TIME_LIMIT_EXCEEDED,
-          TaskError.SOFT_TIME_LIMIT_EXCEEDED);
-
   private PartMessage() {}
 
-  /** Returns whether the next item of a chunk is likely to take a batch down with it. */
-  static boolean hasSuspectItem(StoredTask task, GroupPart part) {
-    return part.left() > 1 && task.error() != null && SUSPICIOUS.contains(task.error().type());
-  }
-
   /**
-   * The message of a part. With one remaining item it is the plain task, otherwise a chunk, which
-   * reports the values before a failed item. Its id contains the part's generation.
+   * The message of a part. With one item it is the plain task, otherwise a chunk, which reports the
+   * values before a failed item. Its id contains the part's generation.
    */
   public static TaskMessage of(Claim claim, GroupPart part, JsonMapper mapper) {
     StoredTask task = claim.task();
     String id = StoreIds.inMessage(task.id(), part.generation()).toString();
-    List<JsonNode> left = mapper.readTree(claim.args()).valueStream().skip(part.done()).toList();
+    List<JsonNode> left =
+        mapper.readTree(claim.args()).valueStream().skip(part.done()).limit(part.sent()).toList();
     TaskMessage message = ChunkMessage.of(id, task.task(), left, part.star());
     return left.size() == 1 ? message : message.wantingPartial();
   }

@@ -148,9 +148,6 @@ public record TaskMessages(
     GroupPart part = task.part();
     if (part != null) {
       headers.put(ItemPlace.HEADER, new ItemPlace(task.id().toString(), part.done()).text());
-      if (PartMessage.hasSuspectItem(task, part)) {
-        headers.put(CustomHeaders.SPLIT_BATCH, 1);
-      }
     }
     if (task.life() != null) {
       headers.put(Life.HEADER, task.life());

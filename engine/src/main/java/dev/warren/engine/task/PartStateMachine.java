@@ -1,6 +1,5 @@
 package dev.warren.engine.task;
 
-import dev.warren.wire.StuckBatch;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import java.time.Instant;
@@ -9,8 +8,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /**
  * Applies the replies to a part of a group; {@link TaskStateMachine} has the common rules. Pure
@@ -22,10 +19,12 @@ import tools.jackson.databind.node.MissingNode;
  *   <li><b>I2</b> After an item has failed, the remaining items are sent as a new generation. So a
  *       reply always belongs to the items that were sent.
  *   <li><b>I3</b> Retries count for the item that fails, not for the part.
+ *   <li><b>I4</b> After an abnormal end, the remaining items are sent one by one. The ordinary
+ *       rules of tasks then find the one at fault.
  * </ol>
  *
- * A part with one remaining item is sent as the plain task, whose reply is the item's value. Any
- * other part is sent as a chunk, whose reply is a list.
+ * One item is sent as the plain task, whose reply is the item's value. Several are sent as a chunk,
+ * whose reply is a list.
  */
 public final class PartStateMachine {
 
@@ -40,7 +39,7 @@ public final class PartStateMachine {
     List<String> values = allValues(part, update);
     TaskBuilder draft =
         TaskStateMachine.heard(task, update, TaskStateMachine.attempt(task, update));
-    if (values != null && values.size() == part.left()) {
+    if (values != null && values.size() == part.sent()) {
       draft.result = ItemOutcomes.withValues(task.result(), values);
       draft.part = part.withOutcomes(values.size(), 0);
     } else {
@@ -48,9 +47,9 @@ public final class PartStateMachine {
           new TaskError(
               RESULT_LOST,
               "a chunk of %d items came back with %s values"
-                  .formatted(part.left(), values == null ? "no" : values.size()),
+                  .formatted(part.sent(), values == null ? "no" : values.size()),
               null);
-      fail(draft, part, lost, part.left());
+      fail(draft, part, lost, part.sent());
     }
     goOn(draft, now, mayRunAgain);
     return draft.done();
@@ -73,11 +72,10 @@ public final class PartStateMachine {
       reached = part.withOutcomes(before.size(), 0);
       draft.part = reached;
     }
-    if (moved && update.error() != null && update.error().continuesChunk()) {
+    boolean isAbnormal = part.sent() > 1 && isAbnormal(update, before != null);
+    if (isAbnormal || (moved && TaskStateMachine.has(update, TaskError.CHUNK_FULL))) {
+      draft.part = isAbnormal ? reached.apart() : reached; // I4
       goOn(draft, now, mayRunAgain);
-      if (mayRunAgain && TaskStateMachine.has(update, TaskError.SUSPECT_ITEM)) {
-        draft.error = brief(update.error(), 1); // the next message passes it on
-      }
       return draft.done();
     }
     int retries = moved ? 0 : task.retries(); // I3
@@ -89,11 +87,18 @@ public final class PartStateMachine {
       TaskStateMachine.retry(draft, update, retries, now, jitter);
       return draft.done();
     }
-    int together = Math.max(1, note(update).path(StuckBatch.SIZE).asInt(1));
-    int items = before == null ? reached.left() : Math.min(together, reached.left());
+    int items = before == null ? reached.sent() : 1;
     fail(draft, reached, brief(update.error(), items), items);
     goOn(draft, now, mayRunAgain);
     return draft.done();
+  }
+
+  /** Returns whether a chunk has ended so that the item at fault is not known. */
+  private static boolean isAbnormal(TaskUpdate update, boolean hasValues) {
+    TaskError error = update.error();
+    return TaskStateMachine.has(update, TaskError.CHUNK_APART)
+        || TaskStateMachine.has(update, TaskError.WORKER_LOST)
+        || (!hasValues && error != null && error.exceedsTimeLimit());
   }
 
   /** Adds the values of the items that a revoked chunk has finished. */
@@ -127,7 +132,7 @@ public final class PartStateMachine {
         update.status() == TaskStatus.SUCCESS
             ? allValues(part, update)
             : valuesBefore(part, update);
-    if (values == null || values.isEmpty() || values.size() > part.left()) {
+    if (values == null || values.isEmpty() || values.size() > part.sent()) {
       return null;
     }
     return withValues(task, part.sentAgain(), values); // so that a copy of the reply adds nothing
@@ -151,21 +156,13 @@ public final class PartStateMachine {
 
   private static @Nullable List<String> allValues(GroupPart part, TaskUpdate success) {
     String result = success.result() == null ? "null" : success.result();
-    return part.left() == 1 ? List.of(result) : ItemOutcomes.elements(result);
+    return part.sent() == 1 ? List.of(result) : ItemOutcomes.elements(result);
   }
 
   /** The values of the items before the failed one; null if the reply does not have them. */
   private static @Nullable List<String> valuesBefore(GroupPart part, TaskUpdate update) {
-    JsonNode beforeStuck = note(update).get(StuckBatch.VALUES);
-    String json = beforeStuck == null ? update.result() : ExactJson.write(beforeStuck);
-    List<String> values = part.left() == 1 ? null : ItemOutcomes.elements(json);
-    return values == null || values.size() >= part.left() ? null : values;
-  }
-
-  /** Returns the partial result of a failure if it is an object, and else a missing node. */
-  private static JsonNode note(TaskUpdate update) {
-    String json = update.result();
-    return json != null && json.startsWith("{") ? ExactJson.read(json) : MissingNode.getInstance();
+    List<String> values = part.sent() == 1 ? null : ItemOutcomes.elements(update.result());
+    return values == null || values.size() >= part.sent() ? null : values;
   }
 
   private static void fail(TaskBuilder draft, GroupPart part, TaskError error, int items) {

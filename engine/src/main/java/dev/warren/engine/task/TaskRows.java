@@ -32,7 +32,7 @@ public final class TaskRows {
       "id, task, queue, state, priority, eta, expires, soft_time_limit_ms, time_limit_ms,"
           + " max_retries, attempts, retries, due_at, worker, submitted_at, started_at,"
           + " finished_at, progress_current, progress_total, group_id, first_item, items, done,"
-          + " failed, generation, star, cancel_requested, error_type, error_message,"
+          + " failed, generation, star, items_apart, cancel_requested, error_type, error_message,"
           + " labels, trace_parent, schedule_id, scheduled_for, retry_of, headers, on_failure, flow, more_options";
 
   private static final String OF_STEPS =
@@ -108,7 +108,8 @@ public final class TaskRows {
       """
       update task set state = ?, attempts = ?, retries = ?, due_at = ?, worker = ?, started_at = ?,
         finished_at = ?, progress_current = ?, progress_total = ?, result = ?, error_type = ?,
-        error_message = ?, error_trace = ?, done = ?, failed = ?, generation = ?, publish_at = ?,
+        error_message = ?, error_trace = ?, done = ?, failed = ?, generation = ?,
+        items_apart = ?, publish_at = ?,
         heard_at = ?, accepted = true, result_bytes = ?, error_fingerprint = ?,
         content_bytes = content_bytes + case when ? then %s else 0 end,
         repair_since = case when ? then null else repair_since end
@@ -250,7 +251,7 @@ public final class TaskRows {
     to.text(task.result()).text(error == null ? null : error.type());
     to.text(error == null ? null : error.message()).text(error == null ? null : error.trace());
     to.count(part == null ? null : part.done()).count(part == null ? null : part.failed());
-    to.count(part == null ? null : part.generation());
+    to.count(part == null ? null : part.generation()).flag(part != null && part.isApart());
     to.timestamp(publishAt).timestamp(heardAt);
     to.number(bytes(task.result(), error == null ? null : error.trace()));
     boolean endsSteps = task.state().isFinished() && task.steps().isDurable();
@@ -406,7 +407,8 @@ public final class TaskRows {
             row.getInt("done"),
             row.getInt("failed"),
             row.getInt("generation"),
-            row.getBoolean("star"));
+            row.getBoolean("star"),
+            row.getBoolean("items_apart"));
   }
 
   private static StepState steps(ResultSet row) throws SQLException {

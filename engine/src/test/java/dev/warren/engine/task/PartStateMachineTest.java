@@ -50,12 +50,27 @@ class PartStateMachineTest {
   }
 
   @Test
-  void aStuckBatchFailsItsOwnItemsAndTheOthersGoOn() {
-    StoredTask rest = after(part(5, 0), 0, TaskStatus.FAILURE, "{\"values\":[1.10],\"stuck\":2}");
+  void afterAnAbnormalEndTheUnfinishedItemsGoOnOneByOne() {
+    TaskUpdate lost =
+        new TaskUpdate(
+            ID,
+            0,
+            TaskStatus.FAILURE,
+            "[1.10]",
+            new TaskError(TaskError.WORKER_LOST, "killed", null),
+            "w",
+            1,
+            null,
+            null,
+            TaskUpdate.Extras.NONE);
 
-    assertThat(rest.part()).isEqualTo(new GroupPart(ID, 0, 5, 3, 2, 1, false));
-    assertThat(rest.state()).isEqualTo(TaskState.QUEUED);
-    assertThat(rest.result()).startsWith("[{\"v\":1.10},");
+    StoredTask rest = TaskStateMachine.after(part(4, 0), lost, NOW, () -> 0.5, true);
+    StoredTask next = after(rest, 1, TaskStatus.SUCCESS, "[2]");
+
+    assertThat(rest.part()).returns(0, GroupPart::failed).returns(1, GroupPart::sent);
+    assertThat(next.state()).isEqualTo(TaskState.QUEUED);
+    assertThat(next.result()).isEqualTo("[{\"v\":1.10},{\"v\":[2]}]");
+    assertThat(next.part()).returns(2, GroupPart::left).returns(1, GroupPart::sent);
   }
 
   @Test

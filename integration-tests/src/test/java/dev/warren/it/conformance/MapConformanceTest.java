@@ -19,6 +19,7 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
+import dev.warren.client.result.MapResult;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -123,41 +124,26 @@ class MapConformanceTest {
 
   @ParameterizedTest
   @CsvSource({"100, 1, 100", "100, 7, 15", "100, 100, 1", "100, 1000, 1", "7, 2, 4"})
-  void m4_aMapSendsOneMessageForEachChunk(int items, int chunkSize, int messages) throws Exception {
+  void m4_aMapSendsOneMessageForEachChunk(int items, int chunkSize, int messages) {
     String nobodys = TestBroker.uniqueName("nobodys");
     AsyncResult<?> handle =
         warren.pool(nobodys).mapAsync(SQUARE, numbers(items), chunkSize, Callbacks.none());
-    handle.acceptance().get(20, TimeUnit.SECONDS);
+    Deadline.await(
+        "all are sent",
+        Deadline.TASK,
+        () -> !((MapResult<?>) handle).isSending() && amqp.count(nobodys) >= messages);
 
     assertThat(amqp.takeAll(nobodys)).hasSize(messages);
     handle.cancel();
   }
 
-  @ParameterizedTest
-  @CsvSource({"100, 15", "16, 16", "17, 9", "3, 3", "1600, 16"})
-  void m4_theDefaultChunkSizeIsAQuarterOfAnEvenShare(int items, int messages) throws Exception {
-    WorkerPool own = warren.pool(TestBroker.uniqueName("chunks"));
-    assertThat(own.queue().isEmpty()).isTrue();
-    AsyncResult<?> handle;
-    try (PlainAmqp slots = PlainAmqp.to(TestBroker.shared().uri())) {
-      IntStream.range(0, SLOTS).forEach(slot -> slots.hold(own.queueName()));
-      handle = own.mapAsync(SQUARE, numbers(items));
-      handle.acceptance().get(20, TimeUnit.SECONDS);
-    }
-    handle.cancel();
-
-    Deadline.await("all are requeued", Deadline.TASK, () -> own.queue().consumers() == 0);
-    assertThat(amqp.takeAll(own.queueName())).hasSize(messages);
-    assertThat(pool.map(SQUARE, numbers(items))).isEqualTo(squares(items));
-  }
-
   @Test
-  void m4_aQueueWithoutWorkersCountsAsOneSlot() throws Exception {
+  void m4_aMapThatHasMeasuredNothingSendsSingleItems() {
     String nobodys = TestBroker.uniqueName("nobodys");
-    AsyncResult<?> handle = warren.pool(nobodys).mapAsync(SQUARE, numbers(100));
-    handle.acceptance().get(20, TimeUnit.SECONDS);
+    WorkerPool idle = warren.pool(nobodys);
+    AsyncResult<?> handle = idle.mapAsync(SQUARE, numbers(100));
 
-    assertThat(amqp.takeAll(nobodys)).hasSize(4);
+    Deadline.await("late workers find work", Deadline.TASK, () -> idle.queue().size() == 100);
     handle.cancel();
   }
 
@@ -258,12 +244,12 @@ class MapConformanceTest {
   // --- M8 to M11: failures -----------------------------------------------------------------------
 
   @Test
-  void m8_aMapFailsOnlyWhenAllChunksHaveEnded() throws Exception {
+  void m8_aMapFailsOnlyWhenAllItemsHaveEnded() throws Exception {
     Work work = new Work();
     List<WorkItem> items = new ArrayList<>(work.held(0, 12));
     items.set(0, work.failing(0));
     AsyncResult<List<String>> handle = pool.mapAsync(WORK, items, 1, none());
-    Deadline.await("the failure is there", Deadline.TASK, () -> handle.progress().current() == 1);
+    awaitFirstEnd(handle, items.size());
 
     assertThat(handle.isReady()).isFalse();
     work.release();
@@ -279,15 +265,20 @@ class MapConformanceTest {
     Work work = new Work();
     List<WorkItem> items = List.of(work.heldAndFailing(0), work.failing(1), work.held(2));
     AsyncResult<List<String>> handle = pool.mapAsync(WORK, items, 1, none());
-    Deadline.await("the failure is there", Deadline.TASK, () -> handle.progress().current() == 1);
+    awaitFirstEnd(handle, items.size());
 
     work.release();
 
     assertThatThrownBy(() -> handle.get(Deadline.TASK)).hasMessageContaining("item 1 fails");
   }
 
+  private static void awaitFirstEnd(AsyncResult<?> map, int items) {
+    Deadline.await(
+        "the failure is there", Deadline.TASK, () -> ((MapResult<?>) map).unfinished() < items);
+  }
+
   @Test
-  void m9_aChunkEndsWithItsFirstFailureAndTheOthersRun() {
+  void m9_anItemFailsAloneAndAllOthersRun() {
     Work work = new Work();
     List<WorkItem> items = new ArrayList<>(IntStream.range(0, 12).mapToObj(work::item).toList());
     items.set(1, work.failing(1));
@@ -297,9 +288,7 @@ class MapConformanceTest {
         .isInstanceOf(TaskFailedException.class)
         .hasMessageMatching(".*item [19] fails.*");
 
-    List<String> run = new ArrayList<>(List.of("0", "1"));
-    run.addAll(Work.keys(4, 10));
-    assertThat(work.journal().begun()).containsExactlyInAnyOrderElementsOf(run);
+    assertThat(work.journal().begun()).containsExactlyInAnyOrderElementsOf(Work.keys(0, 12));
   }
 
   @Test
@@ -426,10 +415,9 @@ class MapConformanceTest {
   }
 
   @Test
-  void aMapIsAcceptedWhenTheBrokerHasAllItsChunks() throws Exception {
+  void aMapIsAcceptedWhenTheBrokerHasAllItsItemsAsSingleTasks() throws Exception {
     String nobodys = TestBroker.uniqueName("nobodys");
-    AsyncResult<?> handle =
-        warren.pool(nobodys).mapAsync(SQUARE, numbers(100), 10, Callbacks.none());
+    AsyncResult<?> handle = warren.pool(nobodys).mapAsync(SQUARE, numbers(10), 1, Callbacks.none());
 
     handle.acceptance().get(20, TimeUnit.SECONDS);
 

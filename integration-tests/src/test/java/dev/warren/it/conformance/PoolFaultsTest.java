@@ -199,7 +199,7 @@ class PoolFaultsTest {
     try (Warren warren = Warren.connect(broker.uri());
         PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
       AsyncResult<List<Long>> map =
-          warren.pool(queue).mapAsync(SQUARE, List.of(1, 2, 3), 2, Callbacks.none());
+          warren.pool(queue).mapAsync(SQUARE, List.of(1, 2, 3), 1, Callbacks.none());
       map.acceptance().join();
 
       amqp.delete(amqp.awaitOne(queue, Deadline.TASK).getProps().getReplyTo());
@@ -260,7 +260,7 @@ class PoolFaultsTest {
   void closingTheWarrenEndsItsMapsAndStreams() {
     Warren warren = Warren.connect(broker.uri());
     WorkerPool pool = warren.pool(queue);
-    AsyncResult<List<Long>> map = pool.mapAsync(SQUARE, List.of(1, 2, 3), 2, Callbacks.none());
+    AsyncResult<List<Long>> map = pool.mapAsync(SQUARE, List.of(1, 2, 3), 1, Callbacks.none());
     ResultStream<Long> stream =
         pool.imap(SQUARE, CountingInput.endless(), StreamOptions.bufferSize(2));
     map.acceptance().join();

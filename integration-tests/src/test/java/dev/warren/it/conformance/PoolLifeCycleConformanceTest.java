@@ -196,7 +196,7 @@ class PoolLifeCycleConformanceTest {
   @Test
   void p10_terminateStopsWhatRunsAndSkipsWhatWaits() throws Exception {
     Work work = new Work();
-    AsyncResult<List<String>> map = pool.mapAsync(WORK, work.held(0, 40), 2, Callbacks.none());
+    AsyncResult<List<String>> map = pool.mapAsync(WORK, work.held(0, 40), 1, Callbacks.none());
     map.acceptance().join();
     Deadline.await("all slots run", Deadline.TASK, () -> work.journal().begun().size() == SLOTS);
 

@@ -3,6 +3,7 @@ package dev.warren.it.oneprocess;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
+import dev.warren.Warren;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Isolation;
@@ -126,6 +127,33 @@ public class Chores {
 
   /** Needs no database. */
   public static class Isolated {
+    private final Warren warren;
+
+    public Isolated(Warren warren) {
+      this.warren = warren;
+    }
+
+    /** Returns whether a child has put the id of this process, which it had to ask for. */
+    @Task("one.relay")
+    public boolean relay() throws InterruptedException {
+      try (var queue = warren.queue("pids", 1, Long.class)) {
+        warren.pool().apply(TaskRef.of("one.feed", Void.class));
+        return queue.take() == ProcessHandle.current().pid();
+      }
+    }
+
+    @Task(value = "one.feed", isolation = Isolation.PROCESS)
+    public void feed() throws InterruptedException {
+      try (var queue = warren.queue("pids", 1, Long.class)) {
+        queue.put(warren.pool().apply(TaskRef.of("one.parent", Long.class)));
+      }
+    }
+
+    @Task("one.parent")
+    public long parent() {
+      return ProcessHandle.current().pid();
+    }
+
     @Task(value = "one.pid", isolation = Isolation.PROCESS)
     public long pid() {
       return ProcessHandle.current().pid();

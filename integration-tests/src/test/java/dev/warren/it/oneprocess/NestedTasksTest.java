@@ -2,17 +2,10 @@ package dev.warren.it.oneprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.AsyncResult;
-import dev.warren.Chain;
-import dev.warren.Chord;
-import dev.warren.Group;
 import dev.warren.StoredTasks;
-import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
-import dev.warren.WorkerPool;
-import dev.warren.client.result.OpenHandles;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ShortWaits;
@@ -31,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.Import;
 
@@ -134,19 +126,7 @@ class NestedTasksTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "direct",
-        "map",
-        "imap",
-        "heavy",
-        "stored",
-        "stage",
-        "method",
-        "executor",
-        "async",
-        "one thread",
-        "returned"
-      })
+      strings = {"direct", "map", "imap", "heavy", "stored", "stage", "method", "executor"})
   void moreWaitingTasksThanSlotsAllEndAndTheSpareSlotsGo(String how) throws Exception {
     List<TaskId<Integer>> ids =
         Stream.generate(() -> ONE.tasks().enqueue(OUTER.with(how))).limit(12).toList();
@@ -160,11 +140,11 @@ class NestedTasksTest {
         () -> ONE.beans.getBean(WorkerRuntime.class).slotCount().all() == 2);
   }
 
-  @Test
-  void aWaitThatCannotBeTracedGetsItsSpareSlotOnceTheWorkerStandsStill() throws Exception {
-    for (TaskId<Integer> id :
-        ONE.tasks().enqueueAll(List.of(OUTER.with("helper"), OUTER.with("helper")))) {
-      assertThat(ONE.tasks().result(id).get(Deadline.HEALED)).isEqualTo(6);
+  @ParameterizedTest
+  @ValueSource(strings = {"async", "one thread", "returned", "helper"})
+  void anyOtherWaitGetsItsSpareSlotOnceTheWorkerStandsStill(String how) throws Exception {
+    for (TaskId<Integer> id : ONE.tasks().enqueueAll(List.of(OUTER.with(how), OUTER.with(how)))) {
+      assertThat(ONE.tasks().result(id).get(Deadline.HEALED)).isEqualTo(how.length());
     }
   }
 
@@ -174,56 +154,5 @@ class NestedTasksTest {
 
     assertThat(Stream.of("a", "b", "c", "d").map(relay::byReference).toList())
         .allSatisfy(length -> assertThat(length).succeedsWithin(Deadline.TASK).isEqualTo(1));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "chain, stage",
-    "group, stage",
-    "map, stage",
-    "chord, stage",
-    "map, join",
-    "task, join"
-  })
-  void aDroppedHandleIsAwaitedOnlyByAStageOrTheJoinOfItsPool(String kind, String wait)
-      throws Exception {
-    WorkerPool pool = ONE.beans.getBean(Warren.class).pool("unserved");
-    TaskCall<Integer> call = Chores.LENGTH.with("a");
-    CompletableFuture<OpenHandles> run = new CompletableFuture<>();
-    CompletableFuture<AsyncResult<?>> dropped = new CompletableFuture<>();
-    CompletableFuture<Void> response = new CompletableFuture<>();
-    Thread slot =
-        new Thread(
-            () -> {
-              run.complete(OpenHandles.begin());
-              dropped.complete(
-                  switch (kind) {
-                    case "chain" -> pool.applyAsync(Chain.of(call).thenOnly(call));
-                    case "group" -> pool.applyAsync(Group.of(call, call));
-                    case "map" -> pool.mapAsync(Chores.LENGTH, List.of("a", "b"));
-                    case "chord" -> pool.applyAsync(Chord.of(Group.of(call), call));
-                    default -> pool.applyAsync(call);
-                  });
-              response.join();
-            });
-    slot.start();
-    try {
-      assertThat(dropped.thenCompose(AsyncResult::acceptance)).succeedsWithin(Deadline.TASK);
-      Deadline.await(
-          "the wait for a response",
-          Deadline.TASK,
-          () -> response.getNumberOfDependents() > 0 && slot.getState() == Thread.State.WAITING);
-      assertThat(run.get().awaitedQueues()).isEmpty();
-
-      if (wait.equals("join")) {
-        pool.close();
-      } else {
-        var unused = dropped.get().toCompletableFuture();
-      }
-      assertThat(run.get().awaitedQueues()).containsExactly("unserved");
-    } finally {
-      response.complete(null);
-      pool.terminate();
-    }
   }
 }

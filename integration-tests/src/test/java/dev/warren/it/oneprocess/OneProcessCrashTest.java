@@ -239,6 +239,8 @@ class OneProcessCrashTest {
       assertThat(awaitEnd(rest, child).path("result").asLong())
           .isPositive()
           .isNotEqualTo(application.pid());
+      JsonNode relayed = awaitEnd(rest, TaskApi.id(rest.post(TASKS, Map.of("task", "one.relay"))));
+      assertThat(relayed.path("result").asBoolean()).as(relayed.toString()).isTrue();
     }
   }
 
@@ -279,7 +281,7 @@ class OneProcessCrashTest {
           TaskApi.id(
               second.rest().post(TASKS, Map.of("task", "one.enqueue", "args", List.of("c"))));
       assertThat(awaitEnd(second.rest(), child).path("error").path("message").asString())
-          .contains("a task in a child process cannot reach Warren");
+          .contains("a task in a child process cannot store a task");
       Deadline.await(
           "the child's transaction has made a task",
           Deadline.TASK,

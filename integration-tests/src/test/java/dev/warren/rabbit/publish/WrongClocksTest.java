@@ -89,7 +89,7 @@ class WrongClocksTest {
         "the broker has told its time",
         Deadline.TASK,
         () -> Duration.between(Instant.now(), clock.instant()).abs().toMinutes() < 1);
-    TaskRegistry registry = new TaskRegistry(wire.mapper());
+    TaskRegistry registry = new TaskRegistry(wire);
     registry.register("echo", new Tasks(), Tasks.class.getMethod("echo", String.class));
     worker =
         new WorkerRuntime(

@@ -14,7 +14,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.WorkerPool;
 import dev.warren.client.PoolExecutorService;
-import dev.warren.client.submit.RabbitResultStream;
+import dev.warren.client.submit.ItemStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,7 +170,7 @@ final class ProbePool implements WorkerPool {
   }
 
   private <R> ResultStream<R> streamed(ResultStream<R> stream) {
-    rig.underWay.feeds(queueName(), (RabbitResultStream<R>) stream);
+    rig.underWay.feeds(queueName(), (ItemStream<R>) stream);
     rig.submitted();
     return new ProbeStream<>(stream, rig.drain);
   }

@@ -2,7 +2,8 @@ package dev.warren.test.rig;
 
 import dev.warren.AsyncResult;
 import dev.warren.client.RabbitWarren;
-import dev.warren.client.submit.RabbitResultStream;
+import dev.warren.client.result.MapResult;
+import dev.warren.client.submit.ItemStream;
 import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.wire.IntakeFormat;
@@ -46,11 +47,13 @@ final class UnderWay {
   /** Notes a map, a group or a chord, which is sent in the background. */
   void feeds(String queue, AsyncResult<?> handle) {
     CompletableFuture<Void> accepted = handle.acceptance();
-    feeds.add(new Feed(queue, () -> !accepted.isDone(), accepted::isDone, handle::cancel));
+    BooleanSupplier isSending =
+        handle instanceof MapResult<?> map ? map::isSending : () -> !accepted.isDone();
+    feeds.add(new Feed(queue, isSending, accepted::isDone, handle::cancel));
   }
 
-  void feeds(String queue, RabbitResultStream<?> stream) {
-    feeds.add(new Feed(queue, stream::isFeeding, stream.done()::isDone, stream::close));
+  void feeds(String queue, ItemStream<?> stream) {
+    feeds.add(new Feed(queue, stream::isSending, stream.done()::isDone, stream::close));
   }
 
   /**

@@ -5,14 +5,11 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskRevokedException;
-import dev.warren.client.result.OpenHandles;
+import dev.warren.client.result.AwaitedFuture;
 import dev.warren.client.result.StageExecutor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -30,7 +27,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *   <li><b>I3</b> Dependent stages may block: they hold up no other future.
  * </ol>
  */
-final class StoredFuture<T> extends CompletableFuture<T> {
+final class StoredFuture<T> extends AwaitedFuture<T> {
 
   private static final Duration OPEN = Duration.ofMinutes(1);
 
@@ -40,7 +37,6 @@ final class StoredFuture<T> extends CompletableFuture<T> {
   private static final class Origin implements TransactionSynchronization {
     final TaskId<?> id;
     final Thread caller = Thread.currentThread();
-    final Executor stages = OpenHandles.propagate(STAGES);
     final CompletableFuture<Integer> transaction = new CompletableFuture<>();
     volatile @Nullable AsyncResult<?> handle; // written by the caller
 
@@ -81,6 +77,7 @@ final class StoredFuture<T> extends CompletableFuture<T> {
   private final Origin origin;
 
   private StoredFuture(Origin origin) {
+    super(() -> queuesOf(origin.handle));
     this.origin = origin;
   }
 
@@ -150,7 +147,7 @@ final class StoredFuture<T> extends CompletableFuture<T> {
 
   private void follow(TaskId<T> id, StoredTasks tasks) {
     try {
-      AsyncResult<T> handle = OpenHandles.wrappedBy(this, () -> tasks.result(id));
+      AsyncResult<T> handle = tasks.result(id);
       origin.handle = handle;
       var unused = handle.toCompletableFuture().whenComplete(this::end);
     } catch (WarrenException | IllegalStateException e) {
@@ -159,7 +156,7 @@ final class StoredFuture<T> extends CompletableFuture<T> {
   }
 
   private void end(@Nullable T value, @Nullable Throwable failure) {
-    origin.stages.execute(
+    STAGES.execute(
         () -> {
           if (failure == null) {
             complete(value);
@@ -175,29 +172,11 @@ final class StoredFuture<T> extends CompletableFuture<T> {
   }
 
   @Override
-  public T get() throws InterruptedException, ExecutionException {
-    beforeWaiting();
-    return super.get();
-  }
-
-  @Override
-  public T get(long timeout, TimeUnit unit)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    beforeWaiting();
-    return super.get(timeout, unit);
-  }
-
-  @Override
-  public T join() {
-    beforeWaiting();
-    return super.join();
-  }
-
-  private void beforeWaiting() {
+  protected void beforeWaiting() {
     if (!isDone() && !origin.transaction.isDone() && origin.caller.equals(Thread.currentThread())) {
       throw origin.stillOpen();
     }
-    OpenHandles.awaitsStage(this);
+
     AsyncResult<?> handle = origin.handle;
     try {
       if (handle != null) {

@@ -1,10 +1,14 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.Warren;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.EarlyEngine;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
+import dev.warren.client.RabbitWarren;
+import dev.warren.client.WarrenClient;
+import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.ConsumedQueues;
@@ -224,9 +228,19 @@ public class WorkerAutoConfiguration {
               application.inherited(System.getenv().keySet()),
               settings.maxMessageBytes()),
           () ->
-              application
-                  .with(TaskBeans.NAMES, new TaskBeans(beans, registry).names())
-                  .orders(properties, settings.maxMessageBytes()));
+              reachingParent(
+                  application
+                      .with(TaskBeans.NAMES, new TaskBeans(beans, registry).names())
+                      .orders(properties, settings.maxMessageBytes()),
+                  beans));
+    }
+
+    /** Without RabbitMQ, a child calls tasks and opens queues through its parent. */
+    private static ProcessOrders reachingParent(ProcessOrders orders, ApplicationContext beans) {
+      return beans.getBeanProvider(Warren.class).getIfUnique() instanceof RabbitWarren client
+              && client.broker().inProcess() != null
+          ? orders.withSystemProperty(WarrenClient.PARENT, client.workers().childSocket())
+          : orders;
     }
 
     @Bean

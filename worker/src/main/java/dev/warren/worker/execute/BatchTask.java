@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.SecretPlaces;
@@ -124,8 +125,7 @@ record BatchTask(
       RetryPolicy retries)
       throws Throwable {
     List<Item> items = arguments.stream().map(args -> new Item(args, Map.of(), chunk)).toList();
-    int from = values.values().size();
-    values.beginBatch(items.size());
+    int from = values.size();
     run(
         IntStream.range(0, items.size())
             .filter(i -> !checkpoint.has(from + i))
@@ -181,10 +181,10 @@ record BatchTask(
     }
     if (thrown instanceof UndecodableException
         || thrown instanceof UnknownTaskException
-        || !MapTask.isRetriedByItem(chunk)) {
+        || !ChunkMessage.isStored(chunk)) {
       return null;
     }
-    Outcome failed = Outcome.failed(thrown, null);
+    Outcome failed = Outcome.failed(thrown);
     if (thrown instanceof Snooze snooze) {
       return item.sharesFailure ? null : failed.snoozed(snooze);
     }

@@ -1,24 +1,20 @@
 package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.wire.ChunkItems;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
-import java.nio.charset.StandardCharsets;
+import dev.warren.wire.codec.PackedValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.util.RawValue;
 
-/**
- * Collects the results of a chunk's items, which share one reply. A stored chunk ends before they
- * outgrow it, and its store sends the remaining items again. Not thread-safe.
- */
-@NullMarked
-public final class ChunkResults {
-
-  /** Ends a stored chunk at the item behind its results. */
+/** Collects the results of a chunk's items, in the thread that runs them. */
+final class ChunkResults {
+  /** Ends a chunk at the item behind its results. */
   static final class EarlyEnd extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -38,83 +34,84 @@ public final class ChunkResults {
           error,
           retryAfter);
     }
+
+    /** Returns whether the item has a value, which is left for the next reply. */
+    boolean leavesItem() {
+      return error.continuesChunk();
+    }
   }
 
-  private static final TaskError FULL =
-      new TaskError(TaskError.CHUNK_FULL, "its remaining items go on in a new message", null);
+  /** Within one machine, larger parts would only wait longer for their reader. */
+  private static final int LOCAL_BYTES = 1 << 20;
 
-  private final List<@Nullable Object> values = new ArrayList<>();
-  private final @Nullable WireFormat wire;
-  private final @Nullable StepLine line = StepLine.current();
+  private final List<@Nullable Object> unlogged = new ArrayList<>();
+  private final @Nullable ChunkLog log;
+  private final PackedValues one;
+  private final boolean isLocal;
+  private final boolean isStored;
   private final long maxBytes;
   private long bytes;
+  private int size;
+  private boolean hasOverflow;
 
   /**
-   * @param wire measures the results; null if the chunk cannot end early
+   * @param log null for a chunk from Celery's clients, which has one result
    */
-  ChunkResults(@Nullable WireFormat wire) {
-    this.wire = wire;
-    // The rest of the message is for the error of a failed item.
-    this.maxBytes = wire == null ? Long.MAX_VALUE : wire.maxMessageBytes() * 15L / 16;
+  ChunkResults(TaskMessage chunk, @Nullable ChunkLog log, WireFormat wire) {
+    this.log = log;
+    this.one = wire.pack();
+    this.isLocal = ChunkItems.in(chunk) != null;
+    this.isStored = ChunkMessage.isStored(chunk);
+    // The rest of a message is for the error of a failed item.
+    this.maxBytes = isLocal ? LOCAL_BYTES : wire.maxMessageBytes() * 15L / 16;
   }
 
-  List<@Nullable Object> values() {
-    return values;
+  int size() {
+    return size;
   }
 
-  /** Throws {@link EarlyEnd} at half of the limit, so that few results need a checkpoint. */
-  void requireRoom() {
-    if (bytes > maxBytes / 2) {
-      throw full();
-    }
+  /**
+   * Begins so many of the next items. Returns false if the chunk has to end before them, which it
+   * does at half of its room, so that few results do not fit.
+   */
+  boolean begin(int count) {
+    return log == null || (!hasOverflow && bytes <= maxBytes / 2 && log.begin(size, size + count));
   }
 
-  /** Says that so many of the next items begin as a batch. */
-  void beginBatch(int size) {
-    if (line != null) {
-      line.batchBegins(values.size() + size);
-    }
-  }
-
-  /** Adds the result of the next item, or throws {@link EarlyEnd}. */
+  /**
+   * Adds the result of the next item.
+   *
+   * @throws EarlyEnd if it cannot be encoded, or has no room in the reply of a stored chunk
+   */
   void add(@Nullable Object value) {
-    if (wire == null) {
-      values.add(value);
+    if (log == null) {
+      unlogged.add(value);
+      size++;
       return;
     }
-    byte[] json = encode(wire, value);
-    if (json.length > maxBytes) {
-      throw notEncodable(
-          "the result has %d bytes, and may have %d in a chunk; use a chunk size of 1"
-              .formatted(json.length, maxBytes));
+    one.clear();
+    try {
+      if (isLocal) {
+        one.append("the result", value);
+        bytes += one.bytes();
+      } else {
+        bytes += one.appendJson("the result", value) + 1;
+      }
+    } catch (EncodingException e) {
+      throw notEncodable(String.valueOf(e.getMessage()));
     }
-    if (bytes + json.length > maxBytes) {
-      throw full();
+    if (bytes <= maxBytes && log.add(one)) {
+      size++;
+    } else if (isStored) {
+      throw ChunkOutcome.yielding(size == 0);
+    } else {
+      hasOverflow = true;
     }
-    bytes += json.length + 1;
-    values.add(raw(json));
-    if (line != null) {
-      line.itemFinished(json);
-    }
   }
 
-  static Object raw(byte[] json) {
-    return new RawValue(new String(json, StandardCharsets.UTF_8));
-  }
-
-  /** Returns the outcome that keeps these values, and has the store send the remaining items. */
-  public static Outcome continueAfter(List<?> values) {
-    return full().outcome(values);
-  }
-
-  /** Returns the end after which the store sends the remaining items at once, using no retry. */
-  static EarlyEnd full() {
-    return new EarlyEnd(FULL, Duration.ZERO);
-  }
-
-  /** Returns whether an exception of {@link #add} leaves the item for the next reply. */
-  static boolean isFull(EarlyEnd end) {
-    return end.error.equals(FULL);
+  /** Returns the value of the run: all that is not in its log. */
+  @Nullable Object value() {
+    return log == null ? unlogged : hasOverflow ? one : null;
   }
 
   /** Returns the JSON of a result, or throws {@link EarlyEnd}. */
@@ -128,5 +125,9 @@ public final class ChunkResults {
 
   private static EarlyEnd notEncodable(String why) {
     return new EarlyEnd(new TaskError("ResultNotEncodable", why, null), null);
+  }
+
+  boolean isStored() {
+    return isStored;
   }
 }

@@ -1,7 +1,6 @@
 package dev.warren.worker.execute;
 
 import dev.warren.Progress;
-import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
@@ -83,38 +82,19 @@ public final class IsolationRouter implements TaskExecutor {
       TaskMessage task,
       BooleanSupplier revoked,
       Consumer<Progress> reports,
-      Consumer<Outcome> stuck) {
+      Consumer<Outcome> stuck,
+      @Nullable ChunkRun chunk) {
     TaskRules rules = registry.rules(task).or(byDefault);
     TaskExecutor executor = rules.isolation() == Isolation.PROCESS ? processExecutor() : threads;
-    Outcome outcome = runOn(executor, rules.limiting(task), revoked, reports, stuck);
-    return outcome.isTimeLimitExceeded()
-        ? outcome.retried(
-            rules.retries(),
-            new TimeoutException(),
-            StepLine.current() instanceof StepRun run && run.hasAdvanced()
-                ? RetryBudget.renewed(task)
-                : task)
-        : outcome;
-  }
-
-  private Outcome runOn(
-      TaskExecutor executor,
-      TaskMessage task,
-      BooleanSupplier revoked,
-      Consumer<Progress> reports,
-      Consumer<Outcome> stuck) {
-    if (ChunkMessage.is(task.task())
-        && MapTask.isRetriedByItem(task)
-        && StepLine.current() instanceof StepRun steps) {
-      ChunkRecovery recovery =
-          new ChunkRecovery(
-              steps, revoked, (chunk, ifStuck) -> executor.run(chunk, revoked, reports, ifStuck));
-      BatchRules batches = registry.batchRules(MapTask.called(task));
-      return batches == null
-          ? recovery.runItems(task, stuck)
-          : recovery.runBatches(task, batches.size(), stuck);
+    Outcome outcome = executor.run(rules.limiting(task), revoked, reports, stuck, chunk);
+    if (!outcome.isTimeLimitExceeded()) {
+      return outcome;
     }
-    return executor.run(task, revoked, reports, stuck);
+    boolean hasAdvanced =
+        (chunk != null && chunk.hasFinishedItems())
+            || (StepLine.current() instanceof StepRun run && run.hasAdvanced());
+    return outcome.retried(
+        rules.retries(), new TimeoutException(), hasAdvanced ? RetryBudget.renewed(task) : task);
   }
 
   @Override

@@ -1,29 +1,25 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
-import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
-import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.worker.current.CurrentTask;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Celery's {@code celery.map} and {@code celery.starmap}: one message runs a task for each item of
- * a list, one after the other. The message fails with the first item that fails. Reports how many
- * items are done.
+ * a list, one after the other. The run ends with the first item that fails, or when its {@link
+ * ChunkLog} lets no more begin.
  *
  * @see <a href="https://github.com/celery/celery/blob/main/celery/app/builtins.py">builtins.py</a>
  */
 final class MapTask implements TaskHandler {
-
-  static final String MAP = "celery.map";
-  static final String STARMAP = "celery.starmap";
-
   /**
    * A large chunk reports its progress in this many steps: a report costs as much as a small item.
    */
@@ -40,123 +36,111 @@ final class MapTask implements TaskHandler {
     this.star = star;
   }
 
-  /** The name of the task that a message runs; for a chunk, the task that runs for each item. */
-  static String called(TaskMessage message) {
-    if (!ChunkMessage.is(message.task())) {
-      return message.task();
-    }
-    Object signature = message.kwargs().get("task");
-    if (signature == null && !message.args().isEmpty()) {
-      signature = message.args().get(0);
-    }
-    return signature instanceof JsonNode node ? node.path("task").asString("") : "";
-  }
-
-  static int size(TaskMessage chunk) {
-    return argument("it", 1, ThreadExecutor.args(chunk), ThreadExecutor.kwargs(chunk)).size();
-  }
-
-  /** Returns whether a store sends a chunk again from the item at which it has ended. */
-  static boolean isRetriedByItem(TaskMessage chunk) {
-    return chunk.wantsPartial() && RetryBudget.of(chunk.headers()) != null;
-  }
-
-  /** Returns how many of a stored chunk's first items are suspects, which run one by one. */
-  static int suspects(TaskMessage chunk, int batchSize) {
-    if (chunk.lostAttempts() > 0) {
-      return batchSize;
-    }
-    return chunk.headers().get(CustomHeaders.SPLIT_BATCH) instanceof Integer count ? count : 0;
-  }
-
   @Override
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
-    JsonNode signature = argument("task", 0, args, kwargs);
-    JsonNode items = argument("it", 1, args, kwargs);
-    String task = signature.path("task").asString("");
-    if (task.isEmpty() || !items.isArray()) {
+    ChunkItems packed = ChunkItems.in(context.message());
+    JsonNode items = packed == null ? argument("it", 1, args, kwargs) : null;
+    String task =
+        packed == null
+            ? argument("task", 0, args, kwargs).path("task").asString("")
+            : packed.task();
+    if (task.isEmpty() || (items != null && !items.isArray())) {
       throw new TaskArgumentException("needs 'task' with a signature and 'it' with a list");
     }
+    if (ChunkMessage.is(task)) { // the rules of the innermost task would not apply
+      throw new TaskArgumentException(
+          "runs one task for each item: 'task' must not be " + task + " itself");
+    }
+    TaskHandler handler = registry.handler(task);
+    ChunkResults results = new ChunkResults(context.message(), context.log(), registry.wire());
     RunningTask itemsContext = RunningTask.items(context);
     CurrentTask.set(itemsContext);
     try {
-      return results(task, items, itemsContext, context);
+      if (packed != null) {
+        runPacked(handler, packed, itemsContext, results);
+      } else {
+        runItems(handler, Objects.requireNonNull(items), itemsContext, results, context);
+      }
+      return results.value();
     } finally {
       itemsContext.end();
     }
   }
 
-  private List<@Nullable Object> results(
-      String task, JsonNode items, RunningTask itemsContext, RunningTask context)
-      throws ChunkFailedException {
-    if (ChunkMessage.is(task)) { // the rules of the innermost task would not apply
-      throw new TaskArgumentException(
-          "runs one task for each item: 'task' must not be " + task + " itself");
-    }
-    boolean isStored = isRetriedByItem(itemsContext.message());
-    ChunkResults collected = new ChunkResults(isStored ? registry.wire() : null);
-    List<@Nullable Object> results = collected.values();
-    TaskHandler handler = registry.handler(task);
+  private static void runPacked(
+      TaskHandler handler, ChunkItems items, RunningTask context, ChunkResults results)
+      throws Throwable {
     ThreadState clean = ThreadState.now();
+    Supplier<List<JsonNode>> next = items.reader();
+    while (results.size() < items.size() && mayBegin(1, context, results)) {
+      results.add(runItem(handler, next.get(), context, clean));
+    }
+  }
 
+  private void runItems(
+      TaskHandler handler,
+      JsonNode items,
+      RunningTask context,
+      ChunkResults results,
+      RunningTask chunk)
+      throws Throwable {
+    TaskMessage message = context.message();
+    ThreadState clean = ThreadState.now();
+    ChunkCheckpoint checkpoint = new ChunkCheckpoint(message);
     int step = 1 + (items.size() - 1) / MOST_REPORTS;
-    int nextReport = step;
-    ChunkCheckpoint checkpoint = new ChunkCheckpoint(itemsContext.message());
-    while (results.size() < items.size()) {
-      // An item may leave an interrupt of its own behind, or swallow that of a cancellation.
-      if (itemsContext.takeInterrupt() || (isStored && itemsContext.isGivenUp())) {
-        throw new ChunkFailedException(new InterruptedException(), results, true);
+    int nextReport = message.headers().containsKey(ChunkMessage.REPORTS) ? Integer.MAX_VALUE : step;
+    for (int place = 0; place < items.size(); place = results.size()) {
+      boolean isSaved = checkpoint.has(place);
+      BatchTask batch = !isSaved && handler instanceof BatchTask its ? its : null;
+      int count = batch == null ? 1 : Math.min(items.size() - place, batch.rules().size());
+      if (!mayBegin(count, context, results)) {
+        return;
       }
-      itemsContext.beginItem(results.size());
-      try {
-        collected.requireRoom();
-        if (checkpoint.has(results.size())) {
-          collected.add(checkpoint.replay(results.size()));
-        } else if (handler instanceof BatchTask batch) {
-          TaskMessage chunk = itemsContext.message();
-          int size = batch.rules().size();
-          int together = isStored && results.size() < suspects(chunk, size) ? 1 : size;
-          batch.runItems(
-              IntStream.range(results.size(), Math.min(items.size(), results.size() + together))
-                  // If the batch gets stuck, a saved item in its midst would fail with it.
-                  .takeWhile(place -> chunk.timeLimit() == null || !checkpoint.has(place))
-                  .mapToObj(place -> arguments(items.get(place)))
-                  .toList(),
-              itemsContext,
-              collected,
-              checkpoint,
-              registry.rules(chunk).retries());
-        } else {
-          Object value = handler.call(arguments(items.get(results.size())), Map.of(), itemsContext);
-          itemsContext.requireCompleted(value);
-          addOrSave(value, collected, checkpoint);
-        }
-      } catch (UnknownTaskException e) {
-        if (isStored && !results.isEmpty()) { // the finished items must not wait, and run again
-          throw new ChunkFailedException(ChunkResults.full(), results, false);
-        }
-        throw e;
-      } catch (Throwable e) {
-        throw new ChunkFailedException(e, results, false);
-      } finally {
+      if (isSaved) {
+        results.add(checkpoint.replay(place));
+      } else if (batch != null) {
+        List<List<JsonNode>> calls =
+            IntStream.range(place, place + count).mapToObj(i -> arguments(items.get(i))).toList();
+        batch.runItems(calls, context, results, checkpoint, registry.rules(message).retries());
         clean.restore();
+      } else {
+        Object value = runItem(handler, arguments(items.get(place)), context, clean);
+        addOrSave(value, results, checkpoint);
       }
       if (results.size() >= nextReport) {
-        context.progress(results.size(), items.size());
+        chunk.progress(results.size(), items.size());
         nextReport = Math.min(results.size() + step, items.size());
       }
     }
-    return results;
+  }
+
+  private static boolean mayBegin(int count, RunningTask context, ChunkResults results)
+      throws InterruptedException {
+    // An item may leave an interrupt of its own behind, or swallow that of a cancellation.
+    if (context.takeInterrupt() || (results.isStored() && context.isGivenUp())) {
+      throw new InterruptedException();
+    }
+    context.beginItem(results.size());
+    return results.begin(count);
+  }
+
+  private static @Nullable Object runItem(
+      TaskHandler handler, List<JsonNode> arguments, RunningTask context, ThreadState clean)
+      throws Throwable {
+    Object value = handler.call(arguments, Map.of(), context);
+    context.requireCompleted(value);
+    clean.restore();
+    return value;
   }
 
   private static void addOrSave(
-      @Nullable Object value, ChunkResults collected, ChunkCheckpoint checkpoint) {
+      @Nullable Object value, ChunkResults results, ChunkCheckpoint checkpoint) {
     try {
-      collected.add(value);
+      results.add(value);
     } catch (ChunkResults.EarlyEnd end) {
-      if (ChunkResults.isFull(end)) {
-        checkpoint.save(Map.of(collected.values().size(), Outcome.succeeded(value)), List.of());
+      if (end.leavesItem()) {
+        checkpoint.save(Map.of(results.size(), Outcome.succeeded(value)), List.of());
       }
       throw end;
     }
@@ -169,9 +153,7 @@ final class MapTask implements TaskHandler {
     if (!item.isArray()) {
       throw new TaskArgumentException("every item of 'it' must be a list of arguments");
     }
-    List<JsonNode> arguments = new ArrayList<>(item.size());
-    item.forEach(arguments::add);
-    return arguments;
+    return List.copyOf(item.values());
   }
 
   private static JsonNode argument(

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * values.
  *
  * @param kind what happened
- * @param value what the task returned. For a failed chunk: the values of the items before the
- *     failing item, if requested. For REPLACED: the signatures of the tasks. Otherwise null
+ * @param value what the task returned. For a failed stored chunk: the values of the items before
+ *     the failing item. For REPLACED: the signatures of the tasks. Otherwise null
  * @param error why the attempt did not succeed; null if it did
  * @param retryAfter for RETRY, how long to wait; null otherwise
  * @param log what the attempt has logged; empty if the caller does not get it
@@ -66,9 +66,8 @@ public record Outcome(
       return this;
     }
     RetryPolicy rules = budget == null ? own : own.withCallers(budget.most());
-    boolean isNewItem = value instanceof List<?> before && !before.isEmpty();
-    int retries =
-        budget == null ? task.retries() - RetryBudget.snoozes(task) : isNewItem ? 0 : budget.used();
+
+    int retries = budget == null ? task.retries() - RetryBudget.snoozes(task) : budget.used();
     Duration wait = rules.before(isTimeLimitExceeded() ? new TimeoutException() : thrown, retries);
     Object note = budget == null || value != null ? null : closing(thrown);
     Object partial = note == null ? value : note;
@@ -96,12 +95,12 @@ public record Outcome(
         : new Outcome(Kind.RETRY, closing(thrown), error, wait, log);
   }
 
-  /** This failure as one that uses up no retry. A chunk keeps its values in place of a note. */
+  /** This failure as one that uses up no retry. */
   Outcome snoozed(Snooze snooze) {
     TaskError why = new TaskError(TaskError.SNOOZE, String.valueOf(snooze.getMessage()), null);
     return new Outcome(
         Kind.RETRY,
-        value instanceof List<?> ? value : EndNote.SNOOZED.beside(closing(snooze.later())),
+        EndNote.SNOOZED.beside(closing(snooze.later())),
         why,
         snooze.later().after(),
         log);
@@ -194,11 +193,9 @@ public record Outcome(
 
   /**
    * A failure with an exception's simple name, message and stack trace, all truncated to a limit.
-   *
-   * @param partial the values that a chunk has, or null
    */
-  static Outcome failed(Throwable thrown, @Nullable Object partial) {
-    return new Outcome(Kind.FAILED, partial, ThrownError.of(thrown));
+  static Outcome failed(Throwable thrown) {
+    return new Outcome(Kind.FAILED, null, ThrownError.of(thrown));
   }
 
   /** Returns a failure that no exception of the task has caused. */
@@ -270,7 +267,7 @@ public record Outcome(
 
   /** The task was killed at its time limit. */
   public static Outcome timeLimitExceeded(Duration limit) {
-    return timeLimitExceeded(limit, null, null);
+    return timeLimitExceeded(limit, null);
   }
 
   /** Whether the task exceeded one of its time limits. */
@@ -313,28 +310,22 @@ public record Outcome(
    * The task exceeded its time limit, whether it then threw or returned.
    *
    * @param thrown the exception that the task threw; null if it returned
-   * @param partial the values that a chunk has, or null
    */
-  static Outcome timeLimitExceeded(
-      Duration limit, @Nullable Throwable thrown, @Nullable Object partial) {
-    return exceeded(TaskError.TIME_LIMIT_EXCEEDED, "time limit", limit, thrown, partial);
+  static Outcome timeLimitExceeded(Duration limit, @Nullable Throwable thrown) {
+    return exceeded(TaskError.TIME_LIMIT_EXCEEDED, "time limit", limit, thrown);
   }
 
   /** The task was interrupted at its soft time limit, and ended because of that. */
-  static Outcome softTimeLimitExceeded(Duration limit, Throwable thrown, @Nullable Object partial) {
-    return exceeded(TaskError.SOFT_TIME_LIMIT_EXCEEDED, "soft time limit", limit, thrown, partial);
+  static Outcome softTimeLimitExceeded(Duration limit, Throwable thrown) {
+    return exceeded(TaskError.SOFT_TIME_LIMIT_EXCEEDED, "soft time limit", limit, thrown);
   }
 
   private static Outcome exceeded(
-      String type,
-      String what,
-      Duration limit,
-      @Nullable Throwable thrown,
-      @Nullable Object partial) {
+      String type, String what, Duration limit, @Nullable Throwable thrown) {
     String seconds = BigDecimal.valueOf(limit.toMillis(), 3).stripTrailingZeros().toPlainString();
     String message = "it ran for longer than its " + what + " of " + seconds + " s";
     String trace = thrown == null ? null : ThrownError.of(thrown).trace();
-    return new Outcome(Kind.FAILED, partial, new TaskError(type, message, trace));
+    return new Outcome(Kind.FAILED, null, new TaskError(type, message, trace));
   }
 
   static Outcome unknownTask(String message) {
@@ -361,7 +352,7 @@ public record Outcome(
     return terminated(null);
   }
 
-  /** As above, with the values that a chunk has, or null. */
+  /** As above, with the values that a stored chunk has, or null. */
   static Outcome terminated(@Nullable Object partial) {
     return new Outcome(Kind.REVOKED, partial, new TaskError(TaskError.REVOKED, "terminated", null));
   }

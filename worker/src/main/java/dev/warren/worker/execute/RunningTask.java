@@ -72,7 +72,8 @@ final class RunningTask implements TaskContext {
   private volatile @Nullable Progress progress; // written by any thread of the task
   private volatile Steps steps = NO_STEPS; // set before a durable method is called
   private volatile @Nullable StepJournal journal; // as steps
-  private volatile int item; // written by the task's thread, before each item of a chunk
+  private int item; // used by the task's thread, and those that an item starts
+  private @Nullable ChunkLog log; // set before the task is called
   private volatile @Nullable Thread thread = Thread.currentThread(); // null once the task has ended
 
   RunningTask(TaskMessage task, Consumer<Progress> reports, Watch watch) {
@@ -94,6 +95,9 @@ final class RunningTask implements TaskContext {
   }
 
   private static @Nullable Instant deadline(TaskMessage task) {
+    if (task.softTimeLimit() == null && task.timeLimit() == null) {
+      return null;
+    }
     return Stream.of(task.softTimeLimit(), task.timeLimit())
         .filter(Objects::nonNull)
         .min(Comparator.naturalOrder())
@@ -187,6 +191,20 @@ final class RunningTask implements TaskContext {
     return !isPart || isInBatch || ChunkMessage.is(task.task());
   }
 
+  /** Sets the log of a chunk whose items have their own rules. */
+  void logsItemsIn(@Nullable ChunkLog items) {
+    log = items;
+  }
+
+  @Nullable ChunkLog log() {
+    return log;
+  }
+
+  /** Returns whether this chunk has values, so that a failure is not that of its first item. */
+  boolean hasFinishedItems() {
+    return log != null && log.bytes() > 0;
+  }
+
   /** The place of the running item in its chunk; 0 for a single task. */
   int item() {
     return item;
@@ -198,7 +216,7 @@ final class RunningTask implements TaskContext {
 
   @Override
   public String name() {
-    return MapTask.called(task);
+    return ChunkMessage.called(task);
   }
 
   /** Ends this context, because the thread continues with another task. */
@@ -319,9 +337,11 @@ final class RunningTask implements TaskContext {
   }
 
   private ReplacedException replacedBy(List<Signature> steps) {
-    if (thread == null || isPart) {
+    // A pool sends such an item again, as a task of its own.
+    boolean isOfPool = ChunkMessage.isItemized(task) && !ChunkMessage.isStored(task);
+    if (thread == null || (isPart && !isOfPool)) {
       throw new IllegalStateException(
-          "only a running task can be replaced, and no item of a map or a batch");
+          "only a running task can be replaced, and no item of a stored map or a batch");
     }
     if (this.steps != NO_STEPS) {
       throw Objects.requireNonNull(journal)

@@ -48,15 +48,6 @@ public interface StepLine {
     return value.toString();
   }
 
-  /**
-   * Reports the JSON value of a chunk's next item, so that it outlasts a lost child or a stuck
-   * thread.
-   */
-  default void itemFinished(byte[] value) {}
-
-  /** Reports that a chunk's items before this index begin as a batch, unless they have finished. */
-  default void batchBegins(int end) {}
-
   /** The format of values and calls. */
   WireFormat wire();
 
@@ -71,7 +62,7 @@ public interface StepLine {
   }
 
   /** Makes a line that of this thread while an executor runs. */
-  static Outcome during(StepLine line, Supplier<Outcome> run) {
+  static <T extends @Nullable Outcome> T during(StepLine line, Supplier<T> run) {
     CurrentLine.LINE.set(line);
     try {
       return run.get();

@@ -13,9 +13,7 @@ import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.wire.step.StepRequest.Verb;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,8 +38,6 @@ public final class StepRun implements StepLine {
   private final Runnable progressed;
   private final AtomicReference<@Nullable StepAnswer> last = new AtomicReference<>(); // D2
   private volatile StepAnswer claimed = StepAnswer.of(Verdict.RELEASED);
-  private final Queue<byte[]> items = new ConcurrentLinkedQueue<>();
-  private volatile int batchEnd;
   private volatile boolean isCancelled;
   private volatile boolean hasAdvanced;
   private volatile boolean isDurable;
@@ -178,26 +174,6 @@ public final class StepRun implements StepLine {
     return answer;
   }
 
-  @Override
-  public void itemFinished(byte[] value) {
-    items.add(value);
-  }
-
-  @Override
-  public void batchBegins(int end) {
-    batchEnd = end;
-  }
-
-  /** Returns the index behind the last item of a chunk's latest batch; 0 if there is none. */
-  int batchEnd() {
-    return batchEnd;
-  }
-
-  /** Returns the values that a chunk has so far. */
-  List<Object> finishedItems() {
-    return items.stream().map(ChunkResults::raw).toList();
-  }
-
   /** Whether this run has recorded a new step. */
   boolean hasAdvanced() {
     return hasAdvanced;
@@ -244,7 +220,9 @@ public final class StepRun implements StepLine {
               && !(isCutOff && needsUndoReplay())
               && ofTheCode.kind() != Outcome.Kind.SUCCEEDED
               && ofTheCode.kind() != Outcome.Kind.REVOKED;
-      return isStopped ? Outcome.terminated(items.isEmpty() ? null : finishedItems()) : ofTheCode;
+      return isStopped
+          ? Outcome.terminated(ofTheCode.value() instanceof List<?> items ? items : null)
+          : ofTheCode;
     }
     return switch (end.verdict()) {
       case SILENT -> Outcome.notStarted("its store cannot be asked: " + end.detail());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks for the slots, each on its slot's thread or in a process that this thread waits for.
@@ -30,11 +31,26 @@ public interface TaskExecutor extends AutoCloseable {
    * @param stuck receives the outcome of a task that ignores its interrupt, on any thread, at most
    *     once. The call still blocks until the task ends, and its return value must then be ignored
    */
+  default Outcome run(
+      TaskMessage task,
+      BooleanSupplier revoked,
+      Consumer<Progress> reports,
+      Consumer<Outcome> stuck) {
+    return run(task, revoked, reports, stuck, null);
+  }
+
+  /**
+   * As above, also for a chunk whose items have their own rules. Its outcome is that of the item at
+   * which it has ended.
+   *
+   * @param chunk gets the log of the items; null for any other task
+   */
   Outcome run(
       TaskMessage task,
       BooleanSupplier revoked,
       Consumer<Progress> reports,
-      Consumer<Outcome> stuck);
+      Consumer<Outcome> stuck,
+      @Nullable ChunkRun chunk);
 
   /** Makes tasks that end because of an interrupt count as abandoned, not as failed. */
   void stopping();

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import java.util.List;
 import org.slf4j.MDC;
@@ -25,10 +26,16 @@ public final class TaskLogContext {
   public static void put(TaskMessage task, String queue) {
     String root = task.canvas().rootId();
     MDC.put(ID, task.id());
-    MDC.put(NAME, task.task());
+    MDC.put(NAME, ChunkMessage.called(task));
     MDC.put(ATTEMPT, String.valueOf(task.attempt()));
     MDC.put(QUEUE, queue);
     MDC.put(ROOT, root == null ? task.id() : root);
+  }
+
+  /** Goes on with another plain call of the same task. */
+  static void next(String id) {
+    MDC.put(ID, id);
+    MDC.put(ROOT, id);
   }
 
   /** Removes everything. */

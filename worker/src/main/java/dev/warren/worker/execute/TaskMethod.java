@@ -2,8 +2,6 @@ package dev.warren.worker.execute;
 
 import dev.warren.Shared;
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.client.result.OpenHandles;
-import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.codec.DroppedFields;
@@ -24,7 +22,6 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +71,6 @@ final class TaskMethod implements TaskHandler {
   private final List<Slot> slots;
   private final int contextIndex; // -1 for none
   private final int kwargsIndex; // -1 for none
-  private final OncePerMinute reorderings = new OncePerMinute();
   private final int batchIndex; // -1 for none
   private final boolean isBatch;
   private final @Nullable Slot otherKeywords;
@@ -383,50 +379,20 @@ final class TaskMethod implements TaskHandler {
       if (isOfEach(index)) {
         List<@Nullable Object> ofEach = new ArrayList<>(calls.size());
         calls.forEach(call -> ofEach.add(call[index]));
-        values[index] = ofEach;
+        values[index] = Collections.unmodifiableList(ofEach); // results count by its order
       }
     }
     if (batchIndex >= 0) {
       values[batchIndex] = batch;
     }
-    Object results = call(values, context);
-    if (!isVoid() || batchIndex >= 0) {
-      warnIfReordered(calls, values);
-    }
-    return results;
-  }
-
-  /** Only warns, because the method may have answered in the order of the calls all the same. */
-  private void warnIfReordered(List<@Nullable Object[]> calls, @Nullable Object[] values) {
-    for (int index : places) {
-      if (isOfEach(index)
-          && values[index] instanceof List<?> list
-          && isReordered(calls.stream().map(call -> call[index]).toList(), list)
-          && reorderings.tryAcquire("")) {
-        LoggerFactory.getLogger(TaskMethod.class)
-            .warn(
-                "{} has reordered its list. Its results and batch.fail count in the order of the calls, so callers may get each other's outcomes. Sort a copy, and answer in the original order",
-                this);
-      }
-    }
-  }
-
-  /** Compares by identity, because a user's {@code equals} may throw. */
-  private static boolean isReordered(List<?> before, List<?> after) {
-    if (before.size() != after.size()
-        || IntStream.range(0, after.size()).allMatch(i -> before.get(i) == after.get(i))) {
-      return false;
-    }
-    Set<Object> kept = Collections.newSetFromMap(new IdentityHashMap<>());
-    kept.addAll(after);
-    return kept.containsAll(before);
+    return call(values, context);
   }
 
   private @Nullable Object call(@Nullable Object[] values, TaskContext context) throws Throwable {
     if (contextIndex >= 0) {
       values[contextIndex] = context;
     }
-    OpenHandles.runs(method);
+
     Object value = KotlinResult.unwrap(kotlin == null ? invoke(values) : kotlin.call(bean, values));
     if (value instanceof Future || value instanceof CompletionStage) {
       if (isStored) {

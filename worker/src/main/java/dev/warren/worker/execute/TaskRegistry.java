@@ -3,6 +3,9 @@ package dev.warren.worker.execute;
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.CallClock;
+import dev.warren.wire.ChunkItems;
+import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.ChunkReport;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;
@@ -53,8 +56,8 @@ public final class TaskRegistry {
   private final JsonMapper mapper;
   private final Payloads payloads;
   private final SharedValues shared;
-  private CallClock clock = new CallClock(); // set by a constructor
-  private @Nullable WireFormat wire; // the same
+  private final WireFormat wire;
+  private final Set<String> replaced = ConcurrentHashMap.newKeySet();
   private int defaultRetries; // set before any task is registered
   private final Map<String, SecretPlaces> secrets = new ConcurrentHashMap<>();
   private final PythonNames pythonNames;
@@ -78,11 +81,6 @@ public final class TaskRegistry {
     this(wire, Map.of(), CeleryProperties.Results.JSON);
   }
 
-  /** As above, without any payload codec. */
-  public TaskRegistry(JsonMapper mapper) {
-    this(mapper, Payloads.none(), Map.of(), CeleryProperties.Results.JSON);
-  }
-
   /**
    * As the first.
    *
@@ -91,24 +89,15 @@ public final class TaskRegistry {
    */
   public TaskRegistry(
       WireFormat wire, Map<String, String> exceptions, CeleryProperties.Results results) {
-    this(wire.mapper(), wire.payloads(), exceptions, results);
-    this.clock = wire.clock();
     this.wire = wire;
-  }
-
-  private TaskRegistry(
-      JsonMapper mapper,
-      Payloads payloads,
-      Map<String, String> exceptions,
-      CeleryProperties.Results results) {
-    this.mapper = mapper;
-    this.payloads = payloads;
+    this.mapper = wire.mapper();
+    this.payloads = wire.payloads();
     this.shared =
         new SharedValues(payloads, mapper, secrets -> SecretTexts.ofThisThread().add(secrets));
     this.pythonNames = new PythonNames(exceptions);
     this.pythonValues = new PythonValues(mapper, results);
-    handlers.put(MapTask.MAP, new MapTask(this, false));
-    handlers.put(MapTask.STARMAP, new MapTask(this, true));
+    handlers.put(ChunkMessage.name(false), new MapTask(this, false));
+    handlers.put(ChunkMessage.name(true), new MapTask(this, true));
     handlers.put(AccumulateTask.NAME, new AccumulateTask());
     handlers.put(PlanFormat.ERASE, new EraseTask(payloads, () -> null));
   }
@@ -185,7 +174,7 @@ public final class TaskRegistry {
 
   /** How many slots the task of a message, or of its items, takes. */
   public int slotsOf(TaskMessage task) {
-    return slots.isEmpty() ? 1 : slots.getOrDefault(MapTask.called(task), 1);
+    return slots.isEmpty() ? 1 : slots.getOrDefault(ChunkMessage.called(task), 1);
   }
 
   /** Whether a codec hides even short arguments from the engine. */
@@ -272,12 +261,12 @@ public final class TaskRegistry {
 
   /**
    * The rules of the task that a message runs. For a chunk, the rules of the items' task, without
-   * retries unless a store retries its items.
+   * retries if it comes from Celery's clients.
    */
   TaskRules rules(TaskMessage task) {
-    String called = MapTask.called(task);
+    String called = ChunkMessage.called(task);
     TaskRules its = rules.getOrDefault(called, TaskRules.NONE);
-    return called.equals(task.task()) || MapTask.isRetriedByItem(task) ? its : its.withoutRetries();
+    return called.equals(task.task()) || ChunkMessage.isItemized(task) ? its : its.withoutRetries();
   }
 
   /** Returns whether a task has a limit on its concurrency or rate in this worker. */
@@ -304,9 +293,52 @@ public final class TaskRegistry {
     }
   }
 
-  /** Returns the format of replies; null if this registry has only a mapper. */
-  @Nullable WireFormat wire() {
+  /** Returns the format of values. */
+  public WireFormat wire() {
     return wire;
+  }
+
+  /**
+   * Returns how the items of a chunk go on if it must not run; else null. That is so after a lost
+   * worker, and if a rule of the task counts single calls. A store itself holds an item to the
+   * rules beside a rate.
+   */
+  public ChunkReport.@Nullable Rest apart(TaskMessage chunk) {
+    if (!ChunkMessage.isItemized(chunk)) {
+      return null;
+    }
+    String name = ChunkMessage.called(chunk);
+    TaskRateLimit quota = rules.getOrDefault(name, TaskRules.NONE).quota();
+    if ((quota != null && quota.rate() != null)
+        || (!ChunkMessage.isStored(chunk) && countsSingleCalls(name) && !isCalls(chunk))) {
+      return ChunkReport.Rest.ALWAYS_APART;
+    }
+    return chunk.lostAttempts() > 0 ? ChunkReport.Rest.APART : null;
+  }
+
+  private static boolean isCalls(TaskMessage chunk) {
+    ChunkItems packed = ChunkItems.in(chunk);
+    return packed != null && packed.areCalls();
+  }
+
+  private boolean countsSingleCalls(String name) {
+    TurnRule turns = turnRules.get(name);
+    return batches.containsKey(name)
+        || isOnce(name)
+        || isDurable(name)
+        || replaced.contains(name)
+        || (turns != null && !turns.limits().isEmpty());
+  }
+
+  /** Notes that a task replaces itself, which it cannot do in a chunk. */
+  public void keepApart(String name) {
+    replaced.add(name);
+  }
+
+  /** Returns whether calls of a task may run one after the other, without a rule between them. */
+  public boolean isPlain(String name) {
+    TaskRules its = rules.get(name);
+    return its != null && its.quota() == null && !countsSingleCalls(name);
   }
 
   PythonValues pythonValues() {
@@ -473,7 +505,7 @@ public final class TaskRegistry {
 
   /** What the task of a message, or of its items, declares; null if nothing. */
   public @Nullable TurnRule turnRule(TaskMessage task) {
-    return turnRules.isEmpty() ? null : turnRules.get(MapTask.called(task));
+    return turnRules.isEmpty() ? null : turnRules.get(ChunkMessage.called(task));
   }
 
   /** Lets the rates of all tasks begin anew, and count by the time of a test. */
@@ -486,6 +518,6 @@ public final class TaskRegistry {
 
   /** The time at which tasks make calls. */
   CallClock clock() {
-    return clock;
+    return wire.clock();
   }
 }

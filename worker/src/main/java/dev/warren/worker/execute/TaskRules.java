@@ -51,7 +51,7 @@ public record TaskRules(
         : new TaskRules(isolation, softTimeLimit, timeLimit, retries.atMost(times), quota);
   }
 
-  /** These rules for a chunk, which is never retried as a whole. */
+  /** These rules for a chunk from Celery's clients, which is never retried as a whole. */
   TaskRules withoutRetries() {
     return new TaskRules(isolation, softTimeLimit, timeLimit, retries.atMost(0), quota);
   }
@@ -69,16 +69,17 @@ public record TaskRules(
   }
 
   /**
-   * A message with its own time limits, or else with these limits. For a chunk, the limits are
-   * multiplied by the number of items.
+   * A message with its own time limits, or else with these limits. A chunk from Celery's clients
+   * runs as a whole, so its limits are multiplied by the number of items.
    */
   TaskMessage limiting(TaskMessage task) {
     TaskMessage limited = task;
+    int times = ChunkMessage.isItemized(task) ? 1 : ChunkMessage.items(task);
     if (task.softTimeLimit() == null && softTimeLimit != null) {
-      limited = limited.softlyLimitedTo(softTimeLimit.multipliedBy(ChunkMessage.items(task)));
+      limited = limited.softlyLimitedTo(softTimeLimit.multipliedBy(times));
     }
     if (task.timeLimit() == null && timeLimit != null) {
-      limited = limited.limitedTo(timeLimit.multipliedBy(ChunkMessage.items(task)));
+      limited = limited.limitedTo(timeLimit.multipliedBy(times));
     }
     return limited;
   }

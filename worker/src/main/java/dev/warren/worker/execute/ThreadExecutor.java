@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.Progress;
+import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
@@ -21,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -37,6 +40,8 @@ public final class ThreadExecutor implements TaskExecutor {
   private static final String ROLLED_BACK =
       "the transaction around replaceWith was rolled back, so the replacement does not run; call"
           + " replaceWith in the @Transactional task method itself, or after the transaction";
+
+  private static final ThreadLocal<ChunkLog> LOGS = ThreadLocal.withInitial(ChunkLog::inHeap);
 
   private final TaskRegistry registry;
   private final ScheduledExecutorService timer;
@@ -84,21 +89,78 @@ public final class ThreadExecutor implements TaskExecutor {
       TaskMessage task,
       BooleanSupplier revoked,
       Consumer<Progress> reports,
+      Consumer<Outcome> stuck,
+      @Nullable ChunkRun chunk) {
+    if (chunk == null) {
+      return runLogged(task, null, revoked, reports, stuck);
+    }
+    ChunkLog items = LOGS.get();
+    chunk.begin(items, task, timer);
+    try {
+      return runLogged(task, items, revoked, reports, stuck);
+    } finally {
+      chunk.end();
+    }
+  }
+
+  /**
+   * Runs a task in a child process, whose worker cancels it and follows its items.
+   *
+   * @param items the log of a chunk whose items have their own rules; else null
+   */
+  public Outcome runInChild(
+      TaskMessage task, Consumer<Progress> reports, @Nullable ChunkLog items) {
+    return runLogged(task, items, () -> false, reports, outcome -> {});
+  }
+
+  private Outcome runLogged(
+      TaskMessage task,
+      @Nullable ChunkLog items,
+      BooleanSupplier revoked,
+      Consumer<Progress> reports,
       Consumer<Outcome> stuck) {
+    ChunkItems packed = ChunkItems.in(task);
+    if (items != null && packed != null && packed.areCalls()) {
+      return callEach(task, packed, items, call -> call(call, null, revoked, reports, stuck));
+    }
     TaskLog log = logs.begin(task);
     if (log == null) {
-      return call(task, revoked, reports, stuck);
+      return call(task, items, revoked, reports, stuck);
     }
     try {
       return logs.with(
-          log, call(task, revoked, reports, early -> stuck.accept(logs.with(log, early))));
+          log, call(task, items, revoked, reports, early -> stuck.accept(logs.with(log, early))));
     } finally {
       logs.end(task, log);
     }
   }
 
+  /** Runs single calls that have come together, up to the first that does not succeed. */
+  private Outcome callEach(
+      TaskMessage run, ChunkItems calls, ChunkLog log, Function<TaskMessage, Outcome> call) {
+    ChunkResults results = new ChunkResults(run, log, registry.wire());
+    Supplier<List<JsonNode>> arguments = calls.reader();
+    while (results.size() < calls.size() && !stopping && results.begin(1)) {
+      String id = calls.ids().get(results.size());
+      TaskLogContext.next(id);
+      Outcome outcome = call.apply(run.asCall(id, calls.task(), arguments.get()));
+      if (outcome.kind() != Outcome.Kind.SUCCEEDED) {
+        return outcome;
+      }
+      try {
+        results.add(outcome.value());
+      } catch (ChunkResults.EarlyEnd e) {
+        return e.outcome(null);
+      }
+    }
+    return stopping && results.size() == 0 && results.value() == null
+        ? Outcome.abandoned()
+        : Outcome.succeeded(results.value());
+  }
+
   private Outcome call(
       TaskMessage task,
+      @Nullable ChunkLog items,
       BooleanSupplier revoked,
       Consumer<Progress> reports,
       Consumer<Outcome> stuck) {
@@ -115,6 +177,7 @@ public final class ThreadExecutor implements TaskExecutor {
             () -> limits.hard() != null);
     RunningTask context = new RunningTask(task, reports, watch);
     context.callsAt(registry.clock());
+    context.logsItemsIn(items);
     CurrentTask.set(context);
     try {
       Object value = callOrReplay(task, context);
@@ -127,12 +190,12 @@ public final class ThreadExecutor implements TaskExecutor {
       Duration exceeded = limits.hard();
       return exceeded == null
           ? Outcome.succeeded(forCaller(task, value))
-          : Outcome.timeLimitExceeded(exceeded, null, null);
+          : Outcome.timeLimitExceeded(exceeded, null);
     } catch (UnknownTaskException e) {
       return Outcome.unknownTask(String.valueOf(e.getMessage()));
     } catch (ReplacedException e) {
       return e.isRolledBack()
-          ? Outcome.failed(new IllegalStateException(ROLLED_BACK), null)
+          ? Outcome.failed(new IllegalStateException(ROLLED_BACK))
           : Outcome.replaced(e.steps());
     } catch (UndecodableException e) {
       return e.outcome();
@@ -141,13 +204,7 @@ public final class ThreadExecutor implements TaskExecutor {
       return e.outcome();
     } catch (ChunkResults.EarlyEnd e) {
       return e.outcome(null);
-    } catch (ChunkFailedException e) {
-      Outcome ended = chunkEnded(task, e, limits, revoked);
-      // The finished items go first if the outcome lacks them, or blames an item that has not run.
-      boolean isUnfair = ended.value() == null || (e.isBetweenItems() && ended.hasTimeLimitError());
-      return isUnfair && !e.values().isEmpty() && MapTask.isRetriedByItem(task)
-          ? ChunkResults.continueAfter(e.values())
-          : ended;
+
     } catch (Throwable thrown) {
       return failed(context, thrown, limits, revoked);
     } finally {
@@ -160,24 +217,6 @@ public final class ThreadExecutor implements TaskExecutor {
       before.restore();
       Thread.interrupted(); // a late interrupt must not hit the next task
     }
-  }
-
-  private Outcome chunkEnded(
-      TaskMessage task, ChunkFailedException e, TimeLimits limits, BooleanSupplier revoked) {
-    if (e.failure() instanceof OnceDeferredException deferred) {
-      return deferred.outcome();
-    }
-    if (e.failure() instanceof UndecodableException item) {
-      return item.outcome();
-    }
-    if (e.failure() instanceof ChunkResults.EarlyEnd end && limits.hard() == null) {
-      return end.outcome(e.values());
-    }
-    Outcome ended =
-        ended(task, e.failure(), task.wantsPartial() ? e.values() : null, limits, revoked);
-    return MapTask.isRetriedByItem(task)
-        ? snoozedOrRetried(ended, e.failure(), task)
-        : ended.retried(registry.rules(task).retries(), e.failure(), task);
   }
 
   /** The last item of a stored chunk comes as a plain task, and may have run with the chunk. */
@@ -202,12 +241,13 @@ public final class ThreadExecutor implements TaskExecutor {
         // Code that has seen the cancel may have undone its step itself.
         return context.hasSeenCancel() ? Outcome.terminatedAfterStep() : Outcome.beforeUndoReplay();
       }
-      Outcome ended = ended(task, thrown, null, limits, () -> isRevoked);
+      Outcome ended = ended(task, thrown, limits, () -> isRevoked);
       Outcome decided = steps != null && isOwnFailure(ended) ? steps.outcome(ended) : null;
-      TaskMessage counted = steps != null && steps.hasAdvanced() ? RetryBudget.renewed(task) : task;
+      boolean hasAdvanced = context.hasFinishedItems() || (steps != null && steps.hasAdvanced());
+      TaskMessage counted = hasAdvanced ? RetryBudget.renewed(task) : task;
       return decided != null ? decided : snoozedOrRetried(ended, thrown, counted);
     } catch (Throwable broken) {
-      return Outcome.failed(thrown, null);
+      return Outcome.failed(thrown);
     }
   }
 
@@ -217,37 +257,34 @@ public final class ThreadExecutor implements TaskExecutor {
   }
 
   private Outcome ended(
-      TaskMessage task,
-      Throwable thrown,
-      @Nullable Object partial,
-      TimeLimits limits,
-      BooleanSupplier revoked) {
+      TaskMessage task, Throwable thrown, TimeLimits limits, BooleanSupplier revoked) {
     boolean interrupted = wasInterrupted(thrown);
     Duration hard = limits.hard();
     Duration soft = limits.soft();
     if (interrupted && revoked.getAsBoolean()) {
-      return Outcome.terminated(MapTask.isRetriedByItem(task) ? partial : null);
+      return Outcome.terminated();
     }
     if (hard != null) {
-      return Outcome.timeLimitExceeded(hard, thrown, partial);
+      return Outcome.timeLimitExceeded(hard, thrown);
     }
     if (stopping) { // a task may turn its interrupt into any exception
 
       return Outcome.abandoned();
     }
     if (interrupted && soft != null) {
-      return Outcome.softTimeLimitExceeded(soft, thrown, partial);
+      return Outcome.softTimeLimitExceeded(soft, thrown);
     }
-    return failure(task, thrown, partial);
+    return failure(task, thrown);
   }
 
-  private Outcome failure(TaskMessage task, Throwable thrown, @Nullable Object partial) {
-    Outcome failed = Outcome.failed(thrown, partial);
+  private Outcome failure(TaskMessage task, Throwable thrown) {
+    Outcome failed = Outcome.failed(thrown);
     return hasJavaCaller(task) ? failed : failed.inPython(thrown, registry.pythonNames());
   }
 
   private Outcome snoozedOrRetried(Outcome ended, Throwable thrown, TaskMessage task) {
-    return thrown instanceof Snooze snooze && isOwnFailure(ended)
+    boolean maySnooze = !ChunkMessage.is(task.task()) || ChunkMessage.isItemized(task);
+    return thrown instanceof Snooze snooze && maySnooze && isOwnFailure(ended)
         ? ended.snoozed(snooze)
         : ended.retried(registry.rules(task).retries(), thrown, task);
   }
@@ -269,7 +306,7 @@ public final class ThreadExecutor implements TaskExecutor {
     if (thrown instanceof UndecodableException undecodable) {
       return undecodable.outcome();
     }
-    return snoozedOrRetried(failure(call, thrown, null), thrown, call);
+    return snoozedOrRetried(failure(call, thrown), thrown, call);
   }
 
   private @Nullable Object forCaller(TaskMessage task, @Nullable Object value) {

@@ -2,6 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.DeferredInterrupts;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
 import java.time.Duration;
@@ -37,8 +38,8 @@ final class TimeLimits {
   private final Thread thread = Thread.currentThread();
   private final List<Future<?>> timers = new ArrayList<>(2); // guarded by this
   private final CommitWindow commit = new CommitWindow();
-  private boolean softPassed; // guarded by this
-  private boolean hardPassed; // guarded by this
+  private volatile boolean softPassed; // written under this lock, as is the next
+  private volatile boolean hardPassed;
   private boolean ended; // guarded by this
 
   private final Consumer<Outcome> stuck;
@@ -60,12 +61,13 @@ final class TimeLimits {
     Duration soft = task.softTimeLimit();
     Duration hard = task.timeLimit();
     Duration first = hard;
+    Duration slice = soft == null && hard == null ? Duration.ZERO : ChunkRun.slice(task);
     if (soft != null && (hard == null || soft.compareTo(hard) < 0)) {
-      limits.schedule(timer, limits::passSoft, soft);
+      limits.schedule(timer, limits::passSoft, soft.plus(slice));
       first = soft;
     }
     if (hard != null) {
-      limits.schedule(timer, () -> limits.passHard(timer, hard), hard);
+      limits.schedule(timer, () -> limits.passHard(timer, hard), hard.plus(slice));
     }
     if (first != null && stackAt > 0) {
       Duration age = Duration.ofNanos((long) (TimeUnit.NANOSECONDS.convert(first) * stackAt));
@@ -89,7 +91,7 @@ final class TimeLimits {
       TaskLogContext.put(task.id()); // the line belongs to the task's own log, too
       log.warn(
           "Task {} {} is near its time limit after {} ms; it executes:\n\tat {}",
-          task.task(),
+          ChunkMessage.called(task),
           task.id(),
           age.toMillis(),
           String.join("\n\tat ", ThreadStack.of(thread, Isolation.THREAD).frames()));
@@ -99,7 +101,8 @@ final class TimeLimits {
 
   private synchronized void passSoft() {
     if (!ended && !hardPassed) {
-      log.info("task {} {} is interrupted at its soft time limit", task.task(), task.id());
+      log.info(
+          "task {} {} is interrupted at its soft time limit", ChunkMessage.called(task), task.id());
       softPassed = true;
       DeferredInterrupts.send(thread);
     }
@@ -111,7 +114,7 @@ final class TimeLimits {
       return;
     }
     if (committing.hasPassed()) {
-      log.warn("task {} {} is interrupted at its time limit", task.task(), task.id());
+      log.warn("task {} {} is interrupted at its time limit", ChunkMessage.called(task), task.id());
       hardPassed = true;
       DeferredInterrupts.send(thread);
       schedule(timer, () -> passGrace(limit), GRACE);
@@ -135,17 +138,17 @@ final class TimeLimits {
   }
 
   /** The hard limit, if it has passed; null otherwise. */
-  synchronized @Nullable Duration hard() {
+  @Nullable Duration hard() {
     return hardPassed ? task.timeLimit() : null;
   }
 
   /** The soft limit, if it has passed; null otherwise. */
-  synchronized @Nullable Duration soft() {
+  @Nullable Duration soft() {
     return softPassed ? task.softTimeLimit() : null;
   }
 
   /** Whether one of the limits has passed. */
-  synchronized boolean havePassed() {
+  boolean havePassed() {
     return softPassed || hardPassed;
   }
 

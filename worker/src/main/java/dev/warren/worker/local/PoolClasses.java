@@ -1,7 +1,6 @@
 package dev.warren.worker.local;
 
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.autoconfigure.ConfiguredBeans;
@@ -34,15 +33,13 @@ final class PoolClasses {
       Pattern.compile(
           "org\\.springframework\\..*|jakarta\\.(inject|transaction)\\..*|jakarta\\.annotation\\.(PostConstruct|PreDestroy|Resource)");
 
-  private final LocalWorkers.Pool pool;
   private final List<Class<?>> classes;
   private final boolean usesSpring;
 
-  PoolClasses(LocalWorkers.Pool pool) {
-    this.pool = pool;
-    this.classes = pool.settings().taskClasses().stream().distinct().toList();
+  PoolClasses(List<Class<?>> given, boolean isInSpring) {
+    this.classes = given.stream().distinct().toList();
     this.usesSpring =
-        hasSpring() && (pool.isInSpring() || classes.stream().anyMatch(PoolClasses::needsSpring));
+        (isInSpring || classes.stream().anyMatch(PoolClasses::needsSpring)) && hasSpring();
   }
 
   private static boolean hasSpring() {
@@ -102,16 +99,16 @@ final class PoolClasses {
    *
    * @throws ConfigurationException if a child could not create a class
    */
-  ProcessOrders orders(WorkerProperties worker) {
-    Map<String, String> system = new HashMap<>(pool.orders().systemProperties());
+  ProcessOrders orders(ProcessOrders given, WorkerProperties worker, int maxBytes) {
+    Map<String, String> system = new HashMap<>(given.systemProperties());
     system.put(ProcessOrders.STARTING, "true");
     if (!usesSpring) {
       PlainChild.inheritedProperties().forEach(system::putIfAbsent);
       return new PlainChild(classes, List.of(), List.of(), List.of())
-          .orders(worker, pool.broker().settings().maxMessageBytes(), system);
+          .orders(worker, maxBytes, system);
     }
     List<String> sources = new ArrayList<>(List.of(POOL_WORKER));
-    sources.addAll(pool.orders().sources());
-    return new ProcessOrders(pool.orders().properties(), system, sources);
+    sources.addAll(given.sources());
+    return new ProcessOrders(given.properties(), system, sources);
   }
 }

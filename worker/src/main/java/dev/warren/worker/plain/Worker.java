@@ -6,10 +6,11 @@ import dev.warren.Warren;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
-import dev.warren.client.RabbitWarren;
+import dev.warren.client.LocalWarren;
+import dev.warren.client.WarrenClient;
+import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
@@ -21,10 +22,13 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.IsolationRouter;
 import dev.warren.worker.execute.PlainTasks;
+import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
+import dev.warren.worker.local.MemorySource;
+import dev.warren.worker.local.MemoryWorker;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.PlainChild;
 import dev.warren.worker.process.ProcessExecutor;
@@ -33,8 +37,11 @@ import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,24 +64,20 @@ public final class Worker implements AutoCloseable {
 
   private static final String NAME = "warren-worker";
 
-  private final Broker broker;
-  private final WorkerRuntime runtime;
+  private final BooleanSupplier isReady;
+  private final Runnable stop;
   private boolean isClosed; // guarded by this
 
-  private Worker(Broker broker, WorkerRuntime runtime) {
-    this.broker = broker;
-    this.runtime = runtime;
+  private Worker(BooleanSupplier isReady, Runnable stop) {
+    this.isReady = isReady;
+    this.stop = stop;
   }
 
   /**
    * Begins a worker for a broker, whose URI is as for {@link dev.warren.Warren#connect(String)}.
    */
   public static Builder builder(String uri) {
-    return new Builder(
-        settings -> {
-          BrokerUris uris = BrokerUris.parse(uri);
-          return new Broker(uris.factory(), uris.addresses(), settings, NAME);
-        });
+    return new Builder(uri, null);
   }
 
   /**
@@ -84,22 +87,16 @@ public final class Worker implements AutoCloseable {
    * @throws IllegalArgumentException if the Warren is connected to RabbitMQ
    */
   public static Builder builder(Warren local) {
-    RabbitWarren owner = local instanceof RabbitWarren ours ? ours : null;
-    InProcessBroker broker = owner == null ? null : owner.broker().inProcess();
-    if (owner == null || broker == null) {
+    if (!(local instanceof LocalWarren owner)) {
       throw new IllegalArgumentException(
-          "this Warren is not local; for a worker on RabbitMQ, use Worker.builder(uri)");
+          "this Warren is not from Warren.local; for a worker on RabbitMQ, use Worker.builder(uri)");
     }
-    Builder builder =
-        new Builder(settings -> new Broker(broker, settings, NAME))
-            .settings(owner.broker().settings());
-    builder.owner = owner;
-    return builder;
+    return new Builder("", owner).settings(owner.settings());
   }
 
   /** Whether the worker takes tasks now. */
   public boolean isReady() {
-    return runtime.health().reasonNotReady() == null;
+    return isReady.getAsBoolean();
   }
 
   /** Takes no more tasks, lets running ones finish within the drain timeout, and disconnects. */
@@ -107,15 +104,15 @@ public final class Worker implements AutoCloseable {
   public synchronized void close() {
     if (!isClosed) {
       isClosed = true;
-      runtime.stop();
-      broker.close();
+      stop.run();
     }
   }
 
   /** Collects what a worker needs. Not thread-safe. */
   public static final class Builder {
 
-    private final Function<WarrenSettings, Broker> connect;
+    private final String uri;
+    private final @Nullable LocalWarren owner;
     private final List<Object> objects = new ArrayList<>();
     private final List<String> queues = new ArrayList<>();
     private final List<TaskInterceptor> interceptors = new ArrayList<>();
@@ -123,12 +120,12 @@ public final class Worker implements AutoCloseable {
     private final List<PayloadCodec> codecs = new ArrayList<>();
     private WarrenSettings settings = WarrenSettings.defaults();
     private WorkerProperties properties = WorkerProperties.defaults();
-    private @Nullable RabbitWarren owner;
     private @Nullable String application;
     private @Nullable String version;
 
-    private Builder(Function<WarrenSettings, Broker> connect) {
-      this.connect = connect;
+    private Builder(String uri, @Nullable LocalWarren owner) {
+      this.uri = uri;
+      this.owner = owner;
     }
 
     /**
@@ -192,9 +189,16 @@ public final class Worker implements AutoCloseable {
      * @throws dev.warren.WarrenException if no engine answers; and as {@link #start}
      */
     public Rehearsal rehearse() {
-      try (Worker worker = assemble(false)) {
-        return worker.runtime.rehearse();
+      if (owner != null) {
+        throw new ConfigurationException("Warren.local() has no stored tasks to rehearse", null);
       }
+      return onRabbit(
+          assemble(),
+          (runtime, worker) -> {
+            try (worker) {
+              return runtime.rehearse();
+            }
+          });
     }
 
     /**
@@ -204,14 +208,27 @@ public final class Worker implements AutoCloseable {
      * @throws AccessRefusedException if the broker refuses the user
      */
     public Worker start() {
-      return assemble(true);
+      Parts parts = assemble();
+      if (owner != null) {
+        return inMemory(parts, (MemorySource) owner.workers());
+      }
+      return onRabbit(
+          parts,
+          (runtime, worker) -> {
+            runtime.start();
+            var unused = runtime.spent().thenRunAsync(worker::close);
+            return worker;
+          });
     }
 
-    private Worker assemble(boolean starts) {
+    /** What a worker runs, whatever its source. */
+    private record Parts(TaskRegistry registry, WorkerProperties own, PlainChild child) {}
+
+    private Parts assemble() {
       WireFormat wire =
-          owner != null && codecs.isEmpty()
-              ? owner.wire()
-              : new WireFormat(settings.maxMessageBytes());
+          owner == null
+              ? new WireFormat(settings.maxMessageBytes())
+              : codecs.isEmpty() ? owner.wire() : owner.wire().withoutCodecs();
       codecs.forEach(wire.payloads()::add);
       TaskRegistry registry =
           new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results())
@@ -224,30 +241,41 @@ public final class Worker implements AutoCloseable {
       PlainChild child = child();
       registry.build().of(application, version);
       registry.intercept(carriers, interceptors);
-      Broker broker = connect.apply(settings);
-      WorkerRuntime runtime = null;
+      return new Parts(registry, withQueues(tasks), child);
+    }
+
+    private Worker inMemory(Parts parts, MemorySource source) {
+      MemoryWorker worker =
+          new MemoryWorker(
+              source, parts.registry, parts.own, timer -> executor(parts, timer, source));
+      worker.start();
+      return new Worker(worker::isReady, () -> worker.stop(parts.own.drainTimeout()));
+    }
+
+    private <T> T onRabbit(Parts parts, BiFunction<WorkerRuntime, Worker, T> use) {
+      BrokerUris uris = BrokerUris.parse(uri);
+      Broker broker = new Broker(uris.factory(), uris.addresses(), settings, NAME);
+      WorkerRuntime runtime;
       try {
         if (broker.start() instanceof AccessRefusedException refused) {
           throw refused;
         }
-        runtime = runtime(broker, wire, registry, withQueues(tasks), child);
-        Worker worker = new Worker(broker, runtime);
-        if (!starts) {
-          return worker;
-        }
-        if (owner == null) {
-          runtime.start();
-        } else {
-          runtime.startAsDaemon();
-          owner.closeLast(worker::close);
-        }
-        var unused = runtime.spent().thenRunAsync(worker::close);
-        return worker;
+        runtime = runtime(broker, parts);
       } catch (RuntimeException e) {
-        if (runtime != null) {
-          runtime.stop();
-        }
         broker.close();
+        throw e;
+      }
+      Worker worker =
+          new Worker(
+              () -> runtime.health().reasonNotReady() == null,
+              () -> {
+                runtime.stop();
+                broker.close();
+              });
+      try {
+        return use.apply(runtime, worker);
+      } catch (RuntimeException e) {
+        worker.close();
         throw e;
       }
     }
@@ -300,40 +328,43 @@ public final class Worker implements AutoCloseable {
       return objects.stream().<Class<?>>map(Object::getClass).toList();
     }
 
-    private WorkerRuntime runtime(
-        Broker broker,
-        WireFormat wire,
-        TaskRegistry registry,
-        WorkerProperties own,
-        PlainChild child) {
+    private WorkerRuntime runtime(Broker broker, Parts parts) {
       AtomicInteger slots = new AtomicInteger();
-      boolean isDaemon = owner != null;
-      int maxBytes = settings.maxMessageBytes();
       return new WorkerRuntime(
           broker,
-          wire,
-          registry,
-          own,
-          slot -> {
-            Thread thread = new Thread(slot, "warren-slot-" + slots.incrementAndGet());
-            thread.setDaemon(isDaemon || thread.isDaemon());
-            return thread;
-          },
-          timer ->
-              new IsolationRouter(
-                  registry,
-                  TaskRules.of(own),
-                  new ThreadExecutor(
-                      registry, timer, TaskLogs.of(own.captureLogs()), own.stackAt()),
-                  () ->
-                      new ProcessExecutor(
-                              registry,
-                              wire,
-                              ChildSettings.of(own, PlainChild.inheritedVariables(), maxBytes),
-                              () -> child.orders(own, maxBytes, PlainChild.inheritedProperties()))
-                          .alone(broker.inProcess() != null)),
+          parts.registry.wire(),
+          parts.registry,
+          parts.own,
+          slot -> new Thread(slot, "warren-slot-" + slots.incrementAndGet()),
+          timer -> executor(parts, timer, null),
           WorkerTelemetry.NONE,
           WarrenTelemetry.NONE);
+    }
+
+    /**
+     * @param source serves the calls of children; null on RabbitMQ
+     */
+    private static TaskExecutor executor(
+        Parts parts, ScheduledExecutorService timer, @Nullable MemorySource source) {
+      TaskRegistry registry = parts.registry;
+      WorkerProperties own = parts.own;
+      int maxBytes = registry.wire().maxMessageBytes();
+      Supplier<ProcessOrders> orders =
+          () -> {
+            ProcessOrders plain =
+                parts.child.orders(own, maxBytes, PlainChild.inheritedProperties());
+            return source == null
+                ? plain
+                : plain.withSystemProperty(WarrenClient.PARENT, source.childSocket());
+          };
+      ChildSettings children = ChildSettings.of(own, PlainChild.inheritedVariables(), maxBytes);
+      return new IsolationRouter(
+          registry,
+          TaskRules.of(own),
+          new ThreadExecutor(registry, timer, TaskLogs.of(own.captureLogs()), own.stackAt()),
+          () ->
+              new ProcessExecutor(registry, registry.wire(), children, orders)
+                  .alone(source != null));
     }
   }
 }

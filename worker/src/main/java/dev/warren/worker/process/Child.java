@@ -1,6 +1,7 @@
 package dev.warren.worker.process;
 
 import dev.warren.Progress;
+import dev.warren.worker.execute.ChunkLog;
 import dev.warren.worker.process.Frame.Type;
 import java.io.Closeable;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class Child {
   private final ChildProcess process;
   private final ServerSocketChannel listener;
   private final int mostBytes;
+  private final ChunkLog chunks;
   private final long bornAt = System.nanoTime();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private volatile @Nullable ChildAttempt attempt; // set with the monitor held
@@ -54,7 +56,8 @@ final class Child {
    * @param process its process group is killed when its standard input ends
    * @param listener the socket that the child connects to; closed by this object
    */
-  Child(Process process, ServerSocketChannel listener, int mostBytes) {
+  Child(Process process, ServerSocketChannel listener, int mostBytes, ChunkLog chunks) {
+    this.chunks = chunks;
     this.process = new ChildProcess(process, this::afterEnd);
     this.listener = listener;
     this.mostBytes = mostBytes;
@@ -72,6 +75,11 @@ final class Child {
           close(listener, "listening socket"); // the child may end before it has connected
           process.ended(null);
         });
+  }
+
+  /** The log that the child writes while it runs a chunk. */
+  ChunkLog chunks() {
+    return chunks;
   }
 
   long pid() {
@@ -144,7 +152,7 @@ final class Child {
       throws IOException, InterruptedException {
     while (true) {
       Frame frame = socket.read();
-      if (frame.type() == Type.DONE) {
+      if (frame.type().endsRun()) {
         attempt = null;
         return frame;
       }
@@ -175,7 +183,7 @@ final class Child {
     }
     try {
       Frame frame = socket.poll();
-      while (frame != null && frame.type() != Type.DONE) {
+      while (frame != null && !frame.type().endsRun()) {
         heard(frame, running);
         frame = socket.poll();
       }
@@ -313,7 +321,7 @@ final class Child {
   private void heard(Frame frame, @Nullable ChildAttempt running) {
     lastHeard = System.nanoTime();
     switch (frame.type()) {
-      case PROGRESS, ITEM, STACKS, LINES -> {
+      case PROGRESS, STACKS, LINES -> {
         if (running != null) {
           running.heard(frame);
         }

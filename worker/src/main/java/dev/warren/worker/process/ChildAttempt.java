@@ -2,7 +2,6 @@ package dev.warren.worker.process;
 
 import dev.warren.Progress;
 import dev.warren.worker.execute.CommitWindow;
-import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.process.Frame.Type;
 import java.util.Map;
 import java.util.Set;
@@ -10,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a task in a child. Thread-safe.
@@ -33,8 +31,6 @@ final class ChildAttempt {
   /** As the child has last reported them. Written by the slot's thread. */
   volatile Set<String> awaitedQueues = Set.of();
 
-  private final @Nullable StepLine line = StepLine.current();
-
   ChildAttempt(Consumer<Progress> reports) {
     this.reports = reports;
   }
@@ -43,8 +39,7 @@ final class ChildAttempt {
   void heard(Frame frame) {
     if (frame.type() == Type.PROGRESS) {
       reports.accept(TaskFrames.progress(frame));
-    } else if (frame.type() == Type.ITEM && line != null) {
-      line.itemFinished(frame.content());
+
     } else {
       CompletableFuture<Frame> asked = answers.remove(frame.type());
       if (asked != null) {

@@ -5,10 +5,12 @@ import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.LocalShares;
+import dev.warren.worker.execute.ChunkLog;
 import dev.warren.worker.execute.SlotNumber;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +172,7 @@ final class ChildLauncher implements AutoCloseable {
       child.end();
       if (child.awaitOver(settings.child().startTimeout()) && Files.isRegularFile(fresh)) {
         Files.move(fresh, archive, StandardCopyOption.ATOMIC_MOVE);
-        log.info("children start from an archive of classes from now on: {}", archive);
+        log.debug("children start from an archive of classes from now on: {}", archive);
       }
     } catch (IOException | ExecutionException | TimeoutException e) {
       log.debug("there is no archive of classes", e);
@@ -203,11 +205,16 @@ final class ChildLauncher implements AutoCloseable {
     ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
       door.bind(UnixDomainSocketAddress.of(socket));
+      ByteBuffer shared =
+          SharedMemory.create(
+              own.resolve(ChildMain.CHUNK_LOG), ChunkLog.sharedBytes(settings.maxMessageBytes()));
       Process process = process(own, socket, sharing);
       if (!ownGroup) {
         process.getOutputStream().close();
       }
-      Child child = new Child(process, door, TaskFrames.mostBytes(settings.maxMessageBytes()));
+      Child child =
+          new Child(
+              process, door, TaskFrames.mostBytes(settings.maxMessageBytes()), ChunkLog.in(shared));
       child.over().thenRun(() -> Deletion.of(own));
       if (ordersFrame == null) {
         ordersFrame = OrderFrames.frame(orders.get());

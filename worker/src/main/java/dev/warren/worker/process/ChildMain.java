@@ -3,10 +3,12 @@ package dev.warren.worker.process;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.process.ProcessOrders;
 import dev.warren.wire.codec.Causes;
+import dev.warren.worker.execute.ChunkLog;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -23,6 +25,9 @@ public final class ChildMain {
   /** The value of {@link #ROLE} in a child. */
   public static final String CHILD = "child";
 
+  /** The file beside the socket through which a child shares its {@link ChunkLog}. */
+  static final String CHUNK_LOG = "chunk-log";
+
   private ChildMain() {}
 
   /** Runs the child. Only the worker starts it, with the path of the socket. */
@@ -36,13 +41,14 @@ public final class ChildMain {
     SocketChannel socket = SocketChannel.open(StandardProtocolFamily.UNIX);
     socket.connect(UnixDomainSocketAddress.of(args[0]));
     ParentConnection line = new ParentConnection(new Frames(socket, Integer.MAX_VALUE));
+    ChunkLog chunks = ChunkLog.in(SharedMemory.open(Path.of(args[0]).resolveSibling(CHUNK_LOG)));
     ProcessOrders orders = line.orders();
     orders.setSystemProperties();
     try {
       if (PlainChild.isOrdered(orders)) {
-        serve(line, PlainChild.tasks(orders));
+        serve(line, chunks, PlainChild.tasks(orders));
       } else {
-        SpringChild.run(orders, tasks -> serve(line, tasks));
+        SpringChild.run(orders, tasks -> serve(line, chunks, tasks));
       }
     } catch (Throwable e) {
       line.refuse(cause(e));
@@ -51,11 +57,11 @@ public final class ChildMain {
   }
 
   /** Runs tasks until the process ends. */
-  private static void serve(ParentConnection line, ChildTasks tasks) {
-    tasks.prepare();
+  private static void serve(ParentConnection line, ChunkLog chunks, ChildTasks tasks) {
+    tasks.prepare(chunks);
     System.clearProperty(ProcessOrders.STARTING);
     line.ready();
-    tasks.run(line);
+    tasks.run(line, chunks);
   }
 
   /** The message of a configuration error, or else the innermost cause. */

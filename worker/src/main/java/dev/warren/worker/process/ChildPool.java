@@ -221,7 +221,7 @@ final class ChildPool implements AutoCloseable {
     }
     String why = retirement.reason(child);
     if (why != null) {
-      log.info("{} is replaced: {}", child, why);
+      log.debug("{} is replaced: {}", child, why);
       retirement.retire(child);
       return;
     }
@@ -299,7 +299,7 @@ final class ChildPool implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    log.info("{} takes tasks, {} ms after its start", child, child.age().toMillis());
+    log.debug("{} takes tasks, {} ms after its start", child, child.age().toMillis());
     if (unwanted) {
       child.kill("the worker stops");
     }
@@ -342,7 +342,7 @@ final class ChildPool implements AutoCloseable {
     retireExcess();
     for (Child child : now) {
       if (retirement.isTooOld(child) && locked(() -> idle.remove(child))) {
-        log.info("{} is replaced: it is older than {}", child, settings.child().maxAge());
+        log.debug("{} is replaced: it is older than {}", child, settings.child().maxAge());
         retirement.retire(child);
       }
     }

@@ -138,7 +138,7 @@ final class ChildProcess {
    * background.
    */
   void ended(@Nullable Exception how) {
-    log.debug("The connection to {} has ended", this, how);
+    log.trace("The connection to {} has ended", this, how);
     if (ending.compareAndSet(false, true)) {
       daemon("warren-child-end-", this::reap);
     }

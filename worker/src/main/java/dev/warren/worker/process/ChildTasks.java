@@ -1,13 +1,17 @@
 package dev.warren.worker.process;
 
-import dev.warren.client.result.OpenHandles;
+import dev.warren.process.TaskWaits;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
+import dev.warren.wire.codec.PackedValues;
 import dev.warren.worker.Task;
+import dev.warren.worker.execute.ChunkLog;
+import dev.warren.worker.execute.DeliveryInfo;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.ProgressReports;
@@ -62,9 +66,9 @@ public final class ChildTasks {
     return Threads.scheduler("warren-child-timer");
   }
 
-  void prepare() {
+  void prepare(ChunkLog chunks) {
     try {
-      warmUp();
+      warmUp(chunks);
     } catch (RuntimeException e) { // the application's Jackson modules take part
       log.debug("Failed to warm up", e);
     }
@@ -75,13 +79,17 @@ public final class ChildTasks {
    * Loads the classes that each run needs, which would count against the first task's time limit.
    * The chunk has a registry of its own, so no interceptor or codec of the application sees it.
    */
-  private void warmUp() {
-    TaskRegistry registry = new TaskRegistry(wire.mapper());
+  private void warmUp(ChunkLog chunks) {
+    TaskRegistry registry = new TaskRegistry(wire.withoutCodecs());
     PlainTasks.register(new WarmUp(), registry);
+    PackedValues item = wire.pack();
+    item.appendInteger(1);
     TaskMessage chunk =
-        ChunkMessage.ofMany("warm-up", "warm-up", List.of(1), false).limitedTo(Duration.ofHours(1));
+        new ChunkItems("warm-up", false, 1, item, List.of())
+            .asArgumentOf(TaskMessage.of("warm-up", "", List.of(), Map.of()).replyingTo("warren."))
+            .limitedTo(Duration.ofHours(1));
     TaskMessage task = Objects.requireNonNull(frames.task(frames.run(chunk)).value());
-    frames.done(task, new ThreadExecutor(registry, timer).run(task, () -> false, progress -> {}));
+    frames.done(task, new ThreadExecutor(registry, timer).runInChild(task, progress -> {}, chunks));
   }
 
   /** The task of {@link #warmUp}. */
@@ -93,7 +101,7 @@ public final class ChildTasks {
   }
 
   /** Runs tasks in the calling thread until the process ends. */
-  void run(ParentConnection line) {
+  void run(ParentConnection line, ChunkLog chunks) {
     Thread.currentThread().setName("warren-task");
     descendants.watch(timer);
     line.onLog(asked -> frames.lines(executor.lines(TaskFrames.id(asked))));
@@ -104,7 +112,7 @@ public final class ChildTasks {
         if (task.value() == null) {
           line.say(frames.unread(task));
         } else {
-          run(line, task.value(), next.type() == Frame.Type.RESUME);
+          run(line, chunks, task.value(), next.type() == Frame.Type.RESUME);
         }
       } catch (InterruptedException e) { // left behind by a task
         log.debug("Ignored an interrupt that belongs to no task");
@@ -112,10 +120,11 @@ public final class ChildTasks {
     }
   }
 
-  private void run(ParentConnection line, TaskMessage task, boolean isDurable) {
-    TaskLogContext.put(task, queue(task));
+  private void run(ParentConnection line, ChunkLog chunks, TaskMessage task, boolean isDurable) {
+    TaskLogContext.put(task, DeliveryInfo.queue(task));
+    ChunkLog chunk = ChunkMessage.isItemized(task) ? chunks : null;
     descendants.taskBegins();
-    line.onPing(OpenHandles.beginAlone()::awaitedQueues);
+    line.onPing(TaskWaits.begin()::awaitedQueuesOfChild);
     Outcome outcome;
     WarrenTelemetry.Scope trace = telemetry.resume(task);
     try (ProgressReports reports =
@@ -127,8 +136,8 @@ public final class ChildTasks {
           isDurable
               ? StepLine.during(
                   new StepFrames(line, wire, telemetry),
-                  () -> executor.run(task, () -> false, reports))
-              : executor.run(task, () -> false, reports);
+                  () -> executor.runInChild(task, reports, chunk))
+              : executor.runInChild(task, reports, chunk);
     } finally {
       line.onPing(Set::of);
       trace.close();
@@ -137,11 +146,5 @@ public final class ChildTasks {
     Frame done = frames.done(task, outcome);
     descendants.taskEnded();
     line.say(done);
-  }
-
-  private static String queue(TaskMessage task) {
-    return task.delivery().get("delivery_info") instanceof Map<?, ?> how
-        ? String.valueOf(how.get("routing_key"))
-        : "";
   }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Frames implements Closeable {
 
+  private static final Type[] TYPES = Type.values();
   private static final int HEAD_BYTES = 5;
   private static final int READ_BYTES = 64 * 1024;
 
@@ -115,19 +116,21 @@ final class Frames implements Closeable {
 
   private static ByteBuffer[] bytes(Frame frame) {
     byte[] content = frame.content();
+    ByteBuffer tail = frame.tail() == null ? ByteBuffer.allocate(0) : frame.tail().asBuffer();
     ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
-    head.putInt(content.length).put((byte) frame.type().ordinal()).flip();
-    return new ByteBuffer[] {head, ByteBuffer.wrap(content)};
+    head.putInt(content.length + tail.remaining()).put((byte) frame.type().ordinal()).flip();
+    return new ByteBuffer[] {head, ByteBuffer.wrap(content), tail};
   }
 
   /** Writes as much as possible, and returns whether the frame is complete. */
   private boolean writeSome(ByteBuffer[] all) throws IOException {
-    ByteBuffer content = all[1];
-    int end = content.limit();
-    content.limit(Math.min(end, content.position() + WRITE_BYTES));
-    socket.write(all);
-    content.limit(end);
-    return !all[0].hasRemaining() && !all[1].hasRemaining();
+    int last = all[1].remaining() > WRITE_BYTES ? 1 : 2;
+    ByteBuffer part = all[last];
+    int end = part.limit();
+    part.limit(Math.min(end, part.position() + WRITE_BYTES));
+    socket.write(all, 0, last + 1);
+    part.limit(end);
+    return !all[0].hasRemaining() && !all[1].hasRemaining() && !all[2].hasRemaining();
   }
 
   // --- read --------------------------------------------------------------------------------------
@@ -194,10 +197,10 @@ final class Frames implements Closeable {
   private ByteBuffer begin() throws IOException {
     int length = in.getInt();
     int ordinal = in.get();
-    if (length < 0 || length > mostBytes || ordinal < 0 || ordinal >= Type.values().length) {
+    if (length < 0 || length > mostBytes || ordinal < 0 || ordinal >= TYPES.length) {
       throw new IOException("not a frame: length " + length + ", type " + ordinal);
     }
-    type = Type.values()[ordinal];
+    type = TYPES[ordinal];
     return ByteBuffer.allocate(length);
   }
 

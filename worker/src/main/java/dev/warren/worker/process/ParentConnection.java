@@ -155,7 +155,7 @@ final class ParentConnection {
 
   private void heard(Frame frame) {
     switch (frame.type()) {
-      case RUN, RESUME, BATCH -> task = frame;
+      case RUN, RESUME, BATCH, ITEMS -> task = frame;
       case STEPPED -> answer = frame;
       case PING -> say(pong());
       case DUMP -> say(StackFrames.ofThisProcess(taskThread));

@@ -2,7 +2,10 @@ package dev.warren.worker.process;
 
 import dev.warren.ContextCarrier;
 import dev.warren.PayloadCodec;
+import dev.warren.Warren;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.WarrenSettings;
+import dev.warren.client.LocalWarren;
 import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
 import dev.warren.telemetry.WarrenTelemetry;
@@ -31,13 +34,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A child without Spring. Objects cannot travel to another JVM, so it creates its own from their
- * classes, each with the constructor that has no parameters.
+ * classes, each with the constructor that has no parameters, or only the {@link Warren} of its
+ * parent.
  */
 public record PlainChild(
     List<Class<?>> tasks,
@@ -69,7 +75,7 @@ public record PlainChild(
         Stream.of(tasks, carriers, interceptors, codecs).flatMap(List::stream).toList()) {
       if (!canCreate(type)) {
         throw new ConfigurationException(
-            "a child process creates its own %s, which needs a constructor without parameters; make it a top-level or static class with one, or run the tasks in threads"
+            "a child process creates its own %s, which needs a constructor without parameters, or in a local Warren one that takes only the Warren; make it a top-level or static class with one, or run the tasks in threads"
                 .formatted(type.getName()),
             null);
       }
@@ -81,7 +87,11 @@ public record PlainChild(
     return !type.isHidden()
         && !Modifier.isAbstract(type.getModifiers())
         && Arrays.stream(type.getDeclaredConstructors())
-            .anyMatch(one -> one.getParameterCount() == 0);
+            .anyMatch(one -> one.getParameterCount() == 0 || takesWarren(one));
+  }
+
+  private static boolean takesWarren(Constructor<?> constructor) {
+    return List.of(constructor.getParameterTypes()).equals(List.of(Warren.class));
   }
 
   /** This process's variables, without those of the broker and of the JVM. */
@@ -136,18 +146,22 @@ public record PlainChild(
 
   static ChildTasks tasks(ProcessOrders orders) {
     WireFormat wire = new WireFormat(Integer.parseInt(text(orders, MAX_BYTES)));
-    create(orders, CODECS, PayloadCodec.class).forEach(wire.payloads()::add);
+    ParentLink parent = ParentLink.of(wire);
+    Warren warren =
+        parent == null ? null : LocalWarren.inChild(WarrenSettings.defaults(), wire, parent);
+    Function<String, Object> creation = name -> create(name, warren);
+    create(orders, CODECS, PayloadCodec.class, creation).forEach(wire.payloads()::add);
     TaskRegistry registry =
         new TaskRegistry(
                 wire, exceptions(orders), CeleryProperties.Results.valueOf(text(orders, RESULTS)))
             .retryingByDefault(Integer.parseInt(text(orders, RETRIES)));
-    List<Object> objects = orders.sources().stream().map(PlainChild::create).toList();
+    List<Object> objects = orders.sources().stream().map(creation).toList();
     objects.stream()
         .filter(object -> !PlainTasks.of(object.getClass()).isEmpty())
         .forEach(object -> PlainTasks.register(object, registry));
     registry.intercept(
-        create(orders, CARRIERS, ContextCarrier.class),
-        create(orders, INTERCEPTORS, TaskInterceptor.class));
+        create(orders, CARRIERS, ContextCarrier.class, creation),
+        create(orders, INTERCEPTORS, TaskInterceptor.class, creation));
     String task = text(orders, INITIALIZER);
     Initializer initializer =
         new Initializer(
@@ -187,15 +201,21 @@ public record PlainChild(
     }
   }
 
-  private static <T> List<T> create(ProcessOrders orders, String list, Class<T> type) {
-    return text(orders, list).lines().map(PlainChild::create).map(type::cast).toList();
+  private static <T> List<T> create(
+      ProcessOrders orders, String list, Class<T> type, Function<String, Object> creation) {
+    return text(orders, list).lines().map(creation).map(type::cast).toList();
   }
 
-  private static Object create(String name) {
+  private static Object create(String name, @Nullable Warren warren) {
     try {
-      Constructor<?> constructor = ChildMain.load(name).getDeclaredConstructor();
+      Class<?> type = ChildMain.load(name);
+      boolean getsWarren =
+          warren != null
+              && Arrays.stream(type.getDeclaredConstructors()).anyMatch(PlainChild::takesWarren);
+      Constructor<?> constructor =
+          getsWarren ? type.getDeclaredConstructor(Warren.class) : type.getDeclaredConstructor();
       constructor.setAccessible(true);
-      return constructor.newInstance();
+      return getsWarren ? constructor.newInstance(warren) : constructor.newInstance();
     } catch (ReflectiveOperationException e) {
       Throwable cause = e instanceof InvocationTargetException ? e.getCause() : e;
       throw new ConfigurationException(name + " cannot be created: " + cause, cause);

@@ -2,14 +2,16 @@ package dev.warren.worker.process;
 
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.client.result.OpenHandles;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
+import dev.warren.process.TaskWaits;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.worker.execute.ChunkRun;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.execute.StepRun;
@@ -140,20 +142,22 @@ public final class ProcessExecutor implements TaskExecutor {
   }
 
   @Override
+  @SuppressWarnings("try") // the wait is only closed
   public Outcome run(
       TaskMessage task,
       BooleanSupplier revoked,
       Consumer<Progress> reports,
-      Consumer<Outcome> stuck) {
+      Consumer<Outcome> stuck,
+      @Nullable ChunkRun chunk) {
     if (!registry.knows(task)) {
       return registry.unknown(task);
     }
     Frame run;
     Child child;
-    try {
+    String name = ChunkMessage.called(task);
+    try (TaskWaits.Wait waiting = TaskWaits.awaiting(() -> pool.awaitedQueues(name))) {
       run = frames.run(task);
-      OpenHandles.awaitsChild(() -> pool.awaitedQueues(task.task()));
-      child = pool.take(task.task());
+      child = pool.take(name);
     } catch (EncodingException e) { // a chord's callback nests the results deeper
       return Outcome.failedAs("ArgumentsNotEncodable", String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
@@ -162,12 +166,19 @@ public final class ProcessExecutor implements TaskExecutor {
       return withoutChild(String.valueOf(e.getMessage()));
     }
     try {
+      if (chunk != null) {
+        chunk.begin(child.chunks(), task, limits);
+      }
       return run(child, task, run, revoked, reports);
     } finally {
+      if (chunk != null) {
+        chunk.end();
+      }
       pool.release(child);
     }
   }
 
+  @SuppressWarnings("try") // the wait is only closed
   private Outcome run(
       Child child,
       TaskMessage task,
@@ -175,10 +186,10 @@ public final class ProcessExecutor implements TaskExecutor {
       BooleanSupplier revoked,
       Consumer<Progress> reports) {
     ChildAttempt attempt = child.begin(reports);
-    OpenHandles.awaitsChild(() -> attempt.awaitedQueues);
+
     Run running = new Run(child, attempt, task);
     runs.put(Thread.currentThread(), running);
-    try {
+    try (TaskWaits.Wait waiting = TaskWaits.awaiting(() -> attempt.awaitedQueues)) {
       return frames.outcome(task, child.run(run, attempt));
     } catch (InterruptedException e) {
       return interrupted(child, task, attempt, revoked);
@@ -220,10 +231,10 @@ public final class ProcessExecutor implements TaskExecutor {
     }
     boolean wasRevoked = revoked.getAsBoolean();
     String why = wasRevoked ? "its task was revoked" : "the worker stops";
-    log.info("{} is killed: {}", child, why);
+    log.debug("{} is killed: {}", child, why);
     child.kill(why);
     child.awaitOver(REAP);
-    child.doneAlready(attempt); // reads the items that have finished meanwhile
+
     if (wasRevoked && StepLine.current() instanceof StepRun steps) {
       return steps.killedByCancel();
     }
@@ -260,7 +271,8 @@ public final class ProcessExecutor implements TaskExecutor {
       this.child = child;
       this.attempt = attempt;
       this.task = task;
-      this.timeout = schedule(task.timeLimit());
+      Duration limit = task.timeLimit();
+      this.timeout = limit == null ? null : schedule(limit.plus(ChunkRun.slice(task)));
     }
 
     CompletableFuture<Frame> ask(Frame question, Type answer) {
@@ -269,10 +281,7 @@ public final class ProcessExecutor implements TaskExecutor {
       return next;
     }
 
-    private @Nullable Future<?> schedule(@Nullable Duration limit) {
-      if (limit == null) {
-        return null;
-      }
+    private @Nullable Future<?> schedule(Duration limit) {
       try {
         return limits.schedule(
             this::pass, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
@@ -287,7 +296,7 @@ public final class ProcessExecutor implements TaskExecutor {
         var unused = schedule(committing.left()); // has no effect once the attempt is decided
       } else if (attempt.decide()) {
         passed = true;
-        log.warn("task {} {} is killed at its time limit", task.task(), task.id());
+        log.warn("task {} {} is killed at its time limit", ChunkMessage.called(task), task.id());
         child.kill("its task was over its time limit");
       }
     }

@@ -20,11 +20,6 @@ record StepFrames(ParentConnection parent, WireFormat wire, WarrenTelemetry tele
     return JSON.readValue(answer.content(), StepAnswer.class);
   }
 
-  @Override
-  public void itemFinished(byte[] value) {
-    parent.say(new Frame(Frame.Type.ITEM, value));
-  }
-
   /** In the worker, on the thread of the task's slot. Blocks for the store. */
   static Frame answer(Frame asked, CommitWindow commit) {
     StepRequest request = JSON.readValue(asked.content(), StepRequest.class);

@@ -2,6 +2,8 @@ package dev.warren.worker.process;
 
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.wire.ChunkItems;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
@@ -9,6 +11,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
+import dev.warren.wire.codec.PackedValues;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.worker.execute.BatchMessage;
 import dev.warren.worker.execute.Outcome;
@@ -27,7 +30,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.util.RawValue;
 
 /**
@@ -58,7 +60,7 @@ final class TaskFrames {
   private static final String REPLY_TO = "warren_reply_to";
 
   private final WireFormat wire;
-  private final ObjectReader headerReader;
+  private final ItemFrames items;
 
   /**
    * Has no size limit: the worker has already checked the task, and numbers may get more digits
@@ -68,8 +70,9 @@ final class TaskFrames {
 
   TaskFrames(WireFormat wire) {
     this.wire = wire;
-    this.headerReader = wire.mapper().readerFor(HEADERS);
+
     this.tasks = wire.ofAnySize();
+    this.items = new ItemFrames(wire);
   }
 
   /** The maximum size of a child's frame. */
@@ -79,6 +82,10 @@ final class TaskFrames {
 
   /** Encodes a task that is to run now. */
   Frame run(TaskMessage task) {
+    ChunkItems packed = ChunkItems.in(task);
+    if (packed != null) {
+      return items.run(task, packed);
+    }
     List<TaskMessage> calls = BatchMessage.callsIn(task.args());
     if (calls != null) {
       // The limits of the batch include the defaults of the task and the worker.
@@ -103,6 +110,9 @@ final class TaskFrames {
 
   /** Decodes the task in a frame, or returns the reason why that fails. */
   Decoded<TaskMessage> task(Frame run) {
+    if (run.type() == Type.ITEMS) {
+      return Decoded.of(items.chunk(run));
+    }
     if (run.type() == Type.BATCH) {
       List<TaskMessage> calls = new ArrayList<>();
       for (Frame part : parts(Type.RUN, ByteBuffer.wrap(run.content()))) {
@@ -119,7 +129,7 @@ final class TaskFrames {
     content.get(headers);
     byte[] body = new byte[content.remaining()];
     content.get(body);
-    Map<String, @Nullable Object> all = headerReader.readValue(headers);
+    Map<String, @Nullable Object> all = wire.mapper().readValue(headers, HEADERS);
     Decoded<TaskMessage> read =
         tasks.readTask(
             new WireMessage(
@@ -147,6 +157,11 @@ final class TaskFrames {
    * a failure with that reason.
    */
   Frame done(TaskMessage task, Outcome outcome) {
+    if (outcome.kind() == Outcome.Kind.SUCCEEDED
+        && ChunkMessage.isItemized(task)
+        && outcome.log().isEmpty()) {
+      return items.done((PackedValues) outcome.value());
+    }
     List<TaskMessage> calls = BatchMessage.callsIn(task.args());
     if (calls != null && outcome.value() instanceof BatchMessage.Outcomes each) {
       byte[] all =
@@ -187,6 +202,9 @@ final class TaskFrames {
 
   /** Decodes the outcome of a task. */
   Outcome outcome(TaskMessage task, Frame done) throws IOException {
+    if (done.type() == Type.ITEMS_DONE) {
+      return items.outcome(done);
+    }
     ByteBuffer content = ByteBuffer.wrap(done.content());
     Outcome.Kind kind = Outcome.Kind.values()[content.get()];
     long wait = content.getLong();

@@ -8,6 +8,7 @@ import dev.warren.worker.settle.DeclaredLimits;
 import dev.warren.worker.slot.AdmissionPolicy;
 import dev.warren.worker.slot.Batches;
 import dev.warren.worker.slot.DurableRuns;
+import dev.warren.worker.slot.JobRunner;
 import dev.warren.worker.slot.LostAttempts;
 import dev.warren.worker.slot.MaxTasks;
 import dev.warren.worker.slot.Revocations;
@@ -81,17 +82,14 @@ record SlotParts(
     TaskRunner runner =
         new TaskRunner(
             registry,
-            executor,
-            revocations,
+            new JobRunner(registry, executor, revocations, threads, batches),
             new TaskRunner.Reservations(
                 settle.chords(),
                 new MaxTasks(context.properties().maxTasks(), beforeLast),
                 durable,
-                batches,
                 limits),
             settle.settlement(),
             new TaskReporter(settle.replies(), events, executor, registry, context.telemetry()),
-            threads,
             context.clock());
     SlotPool slots =
         new SlotPool(

@@ -9,6 +9,7 @@ import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.consume.DeliveryRenewals;
 import dev.warren.worker.control.CommandLog;
 import dev.warren.worker.settle.UnsettledDeliveries;
+import dev.warren.worker.slot.SpareSlots;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,9 @@ final class Upkeep implements Executor, AutoCloseable {
   private static final Duration PREFETCH_CHECK = Duration.ofMillis(50);
   private static final Duration STREAM_CHECK = Duration.ofSeconds(10);
 
+  /** A shorter wait for a task is not worth a channel. */
+  private static final Duration LENDING_GRACE = Duration.ofMillis(200);
+
   private final Broker broker;
   private final SlotParts slot;
   private final Consumers consumers;
@@ -52,7 +56,8 @@ final class Upkeep implements Executor, AutoCloseable {
     this.consumers = consume.consumers();
     this.renewals = consume.renewals();
     this.throttle = new RedeliveryThrottle(broker, slot.slots());
-    this.spare = new SpareSlots(slot.threads(), consumers);
+    this.spare =
+        new SpareSlots(slot.threads(), LENDING_GRACE, consumers::queues, consumers::resize);
     this.unsettled = consume.unsettled();
     this.renewAfter = context.properties().renewAfter();
     this.clock = context.clock();

@@ -171,12 +171,44 @@ public final class WorkerRuntime {
    *     arguments
    */
   public void start() {
-    start(false);
-  }
-
-  /** As {@link #start()}, but the worker does not keep the JVM alive. */
-  public void startAsDaemon() {
-    start(true);
+    context.queueNames().forEach(broker::declare);
+    settle.shared().inspect(context.queueNames());
+    consume.celeryDelays().ifPresent(CeleryDelays::start);
+    SecretCalls secrets = slot.registry().secrets();
+    if (!secrets.byTask().isEmpty()) {
+      Map<String, JsonNode> places = new TreeMap<>();
+      secrets.byTask().forEach((task, its) -> places.put(task, its.json()));
+      heartbeat.add(SecretPlaces.ANNOUNCED, () -> places);
+    }
+    TaskRegistry tasks = slot.registry();
+    if (!tasks.durableNames().isEmpty()) {
+      Map<String, Object> durable =
+          Map.of("build", tasks.build().id(), "tasks", List.copyOf(tasks.durableNames()));
+      heartbeat.add(CodeVersion.ANNOUNCED, () -> durable);
+    }
+    control.start();
+    slot.threads().start();
+    new Thread(this::keepAlive, "warren-worker").start();
+    upkeep.start(control.logs(), settle.settlement().signs().jobs());
+    sweeper.start();
+    consume.mover().start();
+    if (broker.ownEngine().holdsWorker()) {
+      broker.ownEngine().workerMayStart().thenRun(consume.consumers()::start);
+    } else {
+      consume.consumers().start();
+    }
+    settle.replies().start();
+    events.start();
+    isConsuming = true;
+    log.info(
+        broker.state() == Broker.State.DOWN
+            ? "worker {} waits for the broker, to take tasks from '{}' with {} slots: {}"
+            : "worker {} takes tasks from '{}' with {} slots: {}",
+        context.worker(),
+        String.join("', '", context.queueNames()),
+        context.properties().concurrency(),
+        slot.registry().names());
+    context.queueNames().forEach(this::logBound);
   }
 
   /** Takes the place of the start in a worker without tasks: it is ready, and consumes nothing. */
@@ -204,49 +236,6 @@ public final class WorkerRuntime {
       left.forEach(consume.consumers()::add);
       left.clear();
     }
-  }
-
-  private void start(boolean isDaemon) {
-    context.queueNames().forEach(broker::declare);
-    settle.shared().inspect(context.queueNames());
-    consume.celeryDelays().ifPresent(CeleryDelays::start);
-    SecretCalls secrets = slot.registry().secrets();
-    if (!secrets.byTask().isEmpty()) {
-      Map<String, JsonNode> places = new TreeMap<>();
-      secrets.byTask().forEach((task, its) -> places.put(task, its.json()));
-      heartbeat.add(SecretPlaces.ANNOUNCED, () -> places);
-    }
-    TaskRegistry tasks = slot.registry();
-    if (!tasks.durableNames().isEmpty()) {
-      Map<String, Object> durable =
-          Map.of("build", tasks.build().id(), "tasks", List.copyOf(tasks.durableNames()));
-      heartbeat.add(CodeVersion.ANNOUNCED, () -> durable);
-    }
-    control.start();
-    slot.threads().start();
-    if (!isDaemon) {
-      new Thread(this::keepAlive, "warren-worker").start();
-    }
-    upkeep.start(control.logs(), settle.settlement().signs().jobs());
-    sweeper.start();
-    consume.mover().start();
-    if (broker.ownEngine().holdsWorker()) {
-      broker.ownEngine().workerMayStart().thenRun(consume.consumers()::start);
-    } else {
-      consume.consumers().start();
-    }
-    settle.replies().start();
-    events.start();
-    isConsuming = true;
-    log.info(
-        broker.state() == Broker.State.DOWN
-            ? "worker {} waits for the broker, to take tasks from '{}' with {} slots: {}"
-            : "worker {} takes tasks from '{}' with {} slots: {}",
-        context.worker(),
-        String.join("', '", context.queueNames()),
-        context.properties().concurrency(),
-        slot.registry().names());
-    context.queueNames().forEach(this::logBound);
   }
 
   /**
@@ -333,20 +322,6 @@ public final class WorkerRuntime {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  /**
-   * Interrupts the running tasks, which kills their children, and stops. Blocks until that is done.
-   */
-  public void stopNow() {
-    Threads.bounded("warren-cancel", STOP_TIMEOUT, consume.consumers()::stop);
-    slot.slots().requeueWaiting();
-    try {
-      slot.runner().interrupt(STOP_TIMEOUT);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    stop();
   }
 
   /** Starts the drain timeout of the running tasks, ahead of {@link #stop}. */

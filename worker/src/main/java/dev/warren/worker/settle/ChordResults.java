@@ -19,7 +19,7 @@ import tools.jackson.databind.node.NullNode;
  * @param values the results of the tasks that succeeded, in the order of the tasks
  * @param failure why the callback must not run; null if all tasks succeeded
  */
-record ChordResults(List<JsonNode> values, @Nullable String failure) {
+public record ChordResults(List<JsonNode> values, @Nullable String failure) {
 
   private static final int MOST_NAMED = 3;
   private static final int LONGEST = 1_000;
@@ -29,7 +29,8 @@ record ChordResults(List<JsonNode> values, @Nullable String failure) {
    *
    * @param replies finds the final reply of a task by its id
    */
-  static ChordResults of(ChordMessage chord, Function<String, @Nullable ReplyMessage> replies) {
+  public static ChordResults of(
+      ChordMessage chord, Function<String, @Nullable ReplyMessage> replies) {
     List<JsonNode> values = new ArrayList<>();
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < chord.parts().size(); i++) {

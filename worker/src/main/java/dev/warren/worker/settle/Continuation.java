@@ -27,14 +27,14 @@ import tools.jackson.databind.node.StringNode;
  *
  * @see <a href="https://github.com/celery/celery/blob/main/celery/app/trace.py">trace.py</a>
  */
-final class Continuation {
+public final class Continuation {
 
   /**
    * A task to send.
    *
    * @param queue the target queue
    */
-  record Sending(String queue, TaskMessage task) {}
+  public record Sending(String queue, TaskMessage task) {}
 
   private final TaskMessage ended;
   private final String itsQueue;
@@ -46,7 +46,7 @@ final class Continuation {
    * @param itsQueue the queue of the ended task, and the default queue of its follow-up tasks
    * @param inheritsPriority whether follow-up tasks inherit the priority unless they have their own
    */
-  Continuation(TaskMessage ended, String itsQueue, Instant now, boolean inheritsPriority) {
+  public Continuation(TaskMessage ended, String itsQueue, Instant now, boolean inheritsPriority) {
     this.inheritsPriority = inheritsPriority;
     this.ended = ended;
     this.itsQueue = itsQueue;
@@ -54,7 +54,7 @@ final class Continuation {
   }
 
   /** The follow-up tasks after a success: the callbacks, and the next step of the chain. */
-  List<Sending> afterSuccess(@Nullable Object value) {
+  public List<Sending> afterSuccess(@Nullable Object value) {
     List<@Nullable Object> leading = Arrays.asList(value);
     addAll(ended.canvas().callbacks(), leading, "callback");
     List<Signature> chain = ended.canvas().chain();
@@ -66,7 +66,7 @@ final class Continuation {
   }
 
   /** The replacement of the task: the first step, with all later steps in its message. */
-  List<Sending> inPlace(List<Signature> steps) {
+  public List<Sending> inPlace(List<Signature> steps) {
     List<Signature> rest = new ArrayList<>(ended.canvas().chain());
     for (int i = steps.size() - 1; i > 0; i--) {
       rest.add(steps.get(i));
@@ -76,13 +76,13 @@ final class Continuation {
   }
 
   /** The follow-up tasks after a failure. */
-  List<Sending> afterFailure() {
+  public List<Sending> afterFailure() {
     addAll(ended.canvas().errbacks(), List.of(ended.id()), "errback");
     return sendings;
   }
 
   /** The steps of the chain that will never run, the next step first. */
-  List<Step> neverRun() {
+  public List<Step> neverRun() {
     List<Step> steps = new ArrayList<>(neverRun(ended.canvas().chain()));
     Collections.reverse(steps); // the chain has the next step last
     return steps;

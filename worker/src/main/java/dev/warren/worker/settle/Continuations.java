@@ -112,9 +112,9 @@ public final class Continuations {
    * first task ends.
    */
   private CompletableFuture<Void> sendAll(
-      Delivery delivery, TaskMessage task, List<Outgoing> outgoing) {
+      Delivery delivery, TaskMessage task, List<EncodedCall> outgoing) {
     return chordQueues
-        .declareFor(outgoing.stream().map(Outgoing::task), delivery.queue())
+        .declareFor(outgoing.stream().map(EncodedCall::task), delivery.queue())
         .thenCompose(done -> all(outgoing.stream().map(one -> send(delivery, one)).toList()))
         .exceptionallyCompose(
             failure ->
@@ -131,7 +131,7 @@ public final class Continuations {
   CompletableFuture<Void> replace(Delivery delivery, TaskMessage task, @Nullable Object steps) {
     try {
       List<Signature> chain = Replacement.of(task, steps, wire.mapper());
-      List<Outgoing> all = encode(continuation(delivery, task).inPlace(chain));
+      List<EncodedCall> all = encode(continuation(delivery, task).inPlace(chain));
       delivery.willComeAgain();
       return sendAll(delivery, task, all);
     } catch (EncodingException e) {
@@ -177,16 +177,16 @@ public final class Continuations {
   }
 
   /** An encoded task and its target queue. */
-  private record Outgoing(String queue, TaskMessage task, WireMessage message) {}
+  private record EncodedCall(String queue, TaskMessage task, WireMessage message) {}
 
   /** Encodes all tasks before the first is sent, so that either all of them follow or none. */
-  private List<Outgoing> encode(List<Continuation.Sending> sendings) {
+  private List<EncodedCall> encode(List<Continuation.Sending> sendings) {
     return sendings.stream()
-        .map(one -> new Outgoing(one.queue(), one.task(), wire.writeTask(one.task())))
+        .map(one -> new EncodedCall(one.queue(), one.task(), wire.writeTask(one.task())))
         .toList();
   }
 
-  private CompletableFuture<Void> send(Delivery delivery, Outgoing one) {
+  private CompletableFuture<Void> send(Delivery delivery, EncodedCall one) {
     return telemetry.send(
         one.queue(),
         one.message(),

@@ -1,9 +1,13 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.OneLine;
+import dev.warren.wire.step.EndNote;
+import dev.warren.worker.execute.ChunkOutcome;
+import dev.warren.worker.execute.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The logger is {@value #LOGGER}: set its level to ERROR to log no failures. Thread-safe.
  */
-final class FailureLog {
+public final class FailureLog {
 
   static final String LOGGER = "dev.warren.worker.failures";
 
@@ -23,24 +27,58 @@ final class FailureLog {
   /** The kinds of failures: a task's name and an exception type. */
   private final OncePerMinute kinds;
 
-  FailureLog(OncePerMinute kinds) {
+  public FailureLog(OncePerMinute kinds) {
     this.kinds = kinds;
   }
 
   /** Logs a task that failed for good. */
-  void failed(TaskMessage task, @Nullable TaskError error) {
+  public void failed(TaskMessage task, @Nullable TaskError error) {
     String type = error == null ? "" : error.type();
     String line = line(error);
     String trace = error == null ? null : error.trace();
-    if (trace != null && kinds.tryAcquire(task.task() + " " + type)) {
-      log.warn("task {} {} failed: {}\n{}", task.task(), task.id(), line, trace.stripTrailing());
+    if (trace != null && kinds.tryAcquire(ChunkMessage.called(task) + " " + type)) {
+      log.warn(
+          "task {} {} failed: {}\n{}",
+          ChunkMessage.called(task),
+          task.id(),
+          line,
+          trace.stripTrailing());
     } else {
-      log.info("task {} {} failed: {}", task.task(), task.id(), line);
+      log.info("task {} {} failed: {}", ChunkMessage.called(task), task.id(), line);
     }
   }
 
   /** An error's type and message in one line; empty without an error. */
-  static String line(@Nullable TaskError error) {
+  public static String line(@Nullable TaskError error) {
     return error == null ? "" : OneLine.of(error.type() + ": " + error.message());
+  }
+
+  /** Logs that a task has failed, and will be retried. */
+  public void retried(TaskMessage task, Outcome outcome) {
+    log.info(
+        "task {} {} failed, and runs again in {}: {}",
+        ChunkMessage.called(task),
+        task.id(),
+        outcome.retryAfter(),
+        line(outcome.error()));
+  }
+
+  /** Logs that a task has lost its child process, and runs again. */
+  public void lost(TaskMessage task, Outcome outcome) {
+    log.warn(
+        "task {} {} runs again: {}", ChunkMessage.called(task), task.id(), line(outcome.error()));
+  }
+
+  /** Logs the end of the item at which a pool's chunk has stopped, unless that is no failure. */
+  public void itemEnded(TaskMessage task, ChunkOutcome chunk) {
+    Outcome item = chunk.next();
+    Outcome.Kind kind = item == null ? null : item.kind();
+    if (item != null && kind == Outcome.Kind.FAILED) {
+      failed(task, item.error());
+    } else if (item != null && kind == Outcome.Kind.LOST) {
+      lost(task, item);
+    } else if (item != null && kind == Outcome.Kind.RETRY && EndNote.in(item.value()) == null) {
+      retried(task, item);
+    }
   }
 }

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://github.com/celery/celery/blob/main/celery/app/task.py">Task.replace</a>
  */
-final class Replacement {
+public final class Replacement {
 
   private Replacement() {}
 
@@ -34,7 +34,7 @@ final class Replacement {
    * @param steps the signatures from the task
    * @throws EncodingException if an argument cannot be written as JSON
    */
-  static List<Signature> of(TaskMessage task, @Nullable Object steps, JsonMapper mapper) {
+  public static List<Signature> of(TaskMessage task, @Nullable Object steps, JsonMapper mapper) {
     JsonNode tree = tree(steps, mapper);
     Canvas canvas = task.canvas();
     List<Signature> replacement = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.wire.ChunkReport;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
@@ -9,7 +10,7 @@ import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.execute.ChunkResults;
+import dev.warren.worker.execute.ChunkOutcome;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskRateLimit;
 import java.time.Clock;
@@ -43,6 +44,7 @@ public final class Settlement {
 
   private final WireFormat wire;
   private final Republisher republisher;
+  private final Replies replies;
   private final Continuations continuations;
   private final TaskRetries retries;
   private final TaskDelays delays;
@@ -67,6 +69,7 @@ public final class Settlement {
     this.events = events;
     this.signs = new StallSigns(clock);
     this.republisher = republisher;
+    this.replies = replies;
     this.continuations = continuations;
     this.maxLostAttempts = properties.maxLostAttempts();
     this.deadLetters =
@@ -87,7 +90,13 @@ public final class Settlement {
     Outcome outcome = delivery.meaning(ofTheRun);
     signs.settled(delivery.queue(), task.task(), outcome, startedAt);
     switch (outcome.kind()) {
-      case SUCCEEDED -> end(delivery, task, TaskStatus.SUCCESS, outcome, startedAt);
+      case SUCCEEDED -> {
+        if (outcome.value() instanceof ChunkOutcome chunk) {
+          endChunk(delivery, task, chunk, startedAt);
+        } else {
+          end(delivery, task, TaskStatus.SUCCESS, outcome, startedAt);
+        }
+      }
       case FAILED -> {
         failures.failed(task, outcome.error());
         end(delivery, task, TaskStatus.FAILURE, outcome, startedAt);
@@ -148,22 +157,39 @@ public final class Settlement {
     delivery.ackAfter(continuations.end(delivery, task, TaskReport.of(status, outcome, startedAt)));
   }
 
+  /** Replies to the pool that has sent a chunk. A report is confirmed before the next is sent. */
+  private void endChunk(
+      Delivery delivery, TaskMessage task, ChunkOutcome chunk, @Nullable Instant startedAt) {
+    failures.itemEnded(task, chunk);
+    Outcome next = chunk.next();
+    boolean hasFailed = next != null && next.kind() == Outcome.Kind.FAILED;
+    events.ended(
+        delivery.queue(),
+        task,
+        hasFailed ? next : new Outcome(Outcome.Kind.SUCCEEDED, null, null),
+        startedAt);
+    List<ChunkReport> reports = chunk.reports();
+    CompletableFuture<Void> earlier =
+        reports.size() == 1
+            ? CompletableFuture.completedFuture(null)
+            : replies.announceConfirmed(
+                delivery,
+                task,
+                new TaskReport(TaskStatus.PROGRESS, reports.get(0).json(), null, startedAt));
+    TaskReport last =
+        new TaskReport(TaskStatus.SUCCESS, reports.get(reports.size() - 1).json(), null, startedAt);
+    delivery.ackAfter(earlier.thenCompose(sent -> replies.end(delivery, task, last)));
+  }
+
   /** Handles the loss of a child process that ran the task: another attempt, or the end. */
   private void lost(Delivery delivery, TaskMessage task, Outcome outcome) {
-    List<?> finished = outcome.value() instanceof List<?> items ? items : List.of();
-    // The earlier losses of a chunk do not count against a later item.
-    int times = finished.isEmpty() ? delivery.countCharged() + 1 : 1;
+    int times = delivery.countCharged() + 1;
     if (times >= maxLostAttempts) {
       lostTooOften(delivery, task, outcome.lostForGood(times));
     } else {
-      log.warn(
-          "task {} {} runs again: {}", task.task(), task.id(), FailureLog.line(outcome.error()));
+      failures.lost(task, outcome);
       events.redelivered(delivery.queue(), task.task(), "child-lost");
-      if (finished.isEmpty()) {
-        republisher.requeueLost(delivery);
-      } else {
-        retries.schedule(delivery, task, ChunkResults.continueAfter(finished), null);
-      }
+      republisher.requeueLost(delivery);
     }
   }
 
@@ -238,10 +264,6 @@ public final class Settlement {
     Outcome again = outcome.retriedByTheStore(task);
     if (again == null && delivery.meaning(outcome).isHeld()) {
       retries.schedule(delivery, task, delivery.meaning(outcome.withoutOutput()), null);
-    } else if (again == null && outcome.value() != null) {
-      // One item of a stored chunk fails. A dead letter would also have the others, which go on.
-      failures.failed(task, outcome.error());
-      end(delivery, task, TaskStatus.FAILURE, outcome.withoutOutput(), null);
     } else if (again == null) {
       deadLetters.lost(delivery, task, outcome);
     } else {

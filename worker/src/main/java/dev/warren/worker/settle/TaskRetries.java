@@ -1,5 +1,6 @@
 package dev.warren.worker.settle;
 
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
@@ -72,7 +73,7 @@ final class TaskRetries {
       } else {
         log.info(
             "task {} {} {}, and the store sends it again at {}: {}",
-            task.task(),
+            ChunkMessage.called(task),
             task.id(),
             verb,
             eta,

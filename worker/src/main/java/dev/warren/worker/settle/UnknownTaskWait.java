@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param headers to add to the task's message
  * @param isReportDue whether the worker now logs the wait and notifies the caller
  */
-record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isReportDue) {
+public record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isReportDue) {
 
   private static final String REPORTED = "warren_unknown_reported";
 
@@ -51,7 +51,8 @@ record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isRe
   }
 
   /** The time that has passed, so that the pauses double. */
-  private static Duration pause(Duration age) {
+  /** Returns the pause before the next try of a task that has waited so long. */
+  public static Duration pause(Duration age) {
     if (age.compareTo(FIRST_PAUSE) < 0) {
       return FIRST_PAUSE;
     }

@@ -9,7 +9,6 @@ import dev.warren.worker.execute.ChunkCheckpoint;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.slot.BatchRun.Call;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,6 +54,13 @@ public final class Batches {
   private static final int MOST_AHEAD = 2 * BatchRules.LARGEST;
   private static final Duration IN_USE_FOR = Duration.ofSeconds(30);
   private static final Logger log = LoggerFactory.getLogger(Batches.class);
+
+  /**
+   * What the source of a call knows about it.
+   *
+   * @param dueIn its queue, if the call was delayed or comes again; else null
+   */
+  public record Arrival(int bytes, boolean isLastAttempt, @Nullable String dueIn) {}
 
   /** Calls that no slot has taken yet. */
   private static final class Open {
@@ -114,13 +120,13 @@ public final class Batches {
   }
 
   /** Lets a call run in a batch, and waits for its outcome. An interrupt cancels it. */
-  Outcome join(Delivery delivery, TaskMessage task) {
+  Outcome join(Arrival arrival, TaskMessage task) {
     Call call = new Call(task);
-    int bytes = delivery.message().body().length;
+    int bytes = arrival.bytes;
     CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
     Open batch;
     synchronized (this) {
-      batch = add(call, delivery, bytes);
+      batch = add(call, arrival, bytes);
       if (isStepped && waits) {
         parked.put(call, mayEnd);
       } else {
@@ -140,11 +146,11 @@ public final class Batches {
     }
   }
 
-  private synchronized Open add(Call call, Delivery delivery, int bytes) {
+  private synchronized Open add(Call call, Arrival arrival, int bytes) {
     TaskMessage task = call.task;
     BatchRules rules = Objects.requireNonNull(registry.batchRules(task.task()));
     boolean isAlone =
-        delivery.isLastAttempt()
+        arrival.isLastAttempt
             || (task.lostAttempts() > 0 && executor.isolation(task) == Isolation.PROCESS); // B2
     Object key =
         isAlone
@@ -156,8 +162,8 @@ public final class Batches {
                 rules.keyOf(task.args(), task.kwargs()));
     Deadline recent = Deadline.in(IN_USE_FOR.plus(rules.maxWait()));
     inUse.put(task.task(), recent);
-    if (delivery.isDue() && !isAlone) {
-      deferred.put(delivery.queue(), recent);
+    if (arrival.dueIn != null && !isAlone) {
+      deferred.put(arrival.dueIn, recent);
     }
     Open before = growing.get(key);
     if (before != null && before.bytes + bytes > rules.maxBytes()) {

@@ -1,8 +1,7 @@
 package dev.warren.worker.slot;
 
-import dev.warren.client.result.OpenHandles;
+import dev.warren.process.TaskWaits;
 import dev.warren.rabbit.connection.OncePerMinute;
-import dev.warren.rabbit.connection.Pace;
 import dev.warren.worker.execute.SlotNumber;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -29,7 +28,7 @@ final class SlotNumbers {
   private static final Duration LONG_WAIT = Duration.ofMinutes(1);
   private static final Logger log = LoggerFactory.getLogger(SlotNumbers.class);
 
-  private final Duration standstill = Pace.of(Duration.ofSeconds(10));
+  private final Duration standstill = TaskWaits.standstill();
   private final OncePerMinute warnings = new OncePerMinute();
   private final BitSet taken = new BitSet(); // guarded by this, as are all below
   private final Deque<Thread> waiting = new ArrayDeque<>();
@@ -41,18 +40,18 @@ final class SlotNumbers {
   /** The slots of one run. */
   final class Held implements AutoCloseable {
     private final BitSet own = new BitSet(); // guarded by the SlotNumbers
-    private final OpenHandles handles = OpenHandles.begin();
+    private final TaskWaits waits = TaskWaits.begin();
     private final long since = System.nanoTime();
 
     private boolean waitsForTaskOf(Collection<String> queues) {
-      Set<String> awaited = handles.awaitedQueues();
-      return awaited.contains(OpenHandles.ANY_QUEUE) || !Collections.disjoint(awaited, queues);
+      Set<String> awaited = waits.awaitedQueues();
+      return awaited.contains(TaskWaits.ANY_QUEUE) || !Collections.disjoint(awaited, queues);
     }
 
     /** Frees them. A second call does nothing. */
     @Override
     public void close() {
-      handles.clear();
+
       synchronized (SlotNumbers.this) {
         taken.andNot(own);
         own.clear();
@@ -130,21 +129,16 @@ final class SlotNumbers {
           .forEach(run -> old.put(run, run.own.cardinality()));
     }
     if (still.compareTo(standstill) >= 0) {
-      suspectDeadlock(old.keySet(), queues, still);
+      suspectDeadlock(old.keySet(), queues);
     }
     old.keySet().removeIf(run -> !run.waitsForTaskOf(queues));
     return old.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  private void suspectDeadlock(Set<Held> all, Collection<String> queues, Duration still) {
-    long oldest = all.stream().mapToLong(run -> run.since).min().orElse(0);
+  private void suspectDeadlock(Set<Held> all, Collection<String> queues) {
     for (Held run : all) {
-      if (!run.waitsForTaskOf(queues)
-          && run.handles.suspect(queues, oldest, still.compareTo(OpenHandles.LONG_WAIT) >= 0)
-          && warnings.tryAcquire("deadlock")) {
-        log.warn(
-            "No slot has been free for {} s, and tasks seem to wait for other tasks of this worker; adding spare slots. To get them at once, wait with get or join, and make the call in that method or in a lambda written there",
-            still.toSeconds());
+      if (run.waits.suspect(queues::contains) && warnings.tryAcquire("deadlock")) {
+        TaskWaits.warnOfStandstill();
       }
     }
   }

@@ -48,7 +48,7 @@ public final class SlotThreads {
   }
 
   /** Runs an action in the next free slot. */
-  void execute(Runnable action) {
+  public void execute(Runnable action) {
     threads.execute(() -> run(action));
   }
 

@@ -8,6 +8,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.event.TaskEvents;
+import dev.warren.worker.execute.ChunkOutcome;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
 import dev.warren.worker.execute.TaskExecutor;
@@ -98,6 +99,12 @@ public final class TaskReporter {
         delivery.queue(),
         task,
         isFirst ? WaitTime.of(task, delivery.message().headers(), startedAt) : null);
+  }
+
+  /** Tells a pool how far its chunk is, so that it can send the other items elsewhere. */
+  void cut(Delivery delivery, TaskMessage task, ChunkOutcome chunk) {
+    replies.announce(
+        delivery, task, new TaskReport(TaskStatus.PROGRESS, chunk.interim().json(), null, null));
   }
 
   /** Reports that a worker was lost with the task, which runs again. */

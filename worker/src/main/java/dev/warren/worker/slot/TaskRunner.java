@@ -6,12 +6,10 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.execute.ChunkRecovery;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.ProgressReports;
 import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.execute.StepRun;
-import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogContext;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Chords;
@@ -23,10 +21,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -36,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs admitted tasks, each in the calling slot's thread. Thread-safe.
+ * Hands admitted deliveries to the {@link JobRunner}, and settles them. Thread-safe.
  *
  * <p>Before a run, this class makes three reservations, in this order. A chord's callback needs its
  * results. The task needs a place within the limits of its name. The worker needs to be below its
@@ -48,58 +45,43 @@ public final class TaskRunner {
   private static final Logger log = LoggerFactory.getLogger(TaskRunner.class);
 
   private final TaskRegistry registry;
-  private final TaskExecutor executor;
-  private final Revocations revocations;
+  private final JobRunner jobs;
   private final Chords chords;
   private final DurableRuns durable;
-  private final Batches batches;
   private final DeclaredLimits declared;
   private final Settlement settlement;
   private final TaskReporter reports;
   private final MaxTasks limit;
-  private final SlotThreads threads;
   private final Clock clock;
   private final Map<Thread, Delivery> running = new ConcurrentHashMap<>();
   private final EarlierRuns earlierRuns = new EarlierRuns(running.values());
 
-  /** What gives up each stored chunk that runs, in place of a plain requeue. */
-  private final Map<Delivery, Runnable> chunkRequeues = new ConcurrentHashMap<>();
-
-  @SuppressWarnings("ThreadLocalUsage") // of this worker's slots
-  private final ThreadLocal<SlotNumbers.@Nullable Held> holding = new ThreadLocal<>();
+  /** The deliveries whose tasks still run, but have their outcomes. */
+  private final Set<Delivery> endedEarly = ConcurrentHashMap.newKeySet();
 
   private volatile LongConsumer listener = nanos -> {};
-  private volatile BiFunction<TaskMessage, Supplier<Outcome>, Outcome> around =
-      (task, run) -> run.get();
 
   /** What a task must get before it runs, beside a place within the limits of its name. */
   public record Reservations(
-      Chords chords,
-      MaxTasks limit,
-      DurableRuns durable,
-      Batches batches,
-      DeclaredLimits declared) {}
+      Chords chords, MaxTasks limit, DurableRuns durable, DeclaredLimits declared) {}
 
   public TaskRunner(
       TaskRegistry registry,
-      TaskExecutor executor,
-      Revocations revocations,
+      JobRunner jobs,
       Reservations reservations,
       Settlement settlement,
       TaskReporter reports,
-      SlotThreads threads,
       Clock clock) {
     this.registry = registry;
-    this.executor = executor;
-    this.revocations = revocations;
+    this.jobs = jobs;
     this.chords = reservations.chords();
     this.durable = reservations.durable();
-    this.batches = reservations.batches();
+
     this.declared = reservations.declared();
     this.settlement = settlement;
     this.reports = reports;
     this.limit = reservations.limit();
-    this.threads = threads;
+
     this.clock = clock;
   }
 
@@ -113,7 +95,7 @@ public final class TaskRunner {
 
   /** Sets what surrounds each run on its slot's thread, and may change its outcome. */
   public void surround(BiFunction<TaskMessage, Supplier<Outcome>, Outcome> runs) {
-    around = runs;
+    jobs.surround(runs);
   }
 
   /** The deliveries of the running tasks. */
@@ -132,8 +114,7 @@ public final class TaskRunner {
 
   /** Changes the number of slots. A slot with a task ends after that task. */
   void resize(int slots) {
-    threads.resize(slots);
-    executor.resize(threads.regular());
+    jobs.resize(slots);
   }
 
   /** Reports that a slot has read the task's message. */
@@ -168,10 +149,7 @@ public final class TaskRunner {
       settlement.settle(delivery, task, outcome, null);
       return;
     }
-    try (SlotNumbers.Held held = threads.take(1, () -> false)) {
-      holding.set(held);
-      claimAndBegin(delivery, task, true);
-    } catch (InterruptedException e) { // the worker stops
+    if (!jobs.inSlots(1, () -> false, () -> claimAndBegin(delivery, task, true))) {
       settlement.requeue(delivery);
     }
   }
@@ -202,51 +180,50 @@ public final class TaskRunner {
     if (ChordMessage.is(task)) {
       reports.received(delivery, called);
     }
-    if (!declared.areHeld(delivery, called, registry.turnRule(called))) {
-      return;
+    boolean isGivenBack = !ChunkMessage.isStored(called) && registry.apart(called) != null;
+    if (isGivenBack || declared.areHeld(delivery, called, registry.turnRule(called))) {
+      jobs.run(new DeliveredJob(delivery, called));
     }
-    if (batches.gathers(called)) {
-      batches.begin(() -> runApart(delivery, called));
-      return;
+  }
+
+  private final class DeliveredJob implements Job {
+    private final Delivery delivery;
+    private final TaskMessage task;
+
+    DeliveredJob(Delivery delivery, TaskMessage task) {
+      this.delivery = delivery;
+      this.task = task;
     }
-    try (SlotNumbers.Held held =
-        threads.take(registry.slotsOf(called), () -> revocations.isRevoked(called))) {
-      holding.set(held);
-      reserve(delivery, called);
-    } catch (InterruptedException e) { // the worker stops
+
+    @Override
+    public TaskMessage task() {
+      return task;
+    }
+
+    @Override
+    public void begin() {
+      if (durable.isCopyOfSuccess(delivery)) {
+        dropRedelivery(delivery);
+      } else if (limit.begin()) {
+        TaskRunner.this.begin(delivery, task);
+      } else {
+        giveBack();
+      }
+    }
+
+    @Override
+    public void defer(Duration wait) {
+      settlement.delayFor(delivery, task, wait);
+    }
+
+    @Override
+    public void giveBack() {
       settlement.requeue(delivery);
     }
-  }
 
-  private void runApart(Delivery delivery, TaskMessage task) {
-    try {
-      reserve(delivery, task);
-    } catch (Throwable e) {
-      log.error("failed to handle a delivery", e);
-      settlement.failed(delivery, e);
-    } finally {
-      TaskLogContext.clear();
-    }
-  }
-
-  private void reserve(Delivery delivery, TaskMessage called) {
-    if (durable.isCopyOfSuccess(delivery)) {
-      dropRedelivery(delivery);
-      return;
-    }
-    Duration wait = registry.acquirePermit(called);
-    if (wait != null) {
-      settlement.delayFor(delivery, called, wait);
-      return;
-    }
-    try {
-      if (limit.begin()) {
-        begin(delivery, called);
-      } else {
-        settlement.requeue(delivery);
-      }
-    } finally {
-      registry.releasePermit(called);
+    @Override
+    public void failed(Throwable fault) {
+      settlement.failed(delivery, fault);
     }
   }
 
@@ -313,7 +290,7 @@ public final class TaskRunner {
       @Nullable StepRun steps) {
     Instant startedAt = clock.instant();
     reports.started(delivery, task, startedAt);
-    AtomicBoolean settled = new AtomicBoolean();
+
     Consumer<Outcome> settle =
         ofTheCode -> {
           Outcome outcome = steps == null ? ofTheCode : steps.ended(ofTheCode);
@@ -322,60 +299,41 @@ public final class TaskRunner {
         };
     Outcome outcome =
         steps == null
-            ? execute(delivery, task, startedAt, settled, settle)
-            : StepLine.during(steps, () -> execute(delivery, task, startedAt, settled, settle));
-    if (settled.compareAndSet(false, true)) {
+            ? execute(delivery, task, startedAt, settle)
+            : StepLine.during(steps, () -> execute(delivery, task, startedAt, settle));
+    if (outcome != null) {
       settle.accept(outcome);
-    } else {
-      threads.recovered();
-      log.info("task {} {} was stuck and has ended", task.task(), task.id());
     }
   }
 
-  /**
-   * @param settled set when the task is settled: at its end, or earlier if the task is stuck
-   */
-  private Outcome execute(
-      Delivery delivery,
-      TaskMessage task,
-      Instant startedAt,
-      AtomicBoolean settled,
-      Consumer<Outcome> settle) {
+  /** Returns null if the task was stuck, and is settled. */
+  private @Nullable Outcome execute(
+      Delivery delivery, TaskMessage task, Instant startedAt, Consumer<Outcome> settle) {
     delivery.begins(startedAt);
     running.put(Thread.currentThread(), delivery);
     long began = System.nanoTime();
     ProgressReports progress = reports.progressOf(delivery, task, startedAt);
-    SlotNumbers.Held held = holding.get();
-    Consumer<Outcome> stuck =
-        outcome -> {
-          if (settled.compareAndSet(false, true)) {
-            progress.close();
-            Objects.requireNonNull(held).close();
-            threads.stuck();
-            settle.accept(outcome);
-          }
-        };
-    if (ChunkMessage.is(task.task()) && StepLine.current() instanceof StepRun chunk) {
-      chunkRequeues.put(delivery, () -> requeueUnfinished(delivery, task, chunk, stuck));
-    }
     try {
-      if (StepLine.current() instanceof StepRun run && run.isUndoReplay()) {
-        return around.apply(task, () -> executor.run(task, () -> false, progress, stuck));
-      }
-      return around.apply(
+      return jobs.attempt(
           task,
-          () ->
-              revocations.run(
-                  task,
-                  revoked ->
-                      batches.gathers(task)
-                          ? batches.join(delivery, task)
-                          : executor.run(task, revoked, progress, stuck)));
+          new JobRunner.Listener(
+              progress,
+              () ->
+                  new Batches.Arrival(
+                      delivery.message().body().length,
+                      delivery.isLastAttempt(),
+                      delivery.isDue() ? delivery.queue() : null),
+              cut -> reports.cut(delivery, task, cut),
+              outcome -> {
+                progress.close();
+                endedEarly.add(delivery);
+                settle.accept(outcome);
+              }));
     } finally {
       progress.close();
       earlierRuns.ended(delivery);
       running.remove(Thread.currentThread());
-      chunkRequeues.remove(delivery);
+      endedEarly.remove(delivery);
       listener.accept(System.nanoTime() - began);
     }
   }
@@ -385,17 +343,12 @@ public final class TaskRunner {
    * failed.
    */
   public void interrupt(Duration grace) throws InterruptedException {
-    executor.stopping();
-    try {
-      threads.interrupt(grace);
-    } finally {
-      batches.abandonWaiting();
-    }
+    jobs.interrupt(grace);
   }
 
   /** Lets the open batches run, because no more calls will come. */
   void closeBatches() {
-    batches.waitNoMore();
+    jobs.closeBatches();
   }
 
   /**
@@ -403,17 +356,8 @@ public final class TaskRunner {
    * no task is charged with a lost attempt.
    */
   public void requeueRunning() {
-    running().forEach(one -> chunkRequeues.getOrDefault(one, () -> settlement.requeue(one)).run());
-  }
-
-  private void requeueUnfinished(
-      Delivery delivery, TaskMessage chunk, StepRun steps, Consumer<Outcome> stuck) {
-    Outcome outcome = ChunkRecovery.withFinishedItems(steps, chunk, Outcome.abandoned());
-    if (outcome.value() == null) {
-      settlement.requeue(delivery);
-    } else {
-      stuck.accept(outcome);
-    }
+    jobs.abandonChunks();
+    running().stream().filter(one -> !endedEarly.contains(one)).forEach(settlement::requeue);
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.WireFormat;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Schedule.Overlap;
 import dev.warren.worker.Task;
@@ -139,7 +140,7 @@ class ScheduleBeansTest {
   @Test
   void argumentsThatTheTaskDoesNotTakeStopTheStart() {
     try (var context = new AnnotationConfigApplicationContext(Ambiguous.class)) {
-      TaskRegistry registry = new TaskRegistry(JSON);
+      TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
       new TaskBeans(context, registry).register();
       ScheduleBeans beans = new ScheduleBeans(context, environment, new BuildTime(null), JSON);
       DeclaredSchedules all = beans.find();

@@ -105,10 +105,10 @@ class TaskBeansTest {
       String task, String args, String kwargs, String outcome, String journal) {
     try (var worker = application(false);
         var child = application(true)) {
-      TaskRegistry inWorker = new TaskRegistry(JSON);
+      TaskRegistry inWorker = new TaskRegistry(new WireFormat(1 << 20));
       TaskBeans tasks = new TaskBeans(worker, inWorker);
       tasks.register();
-      TaskRegistry inChild = new TaskRegistry(JSON);
+      TaskRegistry inChild = new TaskRegistry(new WireFormat(1 << 20));
       new TaskBeans(child, inChild).register(tasks.names());
 
       for (int twice = 0; twice < 2; twice++) { // a cache must not change the second run
@@ -131,7 +131,8 @@ class TaskBeansTest {
       })
   void aTaskThatCannotRunIsRefusedByName(Class<?> bean) {
     try (var context = new AnnotationConfigApplicationContext(Infrastructure.class, bean)) {
-      assertThatThrownBy(() -> new TaskBeans(context, new TaskRegistry(JSON)).register())
+      assertThatThrownBy(
+              () -> new TaskBeans(context, new TaskRegistry(new WireFormat(1 << 20))).register())
           .isInstanceOf(ConfigurationException.class)
           .hasMessageContaining(".run cannot be a task: ");
     }
@@ -140,7 +141,7 @@ class TaskBeansTest {
   @Test
   void anObjectWithSeveralNamesOrABrokenLazyNeighbourDoesNotStopTheStart() {
     try (var context = new AnnotationConfigApplicationContext(Wrapped.class)) {
-      TaskRegistry registry = new TaskRegistry(JSON);
+      TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
 
       new TaskBeans(context, registry).register();
 
@@ -151,7 +152,7 @@ class TaskBeansTest {
   @Test
   void theApplicationsOwnCallsStayAsynchronous() {
     try (var context = application(false)) {
-      new TaskBeans(context, new TaskRegistry(JSON)).register();
+      new TaskBeans(context, new TaskRegistry(new WireFormat(1 << 20))).register();
 
       assertThat(context.getBean(Mailer.class).thread().join())
           .isNotEqualTo(Thread.currentThread());

@@ -59,7 +59,7 @@ class TaskInterceptorTest {
   }
 
   private final JsonMapper mapper = new WireFormat(1_000_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
   private final List<String> notes = new ArrayList<>();
 
   @AutoClose

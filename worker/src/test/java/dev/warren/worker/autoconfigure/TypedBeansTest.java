@@ -72,7 +72,7 @@ class TypedBeansTest {
   }
 
   private final JsonMapper mapper = new WireFormat(10_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
 
   @AutoClose
   private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.TaskApi;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.WireFormat;
 import dev.warren.worker.Batch;
 import dev.warren.worker.BatchContext;
 import dev.warren.worker.Task;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What stops the start of a worker with a batch. */
 class DeclaredBatchTest {
@@ -98,7 +98,8 @@ class DeclaredBatchTest {
                         Wrong.class, Map.of(method, method.getAnnotation(Task.class)), Map.of())
                     .get(0)
                     .register(
-                        new TaskRegistry(new JsonMapper()), BeanMethod.of(new Wrong(), method)))
+                        new TaskRegistry(new WireFormat(1 << 20)),
+                        BeanMethod.of(new Wrong(), method)))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContaining(remedy);
   }

@@ -111,7 +111,7 @@ class HostileTasksTest {
   }
 
   private final JsonMapper mapper = new WireFormat(1_000_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
 
   @AutoClose("shutdownNow")
   private final ScheduledExecutorService timer = Threads.scheduler("test-limits");

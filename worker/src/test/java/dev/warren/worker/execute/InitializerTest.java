@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.WireFormat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 class InitializerTest {
 
   private final JsonMapper mapper = new JsonMapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
   private int methods;
   private final List<String> seen = new ArrayList<>();
 

@@ -229,7 +229,7 @@ class KotlinTasksTest {
 
   @Test
   void aWorkerTakesTheDefaultsOfItsInterfaceForAnOlderMessage() throws Throwable {
-    TaskRegistry registry = new TaskRegistry(MAPPER);
+    TaskRegistry registry = new TaskRegistry(new WireFormat(10_000));
     PlainTasks.register(create("ShopTasks"), registry);
     List<JsonNode> args = List.of(MAPPER.readTree("\"tea\""));
     RunningTask context = RunningTask.uncalled("test");

@@ -49,7 +49,7 @@ class PythonNamesTest {
   void aJavaCallerGetsTheNameInJava() {
     WireFormat wire = new WireFormat(10_000);
     Outcome outcome =
-        Outcome.failed(new IllegalArgumentException("bad"), null)
+        Outcome.failed(new IllegalArgumentException("bad"))
             .inPython(new IllegalArgumentException(), names);
     ReplyMessage reply =
         new ReplyMessage("id", TaskStatus.FAILURE, null, outcome.error(), "w", 1, null, null);

@@ -45,7 +45,7 @@ class RetriesTest {
   private final ScheduledExecutorService timer = Threads.scheduler("retries-test");
 
   private final JsonMapper mapper = new WireFormat(10_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
 
   private final IsolationRouter executor =
       new IsolationRouter(

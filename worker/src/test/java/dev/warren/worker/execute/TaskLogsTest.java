@@ -49,7 +49,7 @@ class TaskLogsTest {
   }
 
   private final JsonMapper mapper = new WireFormat(100_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
 
   @AutoClose("shutdownNow")
   private final ScheduledExecutorService timer = Threads.scheduler("test-limits");

@@ -65,7 +65,7 @@ class TaskParametersTest {
   }
 
   private final JsonMapper mapper = new WireFormat(10_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
 
   @BeforeEach
   void register() {

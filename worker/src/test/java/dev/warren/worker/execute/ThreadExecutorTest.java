@@ -105,7 +105,7 @@ class ThreadExecutorTest {
 
   private final List<Progress> reports = new ArrayList<>();
   private final JsonMapper mapper = new WireFormat(1_000_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
 
   @AutoClose("shutdownNow")
   private final ScheduledExecutorService timer = Threads.scheduler("test-limits");
@@ -299,12 +299,15 @@ class ThreadExecutorTest {
   }
 
   @Test
-  void aMapThatFailsHasTheValuesBeforeIfTheyAreWanted() {
+  void aStoredChunkThatFailsHasTheValuesBefore() {
     TaskMessage chunk = message("celery.map", mapOf("positive", 4, 5, -1, 6)).wantingPartial();
-    TaskMessage failsAtOnce = message("celery.map", mapOf("positive", 0, 1)).wantingPartial();
+    ChunkRun run = new ChunkRun(registry.wire(), cut -> {});
 
-    assertThat(executor.run(chunk, () -> false, reports::add).value()).isEqualTo(List.of(4, 5));
-    assertThat(executor.run(failsAtOnce, () -> false, reports::add).value()).isEqualTo(List.of());
+    Outcome outcome = run.outcome(executor.run(chunk, () -> false, reports::add, stuck -> {}, run));
+
+    Outcome stored = ((ChunkOutcome) outcome.value()).forStore(4);
+    assertThat(stored.error().message()).isEqualTo("not positive: -1");
+    assertThat(stored.value()).hasToString("[4, 5]");
   }
 
   @Test

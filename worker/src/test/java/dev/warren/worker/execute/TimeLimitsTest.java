@@ -52,18 +52,6 @@ class TimeLimitsTest {
       return "stubborn";
     }
 
-    /** Computes until it is interrupted, and leaves the interrupt to whoever comes next. */
-    @Task("computing")
-    public String computing(boolean untilInterrupted) {
-      if (untilInterrupted) {
-        atRest.run();
-      }
-      while (untilInterrupted && !Thread.currentThread().isInterrupted()) {
-        Thread.onSpinWait();
-      }
-      return "computed";
-    }
-
     /** Turns its interrupt into an exception of its own. */
     @Task("wrapping")
     public void wrapping() {
@@ -83,14 +71,6 @@ class TimeLimitsTest {
       }
       return Thread.currentThread().isInterrupted();
     }
-
-    @Task("waits-or-not")
-    public int waitsOrNot(int number) throws InterruptedException {
-      if (number == 0) {
-        endless();
-      }
-      return number;
-    }
   }
 
   @AutoClose("shutdownNow")
@@ -98,7 +78,7 @@ class TimeLimitsTest {
 
   private final Tasks tasks = new Tasks();
   private final JsonMapper mapper = new WireFormat(10_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
   private final ThreadExecutor executor = new ThreadExecutor(registry, timer);
 
   private static ScheduledThreadPoolExecutor timer() {
@@ -186,27 +166,6 @@ class TimeLimitsTest {
     assertThat(run(task("endless").softlyLimitedTo(SHORT)).kind()).isEqualTo(Kind.ABANDONED);
     assertThat(failure(run(task("endless").limitedTo(SHORT))).type())
         .isEqualTo("TimeLimitExceeded");
-  }
-
-  @Test
-  void aChunkThatExceedsItsLimitTellsTheValuesThatItHas() {
-    TaskMessage chunk = chunk("waits-or-not", 1, 2, 0, 4).wantingPartial().limitedTo(SHORT);
-
-    Outcome outcome = runPassingLimitsAtRest(chunk);
-
-    assertThat(failure(outcome).type()).isEqualTo("TimeLimitExceeded");
-    assertThat(outcome.value()).isEqualTo(List.of(1, 2));
-  }
-
-  @Test
-  void aChunkEndsBetweenItemsWhenTheSoftLimitHasPassed() {
-    TaskMessage chunk =
-        chunk("computing", false, true, false).wantingPartial().softlyLimitedTo(SHORT);
-
-    Outcome outcome = runPassingLimitsAtRest(chunk);
-
-    assertThat(failure(outcome).type()).isEqualTo("SoftTimeLimitExceeded");
-    assertThat(outcome.value()).isEqualTo(List.of("computed", "computed"));
   }
 
   @Test
@@ -306,13 +265,5 @@ class TimeLimitsTest {
   private TaskMessage task(String name, Object... args) {
     List<JsonNode> json = List.of(args).stream().<JsonNode>map(mapper::valueToTree).toList();
     return TaskMessage.of("id", name, json, Map.of());
-  }
-
-  private TaskMessage chunk(String name, Object... items) {
-    return TaskMessage.of(
-        "id",
-        "celery.map",
-        List.of(),
-        Map.of("task", mapper.valueToTree(Map.of("task", name)), "it", mapper.valueToTree(items)));
   }
 }

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.WorkerProperties.ChildProperties;
+import dev.warren.worker.execute.ChunkLog;
 import dev.warren.worker.process.Frame.Type;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -225,7 +227,7 @@ class ChildPoolTest {
     processes.add(process);
     ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     door.bind(UnixDomainSocketAddress.of(socket()));
-    Child child = new Child(process, door, MOST_BYTES);
+    Child child = new Child(process, door, MOST_BYTES, ChunkLog.in(ByteBuffer.allocateDirect(128)));
     child.attend(ORDERS);
     return child;
   }

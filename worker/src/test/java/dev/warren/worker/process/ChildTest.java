@@ -3,8 +3,10 @@ package dev.warren.worker.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.Progress;
+import dev.warren.worker.execute.ChunkLog;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -24,7 +26,8 @@ class ChildTest {
         new Child(
             new ProcessBuilder("cat").start(),
             ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address),
-            1000);
+            1000,
+            ChunkLog.in(ByteBuffer.allocateDirect(128)));
     List<Progress> heard = new ArrayList<>();
     ChildAttempt attempt = child.begin(heard::add);
     var reaper = child.over().thenApply(end -> Thread.currentThread());

@@ -40,7 +40,7 @@ class DevtoolsTest {
   @Test
   void aChildStartsWithDevtoolsOnTheClassPath() throws Exception {
     WireFormat wire = new WireFormat(MOST_BYTES);
-    TaskRegistry registry = new TaskRegistry(wire.mapper());
+    TaskRegistry registry = new TaskRegistry(wire);
     registry.register("answer", new Application(), Application.class.getMethod("answer"));
     ChildSettings settings =
         new ChildSettings(

@@ -14,7 +14,6 @@ import dev.warren.worker.execute.BatchRules;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.settle.TestDeliveries;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +33,7 @@ class BatchesTest {
     Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC(), false);
     var running = new FutureTask<>(() -> slots.take(1, () -> false));
     var next = new FutureTask<>(() -> slots.take(1, () -> false));
-    var call = new FutureTask<>(() -> batches.join(TestDeliveries.delivery("q", 1), task));
+    var call = new FutureTask<>(() -> batches.join(new Batches.Arrival(1, false, null), task));
     try {
       slots.execute(running);
       running.get(30, SECONDS);

@@ -70,7 +70,7 @@ class RevocationsTest {
   private final Revocations revocations = new Revocations();
   private final Tasks tasks = new Tasks();
   private final JsonMapper mapper = new WireFormat(10_000).mapper();
-  private final TaskRegistry registry = new TaskRegistry(mapper);
+  private final TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
 
   @AutoClose("shutdownNow")
   private final ScheduledExecutorService timer = Threads.scheduler("test-limits");

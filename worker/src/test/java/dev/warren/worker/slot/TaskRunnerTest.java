@@ -22,9 +22,9 @@ class TaskRunnerTest {
     TaskMessage task = TaskMessage.of("id", "order", List.of(), Map.of());
     DurableRuns durable = mock();
     when(durable.mustClaim(copy, task)).thenReturn(mustClaim);
-    var reservations = new TaskRunner.Reservations(mock(), mock(), durable, mock(), mock());
+    var reservations = new TaskRunner.Reservations(mock(), mock(), durable, mock());
 
-    new TaskRunner(mock(), mock(), mock(), reservations, mock(), mock(), mock(), Clock.systemUTC())
+    new TaskRunner(mock(), mock(), reservations, mock(), mock(), Clock.systemUTC())
         .endUnrun(copy, task, Outcome.expired());
 
     assertThat(copy.ticket()).isEqualTo(mustClaim ? 0L : null);

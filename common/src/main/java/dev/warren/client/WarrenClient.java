@@ -1,0 +1,265 @@
+package dev.warren.client;
+
+import dev.warren.BoundedQueue;
+import dev.warren.CallInterceptor;
+import dev.warren.JoinableQueue;
+import dev.warren.PayloadCodec;
+import dev.warren.ProcessPoolSettings;
+import dev.warren.QueueSettings;
+import dev.warren.QueueStatus;
+import dev.warren.Warren;
+import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.WarrenException.PoolClosedException;
+import dev.warren.WarrenSettings;
+import dev.warren.WorkerPool;
+import dev.warren.client.result.CallbackRunner;
+import dev.warren.client.result.PendingResults;
+import dev.warren.client.result.ResultReader;
+import dev.warren.client.submit.Acceptances;
+import dev.warren.client.submit.InputFeeders;
+import dev.warren.client.submit.Interceptors;
+import dev.warren.client.submit.PoolContext;
+import dev.warren.client.submit.PoolProcesses;
+import dev.warren.process.LocalWorkers;
+import dev.warren.process.ProcessOrders;
+import dev.warren.process.TaskPort;
+import dev.warren.queue.ItemQueues;
+import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.connection.Topology;
+import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.WireFormat;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import tools.jackson.core.type.TypeReference;
+
+/** What a Warren is made of, with a broker or without: handles, pools and queues. Thread-safe. */
+public abstract class WarrenClient implements Warren, PoolContext {
+  /** The system property with the socket through which a child reaches its parent. */
+  public static final String PARENT = "dev.warren.parent";
+
+  /** The largest value between a process and its children, unless the settings name another. */
+  private static final int LOCAL_MAX_BYTES = 64 << 20;
+
+  private final WarrenSettings settings;
+  private final WireFormat wire;
+  private final WireFormat localWire;
+  private final WarrenTelemetry telemetry;
+  private final PendingResults pending;
+  private final ResultReader results;
+  private final InputFeeders feeders;
+  private final CallbackRunner callbacks = new CallbackRunner(CallbackRunner.LIMIT);
+  private final ScheduledExecutorService timer = Threads.scheduler("warren-retry");
+  private final Acceptances acceptances = new Acceptances(timer);
+  private final Interceptors interceptors = new Interceptors();
+  private final OwnedPools owned = new OwnedPools();
+  private volatile boolean closed;
+
+  WarrenClient(WarrenSettings settings, WireFormat wire, WarrenTelemetry telemetry) {
+    this.settings = settings;
+    this.wire = wire;
+    this.localWire = wire.limitedTo(localMaxBytes(wire.maxMessageBytes()));
+    this.telemetry = telemetry;
+    this.pending = new PendingResults(settings.maxPending());
+    this.results = new ResultReader(wire);
+    this.feeders = new InputFeeders(settings.publishTimeout(), telemetry);
+  }
+
+  static int localMaxBytes(int maxMessageBytes) {
+    boolean isDefault = maxMessageBytes == WarrenSettings.defaults().maxMessageBytes();
+    return isDefault ? LOCAL_MAX_BYTES : maxMessageBytes;
+  }
+
+  abstract ItemQueues queues();
+
+  /** Returns a pool with its own processes, on a new queue. */
+  abstract QueuePool ownPool(String queue, ProcessPoolSettings processes);
+
+  /** Returns the size, the bound and the consumers of a queue. */
+  abstract QueueStatus status(String queue);
+
+  /** Returns whether all workers are on this machine. */
+  abstract boolean isOneMachine();
+
+  @Override
+  public WorkerPool pool() {
+    return pool(settings.defaultQueue());
+  }
+
+  @Override
+  public WorkerPool pool(ProcessPoolSettings processes) {
+    requireOpen();
+    if (processes.taskClasses().isEmpty()) {
+      return pool(processes.running(demoTasks()));
+    }
+    if (Boolean.getBoolean(ProcessOrders.STARTING)) {
+      throw new ConfigurationException(
+          "a process of a pool creates a pool while it starts, which would never end; the classes in ProcessPoolSettings.running(...) must only have tasks, and no code that uses them",
+          null);
+    }
+    QueuePool pool =
+        ownPool(isOneMachine() ? Topology.newLocalPoolQueue() : Topology.newPoolQueue(), processes);
+    if (closed) { // close() may not have seen the pool
+      pool.terminate();
+      throw closed();
+    }
+    return new ProcessPool(pool);
+  }
+
+  private static Class<?> demoTasks() {
+    try {
+      return Class.forName(
+          "dev.warren.demo.AllDemoTasks", false, Thread.currentThread().getContextClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new IllegalArgumentException(
+          "name the classes that have the pool's tasks: warren.pool(4, MyTasks.class); for the demo tasks, put examples/demo-worker/target/classes on the class path",
+          e);
+    }
+  }
+
+  /** Returns a pool whose processes are the children of a worker in this process. */
+  final QueuePool localPool(
+      LocalWorkers workers, TaskPort port, String queue, ProcessPoolSettings processes) {
+    ProcessOrders orders =
+        PoolProcesses.orders(this, queue, processes, Map.of("warren.embedded", "true"));
+    QueuePool pool =
+        new QueuePool(
+            this,
+            queue,
+            port::replyQueue,
+            (unfinished, listener) -> workers.prepare(queue, processes, orders, listener));
+    owned.add(pool, () -> {});
+    return pool;
+  }
+
+  @Override
+  public Warren intercept(CallInterceptor interceptor) {
+    interceptors.add(interceptor);
+    return this;
+  }
+
+  @Override
+  public Warren codec(PayloadCodec codec) {
+    wire.payloads().add(codec);
+    return this;
+  }
+
+  @Override
+  public long unacceptedTasks() {
+    return acceptances.unaccepted();
+  }
+
+  @Override
+  public <T> BoundedQueue<T> queue(String name, int maxSize, Class<T> type) {
+    return queues().open(name, QueueSettings.bounded(maxSize), wire.mapper().constructType(type));
+  }
+
+  @Override
+  public <T> BoundedQueue<T> queue(String name, QueueSettings its, TypeReference<T> type) {
+    return queues().open(name, its, wire.mapper().getTypeFactory().constructType(type));
+  }
+
+  @Override
+  public <T> JoinableQueue<T> joinableQueue(String name, int maxSize, Class<T> type) {
+    return queues()
+        .openJoinable(name, QueueSettings.bounded(maxSize), wire.mapper().constructType(type));
+  }
+
+  @Override
+  public <T> JoinableQueue<T> joinableQueue(String name, QueueSettings its, TypeReference<T> type) {
+    return queues().openJoinable(name, its, wire.mapper().getTypeFactory().constructType(type));
+  }
+
+  /** Admits no more calls. Returns whether this is the first time. */
+  final synchronized boolean markClosed() {
+    boolean isFirst = !closed;
+    closed = true;
+    return isFirst;
+  }
+
+  /**
+   * Fails all handles that are not ready, and ends the pools that have their own processes.
+   *
+   * @param fate what becomes of the tasks of those handles
+   */
+  final void endCalls(String fate) {
+    timer.shutdownNow();
+    feeders.endAll();
+    pending.failAll(
+        id -> new PoolClosedException("closed before task " + id + " had a result; " + fate));
+    acceptances.report();
+    feeders.close();
+    owned.endAll();
+    callbacks.close();
+    results.close();
+  }
+
+  @Override
+  public void requireOpen() {
+    if (closed) {
+      throw closed();
+    }
+  }
+
+  static PoolClosedException closed() {
+    return new PoolClosedException("this Warren is closed");
+  }
+
+  final OwnedPools owned() {
+    return owned;
+  }
+
+  @Override
+  public WarrenSettings settings() {
+    return settings;
+  }
+
+  @Override
+  public WireFormat wire() {
+    return wire;
+  }
+
+  @Override
+  public WireFormat localWire() {
+    return localWire;
+  }
+
+  @Override
+  public PendingResults pending() {
+    return pending;
+  }
+
+  @Override
+  public CallbackRunner callbacks() {
+    return callbacks;
+  }
+
+  @Override
+  public ResultReader results() {
+    return results;
+  }
+
+  @Override
+  public Interceptors interceptors() {
+    return interceptors;
+  }
+
+  @Override
+  public Acceptances acceptances() {
+    return acceptances;
+  }
+
+  @Override
+  public InputFeeders feeders() {
+    return feeders;
+  }
+
+  @Override
+  public WarrenTelemetry telemetry() {
+    return telemetry;
+  }
+
+  @Override
+  public ScheduledExecutorService timer() {
+    return timer;
+  }
+}
