@@ -8,7 +8,6 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.worker.Task;
 import java.util.Arrays;
-import org.springframework.stereotype.Component;
 
 /** Python's "Exchanging objects between processes", beside it in {@code queue_tutorial.py}. */
 final class QueueTutorial {
@@ -17,8 +16,7 @@ final class QueueTutorial {
 
   private QueueTutorial() {}
 
-  /** What the other process does; its own Warren is injected. */
-  @Component
+  /** What the other process does; it gets a Warren of its own. */
   static class Tasks {
 
     private final Warren warren;

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeoutException;
  *
  * <pre>{@code
  * java -jar warren-example-tutorial.jar pool
+ * java -jar warren-example-tutorial.jar million
  * WARREN_BROKER=amqp://user:secret@localhost:5672 java -jar warren-example-tutorial.jar queue
  * }</pre>
  */
@@ -15,22 +16,18 @@ public final class Tutorial {
 
   private Tutorial() {}
 
-  /** Runs one of the two. */
+  /** Runs one of the programs. */
   public static void main(String[] args) throws InterruptedException, TimeoutException {
     String broker = System.getenv("WARREN_BROKER"); // arguments can be read by every user
-    if (args.length != 1 || !args[0].matches("pool|queue")) {
-      System.err.println("usage: [WARREN_BROKER=URI] Tutorial pool|queue");
-      System.exit(2);
-    }
-    if (args[0].equals("queue") && broker == null) {
-      System.err.println("A queue between processes needs RabbitMQ: set WARREN_BROKER to its URI");
+    if (args.length != 1 || !args[0].matches("pool|queue|million")) {
+      System.err.println("usage: [WARREN_BROKER=URI] Tutorial pool|queue|million");
       System.exit(2);
     }
     try (Warren warren = broker == null ? Warren.local() : Warren.connect(broker)) {
-      if (args[0].equals("pool")) {
-        PoolTutorial.run(warren);
-      } else {
-        QueueTutorial.run(warren);
+      switch (args[0]) {
+        case "pool" -> PoolTutorial.run(warren);
+        case "queue" -> QueueTutorial.run(warren);
+        default -> MillionTutorial.run(warren);
       }
     }
   }
