@@ -139,6 +139,7 @@ final class FootprintBenchmark {
   private void child(WorkerPool pool, Side side) throws Exception {
     Map<String, String> own = new LinkedHashMap<>();
     own.put("warren.worker.isolation", "process");
+    own.put("logging.level.dev.warren.worker.process", "debug");
     Path cache = RunFolder.resolve("cache-" + side.name());
     own.put("warren.worker.child.cache", cache.toString());
     own.put("warren.worker.child.jvm-args", arguments.text("child-options", ""));

@@ -60,7 +60,7 @@ final class IsolationBenchmark {
 
   private void calls() throws Exception {
     WireFormat wire = new WireFormat(WarrenSettings.defaults().maxMessageBytes());
-    TaskRegistry registry = new TaskRegistry(wire.mapper());
+    TaskRegistry registry = new TaskRegistry(wire);
     NothingWorker worker = new NothingWorker();
     registry.register(
         NothingWorker.NOTHING.name(), worker, NothingWorker.class.getMethod("nothing", int.class));
