@@ -7,8 +7,10 @@ import dev.warren.Group;
 import dev.warren.TaskId;
 import dev.warren.Workflows;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.flow.AdmissionRound;
+import dev.warren.engine.flow.Admission;
 import dev.warren.worker.TaskContext;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.io.ClassPathResource;
 
 /** A key that a child has stopped admits the undo and the retry of its ancestors, and no other. */
 class StoppedKeyTest extends UndoFixture {
@@ -118,7 +121,7 @@ class StoppedKeyTest extends UndoFixture {
   }
 
   @Test
-  void anUndoCallThatAnEarlierReleaseHasLeftWaitingRunsAfterTheStart() {
+  void anUndoCallThatAnEarlierReleaseHasLeftWaitingRunsAfterTheMigration() throws IOException {
     TaskId<Object> id =
         stopAtC(
             c -> {
@@ -130,13 +133,20 @@ class StoppedKeyTest extends UndoFixture {
     setParentOfC(stored(id).id());
     assertThat(ledger).containsExactly("c");
 
+    String migration =
+        new ClassPathResource("dev/warren/engine/migration/V39__review_of_stopped_keys.sql")
+            .getContentAsString(StandardCharsets.UTF_8);
+    probe
+        .lookUps()
+        .rig()
+        .ask(Database.class, store -> store.write(() -> store.sql(migration).update()));
     probe
         .lookUps()
         .rig()
         .ask(
-            AdmissionRound.class,
-            rounds -> {
-              rounds.reviewStoppedKeys();
+            Admission.class,
+            admission -> {
+              admission.wake(false); // as the start of an engine does
               return true;
             });
     probe.drain();

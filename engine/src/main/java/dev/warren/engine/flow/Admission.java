@@ -57,7 +57,6 @@ public final class Admission implements AutoCloseable {
   private long recentAt = System.nanoTime();
   private Deadline slotsKnown = Deadline.in(Duration.ZERO);
   private Instant next = Instant.EPOCH;
-  private boolean hasReviewedKeys;
 
   Admission(
       AdmissionRound rounds,
@@ -97,10 +96,6 @@ public final class Admission implements AutoCloseable {
     wake.drainPermits();
     try {
       limits.declare();
-      if (!hasReviewedKeys) {
-        rounds.reviewStoppedKeys();
-        hasReviewedKeys = true;
-      }
       if (!isWoken && !isDue) {
         next = rounds.next(clock.instant());
       }

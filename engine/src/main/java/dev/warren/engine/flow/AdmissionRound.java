@@ -246,28 +246,6 @@ public final class AdmissionRound {
     return new TaskReads(database).leased(leased, DatabaseTime.micros(until));
   }
 
-  /**
-   * Lets the next rounds judge the children behind stopped keys anew, because an earlier release
-   * may have left them waiting in the store.
-   */
-  public void reviewStoppedKeys() {
-    List<Request> reviews =
-        database
-            .standalone(
-                """
-                select task_id from turn u where waits_in in (select id from lane where %s)
-                  and (select parent_id from task where id = u.task_id and group_id is null) is not null order by seq
-                """
-                    .formatted(FlowReads.IS_STOPPED))
-            .query(
-                (row, index) ->
-                    Request.of(TaskRows.uuid(row, "task_id"), TurnRequests.Kind.REVIEW, null))
-            .list();
-    if (!reviews.isEmpty()) {
-      database.write(() -> TurnRequests.add(database, after, reviews));
-    }
-  }
-
   /** Lets the ordered key of a failed task go on. Returns whether that task had stopped it. */
   public boolean skip(UUID failed, Instant now) {
     return database.write(

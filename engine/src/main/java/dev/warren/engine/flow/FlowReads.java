@@ -36,7 +36,7 @@ public final class FlowReads {
         and (select ordering from turn where turn.task_id = task.id) = 'STRICT')
       """;
 
-  static final String IS_STOPPED = "holder is not null and " + STOPPED_AT + " is not null";
+  private static final String IS_STOPPED = "holder is not null and " + STOPPED_AT + " is not null";
 
   private final Database database;
   private final TurnRows turns;

@@ -366,7 +366,7 @@ final class TurnChanges {
           && turn.place().seq() >= 0
           && firstYielding(task) != null
           && !followsAnUndo(task)) {
-        remove(turn); // see AdmissionRound.reviewStoppedKeys
+        remove(turn); // it may pass a stopped key; migration V39 asks for this review
         enter(task, turn.place().seq());
       }
     } else if (task.dueAt() != null && task.dueAt().isAfter(now)) {

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +103,7 @@ public final class UniqueKeys {
           NewRow newest = calls.get(calls.size() - 1);
           Holder known = Objects.requireNonNull(holders.get(key));
           Holder holder =
-              tasks.containsKey(known.id) ? known : formerHolder(key, newest, tasks).orElse(known);
+              tasks.containsKey(known.id) ? known : headerlessHolder(newest, tasks).orElse(known);
           StoredTask task = tasks.get(holder.id);
           StoredTask first = calls.get(0).task();
           boolean isHeld = task != null && isHeld(task, holder, newest);
@@ -157,39 +156,27 @@ public final class UniqueKeys {
   }
 
   /**
-   * Finds the holder of a key under the hashes of earlier releases, and adds its task to the
-   * others. Format 3 has a series under its debounce key alone, and format 4 has all workflows
-   * under one name. Up to 048412c6, headers were left out.
+   * Finds an equal call whose key leaves its headers out, and adds its task to the others. No
+   * migration can do this: during a rollout, an instance of 048412c6 goes on taking such keys.
    */
-  private Optional<Holder> formerHolder(UUID key, NewRow call, Map<UUID, StoredTask> tasks) {
-    Set<UUID> former = new HashSet<>();
-    former.add(hash(call, call.task().task()));
-    Flow.Debounce debounce = call.task().options().flow().debounce();
-    if (debounce != null) {
-      former.add(hash("debounce", call.task().task(), debounce.key()));
-    }
-    Flow.Uniqueness unique = call.task().options().flow().unique();
-    if (unique != null && unique.key() == null && call.task().options().headers() != null) {
-      former.add(ofArguments(call, unique));
-    }
-    former.remove(key);
-    if (former.isEmpty()) {
+  private Optional<Holder> headerlessHolder(NewRow call, Map<UUID, StoredTask> tasks) {
+    String headers = call.task().options().headers();
+    if (headers == null || hasNamedKey(call.task().options().flow())) {
       return Optional.empty();
     }
-    for (Holder holder :
+    Optional<Holder> holder =
         database
-            .sql("select * from task_key where hash = any(:keys)")
-            .param("keys", SqlValues.ids(former))
+            .sql("select * from task_key where hash = ?")
+            .param(ofArguments(call))
             .query((row, index) -> holder(row))
-            .list()) {
-      StoredTask task = reads.find(holder.id).orElse(null);
-      String args = reads.content(holder.id).map(Content::args).orElse(call.args());
-      if (task != null && hash(NewRow.due(task, args, call.kwargs())).equals(key)) {
-        tasks.put(task.id(), task);
-        return Optional.of(holder);
-      }
+            .optional();
+    StoredTask task = holder.flatMap(one -> reads.find(one.id)).orElse(null);
+    String held = task == null ? null : task.options().headers();
+    if (task == null || held == null || !canonical(held).equals(canonical(headers))) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    tasks.put(task.id(), task);
+    return holder;
   }
 
   private static Holder holder(ResultSet row) throws SQLException {
@@ -198,9 +185,20 @@ public final class UniqueKeys {
 
   /** The same for two unique or debounced calls if one may be the duplicate of the other. */
   public static UUID hash(NewRow row) {
-    String task = row.task().task();
-    return hash(
-        row, task.equals(PlanFormat.WORKFLOW) ? task + members(ExactJson.read(row.args())) : task);
+    StoredTask task = row.task();
+    if (hasNamedKey(task.options().flow())) {
+      return ofNamedKey(task.task(), row.args(), task.queue(), task.options().flow());
+    }
+    // A header may name a tenant, who must not get another's result.
+    String headers = task.options().headers();
+    return headers == null
+        ? ofArguments(row)
+        : hash("headers", ofArguments(row).toString(), canonical(headers));
+  }
+
+  /** Returns whether the caller has named a unique key or a debounce key. */
+  public static boolean hasNamedKey(Flow flow) {
+    return flow.debounce() != null || (flow.unique() != null && flow.unique().key() != null);
   }
 
   /** Names the tasks of each stage, which tell one workflow from another. */
@@ -217,35 +215,22 @@ public final class UniqueKeys {
     return names;
   }
 
-  private static UUID hash(NewRow row, String task) {
-    Flow flow = row.task().options().flow();
+  /** Returns the hash of a call for which {@link #hasNamedKey} is true. */
+  public static UUID ofNamedKey(String task, String args, String queue, Flow flow) {
+    String name = task.equals(PlanFormat.WORKFLOW) ? task + members(ExactJson.read(args)) : task;
     if (flow.debounce() != null) {
       // A task cannot move to another lane, so calls for different ones are different series.
       return hash(
           "debounce",
-          task,
-          String.join(
-              "\n",
-              flow.debounce().key(),
-              row.task().queue(),
-              flow.order().name(),
-              flow.turn().text()));
+          name,
+          String.join("\n", flow.debounce().key(), queue, flow.order().name(), flow.turn().text()));
     }
-    Flow.Uniqueness unique = Objects.requireNonNull(flow.unique());
-    if (unique.key() != null) {
-      return hash("key", task, unique.key());
-    }
-    // A header may name a tenant, who must not get another's result.
-    String headers = row.task().options().headers();
-    return headers == null
-        ? ofArguments(row, unique)
-        : hash("headers", ofArguments(row, unique).toString(), canonical(headers));
+    return hash("key", name, Objects.requireNonNull(Objects.requireNonNull(flow.unique()).key()));
   }
 
-  private static UUID ofArguments(NewRow row, Flow.Uniqueness unique) {
-    return unique.digest() != null
-        ? unique.digest()
-        : ofArguments(row.task().task(), row.content());
+  private static UUID ofArguments(NewRow row) {
+    UUID digest = Objects.requireNonNull(row.task().options().flow().unique()).digest();
+    return digest != null ? digest : ofArguments(row.task().task(), row.content());
   }
 
   /** Returns the task that has taken a unique key last, if the store still has it. */

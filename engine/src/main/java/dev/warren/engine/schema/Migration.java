@@ -74,7 +74,7 @@ final class Migration implements DisposableBean {
         .locations(
             "classpath:dev/warren/engine/migration",
             "classpath:dev/warren/engine/migration-" + vendor())
-        .javaMigrations(new V22__sizes_and_error_groups());
+        .javaMigrations(new V22__sizes_and_error_groups(), new V38__hashes_of_named_keys());
   }
 
   private String vendor() {

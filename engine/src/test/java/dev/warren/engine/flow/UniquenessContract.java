@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.intake.IntakeRows;
 import dev.warren.engine.retention.BlobOwners;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.search.RelatedTasks;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
 import dev.warren.schedule.Hash;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +60,17 @@ public abstract class UniquenessContract extends FlowFixture {
 
     assertThat(submit(call("t", "[1]", options.formatted("a")))).isEqualTo(first);
     assertThat(submit(call("t", "[1]", options.formatted("b")))).isNotEqualTo(first);
+  }
+
+  @Test
+  void aKeyThatAnOldInstanceTakesWithoutHeadersHoldsForEqualHeaders() {
+    String options = "'unique':true,'headers':{'tenant':'%s'}";
+    UUID first = submit(call("t", "[1]", options.formatted("a")));
+    new JdbcTemplate(source)
+        .update("update task_key set hash = ?", UniqueKeys.hash(call("t", "[1]", "'unique':true")));
+
+    assertThat(submit(call("t", "[1]", options.formatted("b")))).isNotEqualTo(first);
+    assertThat(submit(call("t", "[1]", options.formatted("a")))).isEqualTo(first);
   }
 
   /** On a busy machine, so many transactions on one row may time out, which callers are told. */
@@ -303,12 +316,14 @@ public abstract class UniquenessContract extends FlowFixture {
   }
 
   @Test
-  void aSeriesThatAnEarlierReleaseBeganGoesOnInItsLane() {
+  void aSeriesThatAnEarlierReleaseBeganGoesOnInItsLane() throws SQLException {
     String series = "'debounce':{'key':'d','quiet':5},'key':";
     UUID waiting = submit(series + "'a'");
     UUID hashOfFormat3 =
         Hash.uuid(UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64"), "debounce\nt\nd");
     new JdbcTemplate(source).update("update task_key set hash = ?", hashOfFormat3);
+
+    StoreFixture.rehashKeys(source);
 
     assertThat(submit(series + "'b'")).isNotEqualTo(waiting);
     assertThat(submit(series + "'a'")).isEqualTo(waiting);
@@ -326,12 +341,16 @@ public abstract class UniquenessContract extends FlowFixture {
   }
 
   @Test
-  void aWorkflowOfAnEarlierReleaseKeepsItsKey() {
+  void aWorkflowOfAnEarlierReleaseKeepsItsKey() throws SQLException {
     UUID mail = submit(workflow("mail", 1));
     UUID hashOfFormat4 =
         Hash.uuid(
             UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64"), "key\nwarren.workflow\nk");
-    new JdbcTemplate(source).update("update task_key set hash = ?", hashOfFormat4);
+    JdbcTemplate jdbc = new JdbcTemplate(source);
+    jdbc.update("update task_key set task_id = hash"); // as a duplicate's lock leaves it
+    jdbc.update("insert into task_key (hash, task_id) values (?, ?)", hashOfFormat4, mail);
+
+    StoreFixture.rehashKeys(source);
 
     assertThat(submit(workflow("invoice", 1))).isNotEqualTo(mail);
     assertThat(submit(workflow("mail", 2))).isEqualTo(mail);

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.Configuration;
+import org.flywaydb.core.api.migration.Context;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -132,6 +134,25 @@ public final class StoreFixture {
   public static void upgrade(DataSource source) {
     Migration migration = new Migration("jdbc:" + vendor(source) + ":");
     migration.migrate(migration.configure(Flyway.configure().dataSource(source)).load());
+  }
+
+  /** Runs the migration that gives named keys their hashes. */
+  public static void rehashKeys(DataSource source) throws SQLException {
+    try (Connection connection = source.getConnection()) {
+      new V38__hashes_of_named_keys()
+          .migrate(
+              new Context() {
+                @Override
+                public Configuration getConfiguration() {
+                  return Flyway.configure();
+                }
+
+                @Override
+                public Connection getConnection() {
+                  return connection;
+                }
+              });
+    }
   }
 
   private static String vendor(DataSource source) {
