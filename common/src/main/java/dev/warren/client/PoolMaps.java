@@ -14,9 +14,10 @@ import dev.warren.client.submit.ItemStream;
 import dev.warren.client.submit.PoolContext;
 import dev.warren.client.submit.PoolLifecycle;
 import dev.warren.client.submit.PoolTasks;
-import dev.warren.process.TaskWaits;
+import dev.warren.rabbit.connection.TaskWaits;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,7 +63,9 @@ final class PoolMaps {
       Collection<? extends @Nullable Object> items,
       @Nullable Integer chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
+    Objects.requireNonNull(task, "task");
     int size = items.size();
+
     MapResult<R> map = newMap(Set.of(tasks.queueName()), size, callbacks);
     ChunkSender sender = ChunkSender.ofMap(tasks, task, star, chunkSize, map);
     if (begin(map, sender)) {

@@ -27,7 +27,7 @@ import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.stored.IntakeSender.Origin;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
-import dev.warren.process.TaskWaits;
+import dev.warren.rabbit.connection.TaskWaits;
 import dev.warren.wire.ClientAction;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;

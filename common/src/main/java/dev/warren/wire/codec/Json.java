@@ -2,6 +2,7 @@ package dev.warren.wire.codec;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import dev.warren.Shared;
+import dev.warren.Warren;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.codec.Decoded.Reason;
 import java.nio.charset.StandardCharsets;
@@ -161,6 +162,10 @@ public final class Json {
       }
       if (Iterator.class.isAssignableFrom(bean.getBeanClass())) {
         return new Refusing("an Iterator can be read only once; collect its elements in a List");
+      }
+      if (Warren.class.isAssignableFrom(bean.getBeanClass())) {
+        return new Refusing(
+            "a Warren does not travel; let the task's class take one in its constructor");
       }
       return bean.getBeanClass().isHidden() || bean.getBeanClass().isSynthetic()
           ? new Refusing("a lambda or method reference is code, which does not travel")

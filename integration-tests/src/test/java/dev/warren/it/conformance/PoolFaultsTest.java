@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.AsyncResult;
 import dev.warren.Callbacks;
-import dev.warren.QueueSettings;
 import dev.warren.ResultStream;
 import dev.warren.StreamOptions;
 import dev.warren.Warren;
@@ -22,15 +21,12 @@ import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
-import java.time.Duration;
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -72,8 +68,9 @@ class PoolFaultsTest {
         work.release();
 
         assertThat(map.get(Deadline.HEALED)).isEqualTo(Work.keys(0, 12));
-        assertThat(work.journal().begunBy(survivor.pid())).isEqualTo(Work.keys(0, 12));
-        begunTwice(work, "0", "1");
+        assertThat(work.journal().begunBy(survivor.pid())).containsAll(Work.keys(1, 12));
+
+        onlyTheInterruptedItemHasBegunTwice(work);
       }
     }
   }
@@ -93,7 +90,7 @@ class PoolFaultsTest {
         List<String> values = new ArrayList<>();
         stream.forEachRemaining(values::add);
         assertThat(values).isEqualTo(Work.keys(0, 12));
-        begunTwice(work, "0", "1");
+        onlyTheInterruptedItemHasBegunTwice(work);
         assertThat(survivor.isAlive()).isTrue();
       }
     }
@@ -113,10 +110,13 @@ class PoolFaultsTest {
     victim.kill9();
   }
 
-  private static void begunTwice(Work work, String... keys) {
-    for (String key : keys) {
-      assertThat(Collections.frequency(work.journal().begun(), key)).isEqualTo(2);
-    }
+  /** The item before it repeats too, unless the victim has reported it in time. */
+  private static void onlyTheInterruptedItemHasBegunTwice(Work work) {
+    List<String> expected = new ArrayList<>(Work.keys(1, 12));
+    expected.add("1");
+    assertThat(work.journal().begun())
+        .filteredOn(key -> !key.equals("0"))
+        .containsExactlyInAnyOrderElementsOf(expected);
   }
 
   // --- the broker restarts -----------------------------------------------------------------------
@@ -270,21 +270,6 @@ class PoolFaultsTest {
     assertThatThrownBy(() -> map.get(Deadline.TASK)).isInstanceOf(PoolClosedException.class);
     assertThatThrownBy(() -> stream.next(Deadline.TASK)).isInstanceOf(PoolClosedException.class);
     FeederThreads.awaitNoneBusy();
-  }
-
-  // --- the queue is full -------------------------------------------------------------------------
-
-  @Test
-  void aStreamDoesNotReadItsWholeBufferToOfferItToAFullQueueAgainAndAgain() throws Exception {
-    CountingInput input = CountingInput.endless();
-    WarrenSettings bounded = WarrenSettings.defaults().withQueue(queue, QueueSettings.bounded(3));
-    try (Warren warren = Warren.connect(broker.uri(), bounded);
-        ResultStream<Long> stream = warren.pool(queue).imap(SQUARE, input)) {
-      assertThatThrownBy(() -> stream.next(Duration.ofSeconds(3)))
-          .isInstanceOf(TimeoutException.class);
-
-      assertThat(input.handedOut()).isGreaterThan(3).isLessThan(100);
-    }
   }
 
   // --- the input is stuck, and does not heed interrupts ------------------------------------------

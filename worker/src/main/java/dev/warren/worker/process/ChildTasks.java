@@ -1,6 +1,6 @@
 package dev.warren.worker.process;
 
-import dev.warren.process.TaskWaits;
+import dev.warren.rabbit.connection.TaskWaits;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.ChunkItems;

@@ -1,7 +1,7 @@
 package dev.warren.worker.slot;
 
-import dev.warren.process.TaskWaits;
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.TaskWaits;
 import dev.warren.worker.execute.SlotNumber;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,6 +1,5 @@
-package dev.warren.process;
+package dev.warren.rabbit.connection;
 
-import dev.warren.rabbit.connection.Pace;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

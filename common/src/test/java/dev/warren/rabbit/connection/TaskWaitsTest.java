@@ -1,4 +1,4 @@
-package dev.warren.process;
+package dev.warren.rabbit.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
