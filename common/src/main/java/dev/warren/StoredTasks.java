@@ -96,8 +96,7 @@ public interface StoredTasks {
    * program that is started again finds its map. A {@code Collection} must then have the same
    * items, and a {@code List} the same order; any other {@code Iterable} is not read.
    *
-   * @param call each item follows its arguments. Its retries count for each item, and its time
-   *     limits for each chunk
+   * @param call each item follows its arguments. Its retries and time limits count for each item
    * @param chunkSize items in a message: 1 to 1,000. They share one stored task, which suits very
    *     many small items. A crash, a time limit or too large a result fails all that are left in it
    * @throws IllegalArgumentException if the call has keyword arguments or an id

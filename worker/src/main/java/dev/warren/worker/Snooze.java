@@ -7,8 +7,7 @@ import java.time.temporal.ChronoUnit;
 /**
  * A task throws this to run again later, without using up a retry: for an answer that says "not
  * now". Unlike {@link RetryLater} it never fails the task, so give a task that must end an expiry.
- * In a step, it uses up none of the step's tries. An item in a chunk of a pool's map cannot snooze,
- * and fails.
+ * In a step, it uses up none of the step's tries.
  *
  * <pre>{@code
  * throw Snooze.of(retryAfter).closingKey("ocr");

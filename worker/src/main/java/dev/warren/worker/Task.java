@@ -78,10 +78,9 @@ public @interface Task {
   /**
    * How often a failed task is retried. The first retry comes after {@link #backoff}, and each
    * further wait is twice as long. Between attempts the broker holds the task, not a worker. After
-   * the last retry the task fails and goes to the dead-letter queue. Applies to single tasks, not
-   * to the items of a chunk. If the caller of a stored task asks for retries too, the larger number
-   * counts. The default, -1, leaves the number to {@code warren.worker.default-retries}, which is
-   * 0.
+   * the last retry the task fails and goes to the dead-letter queue. Each item of a map has its own
+   * retries. If the caller of a stored task asks for retries too, the larger number counts. The
+   * default, -1, leaves the number to {@code warren.worker.default-retries}, which is 0.
    */
   int maxRetries() default -1;
 
@@ -123,8 +122,8 @@ public @interface Task {
 
   /**
    * Up to five limits of the engine, which hold over all workers and for all callers. A worker
-   * hands a direct task to the engine first. It refuses one that the engine could not continue: the
-   * chunk of a map, a task with followers, or a replacement.
+   * hands a direct task to the engine first. It refuses one that the engine could not continue: a
+   * chunk from a Celery client, a task with followers, or a replacement.
    */
   String[] limits() default {};
 }
