@@ -161,7 +161,7 @@ const signInForm = () => html`<main tabindex="-1">
     <header><h2>Sign in</h2></header>
     <form class="body form" @submit=${signIn}>
       <p>${page.me ? "Your session has ended." : "This producer needs an API key or an access token."} You stay signed in for up to 12 hours.</p>
-      <p class="muted">If no key is configured, <code>warren token</code> prints one.</p>
+      <p class="muted">No key yet? Run <code>warren token</code>.</p>
       <label>API key<input name="key" type="password" required autocomplete="current-password" placeholder="wrn_…" /></label>
       ${signInFault ? html`<p class="fault" role="alert">${signInFault}</p>` : nothing}
       <div class="buttons"><button class="primary">Sign in</button></div>

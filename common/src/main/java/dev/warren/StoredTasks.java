@@ -98,7 +98,7 @@ public interface StoredTasks {
    *
    * @param call each item follows its arguments. Its retries and time limits count for each item
    * @param chunkSize items in a message: 1 to 1,000. They share one stored task, which suits very
-   *     many small items. A crash, a time limit or too large a result fails all that are left in it
+   *     many small items.
    * @throws IllegalArgumentException if the call has keyword arguments or an id
    * @throws WarrenException.TaskRefusedException if an option is wrong, the store is full, or the
    *     key is that of a map with other items or arguments

@@ -1,24 +1,23 @@
 package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
 import dev.warren.WorkerPool;
 import dev.warren.worker.Batch;
 import dev.warren.worker.Task;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Single calls of a batched task, in the kit. */
 @Timeout(120)
@@ -26,27 +25,7 @@ class BatchProbeTest {
   private static final TaskRef<Integer> SAME = TaskRef.of("same", Integer.class);
   private static final TaskRef<Integer> PLAIN = TaskRef.of("plain", Integer.class);
 
-  record Incomparable(int number) {
-    @Override
-    public boolean equals(Object other) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public int hashCode() {
-      throw new UnsupportedOperationException();
-    }
-  }
-
   final class Work {
-    @Task("incomparable")
-    @Batch(size = 2, maxWait = "1m")
-    public List<Integer> incomparable(List<Incomparable> items) {
-      List<Integer> numbers = items.stream().map(Incomparable::number).toList();
-      runs.add(numbers);
-      Collections.reverse(items);
-      return numbers;
-    }
 
     @Task(value = "same", maxConcurrent = 40)
     @Batch(size = 40, maxWait = "1m")
@@ -58,9 +37,7 @@ class BatchProbeTest {
       if (mode.equals("sort")) {
         numbers.sort(null);
       }
-      if (mode.equals("double")) {
-        numbers.replaceAll(number -> 2 * number);
-      }
+
       return numbers;
     }
 
@@ -145,24 +122,13 @@ class BatchProbeTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void aMethodThatReordersItsListIsWarned(CapturedOutput log) {
-    List.of(2, 1).forEach(number -> pool.applyAsync(SAME, "double", number));
-    probe.drain();
-    assertThat(log).doesNotContain("reordered");
-
-    List.of(2, 1).forEach(number -> pool.applyAsync(SAME, "sort", number));
-    probe.drain();
-    assertThat(log).contains("has reordered its list");
-  }
-
-  @Test
-  void aBatchRunsOnceEvenIfItsArgumentsCannotBeCompared() {
-    TaskRef<Integer> task = TaskRef.of("incomparable", Integer.class);
-    range(0, 2).forEach(number -> pool.applyAsync(task, new Incomparable(number)));
+  void aMethodThatSortsItsListFailsWithTheRemedy() {
+    List<AsyncResult<Integer>> calls =
+        Stream.of(2, 1).map(number -> pool.applyAsync(SAME, "sort", number)).toList();
 
     probe.drain();
 
-    assertThat(runs).containsExactly(range(0, 2));
+    assertThat(calls)
+        .allSatisfy(call -> assertThatThrownBy(call::get).hasMessageContaining("change a copy"));
   }
 }

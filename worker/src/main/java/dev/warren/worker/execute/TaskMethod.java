@@ -21,7 +21,6 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -377,9 +376,7 @@ final class TaskMethod implements TaskHandler {
     @Nullable Object[] values = calls.get(0).clone();
     for (int index : places) {
       if (isOfEach(index)) {
-        List<@Nullable Object> ofEach = new ArrayList<>(calls.size());
-        calls.forEach(call -> ofEach.add(call[index]));
-        values[index] = Collections.unmodifiableList(ofEach); // results count by its order
+        values[index] = new BatchArguments(calls, index);
       }
     }
     if (batchIndex >= 0) {
