@@ -160,7 +160,7 @@ final class OutboxTasks extends ForwardingTasks {
     outbox.sender().announce(rows);
     return rows.isEmpty()
         ? super.result(id)
-        : Intake.of(others()).result(id, () -> !outbox.committed(rows).isEmpty());
+        : guarded(Intake.of(others()).result(id, () -> !outbox.committed(rows).isEmpty()));
   }
 
   @Override

@@ -62,6 +62,11 @@ public abstract class ForwardingTasks implements StoredTasks {
     }
   }
 
+  /** Returns a handle whose cancel is refused in a transaction. */
+  protected final <R> AsyncResult<R> guarded(AsyncResult<R> handle) {
+    return new GuardedChanges.OfResult<>(handle, this::requireNoTransaction);
+  }
+
   private <R> StoredMap<R> guarded(StoredMap<R> map) {
     return new GuardedChanges.OfMap<>(map, this::requireNoTransaction);
   }
@@ -95,7 +100,7 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public <R> AsyncResult<R> result(TaskId<R> id) {
-    return others().result(id);
+    return guarded(others().result(id));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.warren.wire.step;
 
+import dev.warren.WarrenSettings;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -66,5 +67,13 @@ public record Ticket(int dispatch, int turn) {
   /** Returns the ticket as a reply carries it. */
   public long number() {
     return ((long) dispatch << Integer.SIZE) | turn;
+  }
+
+  /** Returns the intake of the store that has sent a task; null for a direct task. */
+  public static @Nullable String intake(Map<String, @Nullable Object> headers) {
+    if (headers.get(INTAKE) instanceof String named) {
+      return named;
+    }
+    return Life.of(headers) == null ? null : WarrenSettings.DEFAULT_INTAKE;
   }
 }

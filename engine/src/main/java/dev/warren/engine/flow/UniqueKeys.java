@@ -160,8 +160,8 @@ public final class UniqueKeys {
    * migration can do this: during a rollout, an instance of 048412c6 goes on taking such keys.
    */
   private Optional<Holder> headerlessHolder(NewRow call, Map<UUID, StoredTask> tasks) {
-    String headers = call.task().options().headers();
-    if (headers == null || hasNamedKey(call.task().options().flow())) {
+    String context = context(call.task());
+    if (context.isEmpty() || hasNamedKey(call.task().options().flow())) {
       return Optional.empty();
     }
     Optional<Holder> holder =
@@ -171,8 +171,7 @@ public final class UniqueKeys {
             .query((row, index) -> holder(row))
             .optional();
     StoredTask task = holder.flatMap(one -> reads.find(one.id)).orElse(null);
-    String held = task == null ? null : task.options().headers();
-    if (task == null || held == null || !canonical(held).equals(canonical(headers))) {
+    if (task == null || !context(task).equals(context)) {
       return Optional.empty();
     }
     tasks.put(task.id(), task);
@@ -189,11 +188,17 @@ public final class UniqueKeys {
     if (hasNamedKey(task.options().flow())) {
       return ofNamedKey(task.task(), row.args(), task.queue(), task.options().flow());
     }
-    // A header may name a tenant, who must not get another's result.
-    String headers = task.options().headers();
-    return headers == null
+    String context = context(task);
+    return context.isEmpty()
         ? ofArguments(row)
-        : hash("headers", ofArguments(row).toString(), canonical(headers));
+        : hash("headers", ofArguments(row).toString(), context);
+  }
+
+  /** A header or the call's key may name a tenant, who must not get another's result. */
+  private static String context(StoredTask task) {
+    String headers = task.options().headers();
+    String key = task.options().flow().key();
+    return (headers == null ? "" : canonical(headers)) + (key.isEmpty() ? "" : "\n" + key);
   }
 
   /** Returns whether the caller has named a unique key or a debounce key. */

@@ -57,6 +57,8 @@ public final class WorkerDeclarations implements AutoCloseable {
   private final CodeDeclarations declarations;
   private final boolean isEnabled;
   private final boolean isAlone;
+  private final String intake;
+
   private final Deadline discovery = Deadline.in(DISCOVERY);
   private final Deadline ownStart = Deadline.in(MAX_OWN_START);
   private volatile boolean awaitsOwnWorker; // cleared by the thread
@@ -101,6 +103,7 @@ public final class WorkerDeclarations implements AutoCloseable {
     this.commands = commands;
     this.declarations = declarations;
     this.isEnabled = properties.fromCode();
+    this.intake = broker.settings().intake();
     this.isAlone = broker.inProcess() != null;
     this.awaitsOwnWorker =
         isEnabled && broker.ownEngine().exists() && !broker.ownEngine().lacksWorker();
@@ -163,7 +166,11 @@ public final class WorkerDeclarations implements AutoCloseable {
     }
     noted.clear();
     check();
-    return haveAnswered(workers.live());
+    return haveAnswered(workers.live().stream().filter(this::isOfThisStore).toList());
+  }
+
+  private boolean isOfThisStore(KnownWorker worker) {
+    return worker.event().warren("schedules").path("intake").asString(intake).equals(intake);
   }
 
   private boolean haveAnswered(List<KnownWorker> live) {
@@ -174,7 +181,8 @@ public final class WorkerDeclarations implements AutoCloseable {
 
   private synchronized void check() {
     Map<String, Set<String>> live = new HashMap<>(); // the queues of the workers with each hash
-    List<KnownWorker> online = workers.all().stream().filter(KnownWorker::isOnline).toList();
+    List<KnownWorker> online =
+        workers.all().stream().filter(KnownWorker::isOnline).filter(this::isOfThisStore).toList();
     for (KnownWorker worker : online) {
       String hash = hash(worker);
       if (!hash.isEmpty()) {

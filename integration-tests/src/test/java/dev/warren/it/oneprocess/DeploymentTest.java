@@ -102,7 +102,11 @@ class DeploymentTest {
       map = items.id();
 
       assertThat(old.result(old.tasks().enqueue(BILL.with(whole, null)))).isEqualTo("old");
-      waiting.forEach(id -> old.awaitState(id, TaskStatus.State.RETRYING));
+      // Each further try of a worker shows as a start.
+      Deadline.await(
+          "the old build has seen them all",
+          Deadline.TASK,
+          () -> waiting.stream().allMatch(id -> old.status(id).state() != TaskStatus.State.QUEUED));
       Deadline.await("the first item", Deadline.TASK, () -> items.status().done() == 1);
       assertThat(old.beans.getBean(Old.class).billed).containsExactly(1L, 1L);
     }

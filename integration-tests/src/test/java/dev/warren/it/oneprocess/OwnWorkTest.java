@@ -11,13 +11,20 @@ import dev.warren.TaskId;
 import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.engine.api.SchedulesApi;
+import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.worker.Schedule;
+import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Value;
 
 /** Nobody gets another's work. */
 class OwnWorkTest {
@@ -43,12 +50,13 @@ class OwnWorkTest {
       one.transaction.executeWithoutResult(
           open -> one.tasks().enqueue(call.header("tenant", tenant)));
     }
+    List.of("acme", "acme", "globex").forEach(tenant -> one.tasks().enqueue(call.key(tenant)));
     one.status(one.tasks().enqueue(call));
 
     Deadline.awaitAsserted(
-        "each tenant has one task, and so has the call without any",
+        "each header and each key has one task, and so has the call without any",
         Deadline.TASK,
-        () -> assertThat(one.tasks().search(TaskQuery.all().task("report")).items()).hasSize(3));
+        () -> assertThat(one.tasks().search(TaskQuery.all().task("report")).items()).hasSize(5));
   }
 
   @Test
@@ -58,7 +66,8 @@ class OwnWorkTest {
     String first = tasks.map(REPORT.with("acme").idempotencyKey("year"), months).id();
 
     assertThat(tasks.map(REPORT.with("acme").idempotencyKey("year"), months).id()).isEqualTo(first);
-    for (Iterable<Integer> items : List.<Iterable<Integer>>of(months, months::iterator)) {
+    for (Iterable<Integer> items :
+        List.<Iterable<Integer>>of(months, () -> months.stream().iterator())) {
       assertThatThrownBy(() -> tasks.map(REPORT.with("globex").idempotencyKey("year"), items))
           .hasMessageContaining("other items or arguments");
     }
@@ -79,6 +88,45 @@ class OwnWorkTest {
       assertThat(apart.result(id)).isEqualTo("patient");
       assertThat(one.tasks().find(id)).isEmpty();
       assertThat(one.runs()).isZero();
+    }
+  }
+
+  /** Two applications have it. */
+  static class Mailer {
+    @Value("${warren.intake:first}")
+    String application;
+
+    @Stored(queue = "mail")
+    public CompletableFuture<String> send(int number) {
+      return CompletableFuture.completedFuture(application);
+    }
+  }
+
+  static class Ticks {
+    @Task("tick")
+    @Schedule(every = "1h")
+    public void tick() {}
+  }
+
+  @Test
+  void anApplicationTakesNeitherTheStoredCallsNorTheSchedulesOfAnother() throws Exception {
+    String uri = TestBroker.shared().newVirtualHost();
+    try (Instance clinic = clinic(uri).set("warren.default-queue", "clinic")) {
+      clinic
+          .set("warren.worker.name", "clinic")
+          .set("warren.worker.queues", "clinic,mail")
+          .start(Mailer.class);
+      one.onRabbit(uri).set("warren.worker.queues", "tasks,mail").start(Mailer.class, Ticks.class);
+
+      Mailer mailer = clinic.beans.getBean(Mailer.class);
+      for (var sent : IntStream.range(0, 4).mapToObj(mailer::send).toList()) {
+        assertThat(sent.get(Deadline.HEALED.toSeconds(), TimeUnit.SECONDS))
+            .isEqualTo("warren.intake.clinic");
+      }
+      Deadline.await(
+          "it is declared", Deadline.TASK, () -> one.tasks().schedules().find("tick").isPresent());
+      assertThat(clinic.ofEngine(WorkerDeclarations.class).declareNow()).isTrue();
+      assertThat(clinic.tasks().schedules().find("tick")).isEmpty();
     }
   }
 

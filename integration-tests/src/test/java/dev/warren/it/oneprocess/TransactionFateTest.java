@@ -85,6 +85,7 @@ class TransactionFateTest {
     List<Consumer<StoredTasks>> changes =
         List.of(
             way -> way.cancel(shipment),
+            way -> way.result(shipment).cancel(),
             way -> way.retry(shipment),
             way -> assertThat(way.retryUnlessRetried(shipment)).isEmpty(),
             way -> way.resume(shipment),

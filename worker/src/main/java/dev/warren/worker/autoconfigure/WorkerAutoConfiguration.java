@@ -299,7 +299,7 @@ public class WorkerAutoConfiguration {
         DeclaredSchedules schedules, TaskRegistry registry, WorkerRuntime runtime) {
       registry.declare(schedules);
       if (!schedules.equals(DeclaredSchedules.NONE)) {
-        runtime.heartbeat().add("schedules", schedules::summary);
+        runtime.heartbeat().add("schedules", () -> schedules.summary(runtime.intake()));
       }
     }
 

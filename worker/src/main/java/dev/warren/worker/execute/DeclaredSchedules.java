@@ -39,9 +39,10 @@ public record DeclaredSchedules(
     }
   }
 
-  /** What heartbeats contain. */
-  public Map<String, String> summary() {
-    return Map.of("application", application, "build", build.toString(), "hash", hash);
+  /** What heartbeats contain. Only the store with this intake takes the schedules. */
+  public Map<String, String> summary(String intake) {
+    return Map.of(
+        "intake", intake, "application", application, "build", build.toString(), "hash", hash);
   }
 
   /** The answer to the command {@code declared_schedules}. */

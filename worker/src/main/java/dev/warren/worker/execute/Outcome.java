@@ -328,7 +328,7 @@ public record Outcome(
     return new Outcome(Kind.FAILED, null, new TaskError(type, message, trace));
   }
 
-  static Outcome unknownTask(String message) {
+  public static Outcome unknownTask(String message) {
     return of(Kind.UNKNOWN_TASK, TaskError.NOT_REGISTERED, message);
   }
 

@@ -181,6 +181,10 @@ final class TaskMethod implements TaskHandler {
     }
   }
 
+  boolean isStored() {
+    return isStored;
+  }
+
   boolean isVoid() {
     return method.getReturnType() == void.class;
   }

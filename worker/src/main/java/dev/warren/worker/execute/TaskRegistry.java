@@ -14,8 +14,10 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.DroppedFields;
+import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.CodeVersion;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.Ticket;
 import dev.warren.worker.CeleryProperties;
 import dev.warren.worker.TaskInterceptor;
 import java.lang.reflect.Method;
@@ -58,6 +60,7 @@ public final class TaskRegistry {
   private final SharedValues shared;
   private final WireFormat wire;
   private final Set<String> replaced = ConcurrentHashMap.newKeySet();
+  private volatile Supplier<@Nullable String> ownIntake = () -> null;
   private int defaultRetries; // set before any task is registered
   private final Map<String, SecretPlaces> secrets = new ConcurrentHashMap<>();
   private final PythonNames pythonNames;
@@ -461,6 +464,22 @@ public final class TaskRegistry {
   /** Whether this worker can run a task. */
   public boolean knows(TaskMessage task) {
     return handlers.containsKey(task.task());
+  }
+
+  /** Sets how to find the intake of this application's own engine, which is null without one. */
+  public void ownStore(Supplier<@Nullable String> intake) {
+    ownIntake = intake;
+  }
+
+  /** A stored method is its application's own, also if another one has a method of that name. */
+  public boolean isOfAnotherStore(TaskMessage task, WireMessage message) {
+    String own = ownIntake.get();
+    String its = own == null ? null : Ticket.intake(message.headers());
+    if (its == null || its.equals(own)) {
+      return false;
+    }
+    TaskMethod method = methods.get(ChunkMessage.called(task));
+    return method != null && method.isStored();
   }
 
   /** The outcome of a task that this worker does not know. */

@@ -91,6 +91,8 @@ public final class WorkerRuntime {
       WorkerTelemetry telemetry,
       WarrenTelemetry spans) {
     this.broker = broker;
+    registry.ownStore(() -> broker.ownEngine().exists() ? broker.settings().intake() : null);
+
     this.context = WorkerContext.of(broker, sharedWire, properties, timer, spans);
     this.events = context.events(() -> heartbeat().fields());
     TaskEvents taskEvents = new TaskEvents(events, context.clock(), properties.events(), telemetry);
@@ -359,5 +361,10 @@ public final class WorkerRuntime {
     control.stop();
     events.close();
     control.answers().close();
+  }
+
+  /** Returns the intake of the store that this worker belongs to. */
+  public String intake() {
+    return broker.settings().intake();
   }
 }

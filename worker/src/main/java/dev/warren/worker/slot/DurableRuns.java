@@ -1,6 +1,5 @@
 package dev.warren.worker.slot;
 
-import dev.warren.WarrenSettings;
 import dev.warren.client.stored.StepClient;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.IntakeFormat.Operation;
@@ -124,7 +123,7 @@ public final class DurableRuns implements AutoCloseable {
   }
 
   private StepRun run(Delivery delivery, TaskMessage task, int losses) {
-    String intake = intake(delivery.message().headers());
+    String intake = Ticket.intake(delivery.message().headers());
     return new StepRun(
         UUID.fromString(task.id()),
         wire,
@@ -167,7 +166,10 @@ public final class DurableRuns implements AutoCloseable {
     return Life.of(headers) != null
         && isStored(task)
         && beforeRun
-            .ask(() -> engine.isStale(intake(headers), task, delivery.ticket(), delivery.lineage()))
+            .ask(
+                () ->
+                    engine.isStale(
+                        Ticket.intake(headers), task, delivery.ticket(), delivery.lineage()))
             .join();
   }
 
@@ -180,7 +182,7 @@ public final class DurableRuns implements AutoCloseable {
             || headers.containsKey(Ticket.CLAIM)
             || headers.containsKey(ItemPlace.HEADER)
         ? CompletableFuture.completedFuture(false)
-        : lookup.ask(() -> engine.hasSucceeded(intake(headers), id));
+        : lookup.ask(() -> engine.hasSucceeded(Ticket.intake(headers), id));
   }
 
   /** The message as it runs: only the store knows how often a durable task has waited. */
@@ -205,13 +207,6 @@ public final class DurableRuns implements AutoCloseable {
         ? StepAnswer.of(
             Verdict.SILENT, String.valueOf(answer.detail())) // another store may have it
         : answer;
-  }
-
-  private static @Nullable String intake(Map<String, @Nullable Object> headers) {
-    if (headers.get(Ticket.INTAKE) instanceof String named) {
-      return named;
-    }
-    return Life.of(headers) == null ? null : WarrenSettings.DEFAULT_INTAKE;
   }
 
   boolean mayHaveSteps(TaskMessage task) {

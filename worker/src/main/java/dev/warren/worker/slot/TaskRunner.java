@@ -229,7 +229,14 @@ public final class TaskRunner {
 
   private void begin(Delivery delivery, TaskMessage task) {
     TaskLogContext.put(task, delivery.queue());
+    if (registry.isOfAnotherStore(task, delivery.message())) {
+      String why =
+          "only other applications saw this call of '%s'; give each application its own queues";
+      endUnrun(delivery, task, Outcome.unknownTask(why.formatted(ChunkMessage.called(task))));
+      return;
+    }
     // A claim would tell the store that a task runs which this worker only puts off.
+
     if (!durable.mustClaim(delivery, task) || !registry.knows(task)) {
       begin(delivery, task, registry.knows(task) ? durable.unclaimed(delivery, task) : null);
     } else {
