@@ -196,9 +196,8 @@ public interface Warren extends AutoCloseable {
    * of this application. The logger {@code dev.warren.pool.output} logs the output of the
    * processes.
    *
-   * <p>If the broker is in this process, the processes are the children of a worker in this JVM. A
-   * task's time limit then kills its process, the processes cannot call back, and the logger is
-   * {@code dev.warren.worker.child.output}.
+   * <p>Without RabbitMQ, the processes are the children of a worker in this JVM. A task's time
+   * limit then kills its process, and the logger is {@code dev.warren.worker.child.output}.
    *
    * @throws IllegalArgumentException if the settings name no task class and the demo worker's are
    *     not on the class path

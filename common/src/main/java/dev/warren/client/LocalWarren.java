@@ -18,6 +18,7 @@ import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,8 @@ public final class LocalWarren extends WarrenClient {
 
   private final MemoryQueues items;
   private final ItemQueues queues;
+  private final AtomicInteger unserved = new AtomicInteger(); // tasks that close() has dropped
+
   private final LocalWorkers.@Nullable Parent parent;
   private volatile @Nullable LocalWorkers workers; // set once, under this lock, as is the next
   private volatile @Nullable TaskPort port;
@@ -162,16 +165,18 @@ public final class LocalWarren extends WarrenClient {
     // A task or a callback would wait for itself.
     boolean hasRunAll =
         own == null || (!TaskWaits.isInSlot() && !callbacks().isInCallback() && finishWork(own));
+    long itemsOfMaps = feeders().unfinishedItems(); // they begin to fail with the next line
     if (!markClosed()) {
       return;
     }
-    int dropped = parent == null ? pending().size() : 0;
-    if (dropped > 0) {
+    int dropped = parent == null ? unserved.get() + pending().size() : 0;
+    if (dropped > 0 || (parent == null && itemsOfMaps > 0)) {
       log.warn(
-          "Warren is closed with {} unfinished tasks or chunks, which are dropped: {}",
+          "Warren is closed with {} unfinished tasks or chunks, and {} items of maps. They are dropped: {}",
           dropped,
+          itemsOfMaps,
           hasRunAll
-              ? "their queues have no worker"
+              ? "no worker of their queues can run them"
               : "close() was interrupted, or called by a task or a callback");
     }
     boolean isInterrupted = Thread.interrupted();
@@ -189,6 +194,8 @@ public final class LocalWarren extends WarrenClient {
   private boolean finishWork(LocalWorkers own) {
     long moves = -1;
     Deadline standstill = Deadline.NEVER;
+    Deadline sweep = Deadline.in(MAX_STANDSTILL);
+
     // Work passes between the three, so one look at each may miss it.
     for (int idleLooks = 0; idleLooks < 3; ) {
       feeders().finishAll();
@@ -200,6 +207,10 @@ public final class LocalWarren extends WarrenClient {
         continue;
       }
       idleLooks = 0;
+      if (sweep.hasPassed()) { // a task may wait for those
+        unserved.addAndGet(own.dropUnserved());
+        sweep = Deadline.in(MAX_STANDSTILL);
+      }
       int running = own.running();
       if (running == 0 || items.waitingTasks() < running || items.moves() != moves) {
         moves = items.moves();

@@ -42,14 +42,16 @@ final class PoolMaps {
     this.life = life;
   }
 
-  /** Fails all streams and maps that have not ended. Returns how many items that leaves undone. */
-  long giveUp(WarrenException why) {
-    long items =
-        streams.stream().mapToLong(ItemStream::unfinished).sum()
-            + maps.stream().mapToLong(MapResult::unfinished).sum();
+  /** Returns how many items of maps and streams have not ended. */
+  long unfinished() {
+    return streams.stream().mapToLong(ItemStream::unfinished).sum()
+        + maps.stream().mapToLong(MapResult::unfinished).sum();
+  }
+
+  /** Fails all streams and maps that have not ended. */
+  void giveUp(WarrenException why) {
     streams.forEach(stream -> stream.abort(why));
     maps.forEach(map -> map.abort(why));
-    return items;
   }
 
   /**
@@ -100,9 +102,12 @@ final class PoolMaps {
     map.isSentBy(sender);
     track(maps, map, map.future());
     TaskWaits.made(map.future(), tasks::queueName);
+    tasks.submitsUntil(map.future());
     warren
         .feeders()
-        .track(new InputFeeders.Input(map::isSending, () -> {}, map::fail), map.future());
+        .track(
+            new InputFeeders.Input(map::isSending, map::unfinished, () -> {}, map::fail),
+            map.future());
     if (map.unfinished() == 0) {
       map.succeed(List.of());
     }
@@ -123,7 +128,8 @@ final class PoolMaps {
     warren
         .feeders()
         .track(
-            new InputFeeders.Input(stream::isSending, stream::poolClosed, stream::abort),
+            new InputFeeders.Input(
+                stream::isSending, stream::unfinished, stream::poolClosed, stream::abort),
             stream.done());
     warren.feeders().feed(stream::feed, stream::abort);
     return stream;

@@ -35,7 +35,12 @@ final class PoolQueue {
     broker.declare(name);
     lease =
         timer.scheduleWithFixedDelay(
-            () -> broker.redeclare(name), LEASE_MINUTES, LEASE_MINUTES, TimeUnit.MINUTES);
+            () -> {
+              var unused = broker.redeclare(name);
+            },
+            LEASE_MINUTES,
+            LEASE_MINUTES,
+            TimeUnit.MINUTES);
   }
 
   void delete() {

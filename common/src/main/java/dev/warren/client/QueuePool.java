@@ -307,13 +307,14 @@ class QueuePool implements WorkerPool {
 
   @Override
   public void terminate() {
+    long items = maps.unfinished(); // they begin to fail with the next line
     if (!life.terminate()) {
       return;
     }
     if (owned != null) {
       owned.kill();
     }
-    long dropped = giveUp(tasks.terminated());
+    long dropped = items + giveUp(tasks.terminated());
     if (dropped > 0) {
       log.warn(
           "The pool on '{}' is terminated with {} unfinished tasks, which are dropped; to finish them, call close() and join() first",
@@ -322,9 +323,10 @@ class QueuePool implements WorkerPool {
     }
   }
 
-  /** Returns how many tasks and items are left undone. */
+  /** Returns how many single tasks are left undone. */
   private long giveUp(WarrenException why) {
-    return maps.giveUp(why) + tasks.giveUp(why);
+    maps.giveUp(why);
+    return tasks.giveUp(why);
   }
 
   @Override

@@ -80,8 +80,13 @@ public interface LocalWorkers extends TaskPorts {
   /** Returns how many tasks run now. */
   int running();
 
-  /** Returns whether a task runs, or waits in a queue that has a worker. */
+  /**
+   * Returns whether a task runs or waits in a queue that has a worker, or a child's map goes on.
+   */
   boolean hasWork();
+
+  /** Fails the tasks that no worker can run, and returns their number. */
+  int dropUnserved();
 
   /** Stops all workers at once. Blocks until their children have ended. */
   void close();

@@ -5,6 +5,7 @@ import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.WarrenException.QueueFullException;
 import dev.warren.wire.TaskMessage;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * One caller's way to tasks that run on this machine without a broker: in its own process, or in
@@ -24,6 +25,9 @@ public interface TaskPort {
    */
   void submit(String queue, TaskMessage task, int bytes, boolean waitsForRoom)
       throws InterruptedException;
+
+  /** Tells a parent that its child submits more tasks until a map has ended. */
+  default void submitsUntil(CompletableFuture<?> end) {}
 
   /** Cancels tasks. Never blocks, and never throws. */
   void revoke(Collection<String> ids);

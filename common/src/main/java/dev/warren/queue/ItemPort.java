@@ -36,6 +36,9 @@ public interface ItemPort {
     /** Takes the oldest item. Returns null if there was none in time. */
     @Nullable Taken take(long nanos) throws InterruptedException;
 
+    /** Returns a taken item to the front of the queue. */
+    void giveBack(long receipt);
+
     /** Confirms an item for good. */
     void done(long receipt);
 

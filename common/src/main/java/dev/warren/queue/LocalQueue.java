@@ -127,7 +127,14 @@ final class LocalQueue<T> implements JoinableQueue<T> {
       if (taken.isEmpty()) {
         break;
       }
-      target.add(item(taken.get()));
+      T item = decode(taken.get());
+      try {
+        target.add(item);
+      } catch (RuntimeException | Error e) {
+        end.giveBack(taken.get().receipt());
+        throw e;
+      }
+      keep(taken.get());
     }
     return count;
   }
@@ -137,6 +144,13 @@ final class LocalQueue<T> implements JoinableQueue<T> {
   }
 
   private @Nullable T item(ItemPort.Taken taken) {
+    T item = decode(taken);
+    keep(taken);
+    return item;
+  }
+
+  private @Nullable T decode(ItemPort.Taken taken) {
+
     byte[] bytes = taken.item();
     Decoded<Optional<T>> decoded =
         wire.bindItem(wire.unpack(bytes, 0, bytes.length, 1).get(0), queue.type());
@@ -144,12 +158,15 @@ final class LocalQueue<T> implements JoinableQueue<T> {
     if (item == null) {
       throw setAside(taken, decoded);
     }
+    return item.orElse(null);
+  }
+
+  private void keep(ItemPort.Taken taken) {
     if (isJoinable) {
       held.computeIfAbsent(Thread.currentThread(), key -> new ArrayDeque<>()).add(taken.receipt());
     } else {
       end.done(taken.receipt());
     }
-    return item.orElse(null);
   }
 
   private EncodingException setAside(ItemPort.Taken taken, Decoded<?> why) {

@@ -265,6 +265,21 @@ public final class MemoryQueue {
     }
 
     @Override
+    public void giveBack(long receipt) {
+      lock.lock();
+      try {
+        ItemPort.Taken item = taken.remove(receipt);
+        if (item != null) {
+          items.addFirst(item);
+          unconfirmed--;
+          hasItem.signal();
+        }
+      } finally {
+        lock.unlock();
+      }
+    }
+
+    @Override
     public boolean join(long nanos) throws InterruptedException {
       lock.lock();
       try {
@@ -280,6 +295,7 @@ public final class MemoryQueue {
       }
     }
 
+    @SuppressWarnings("WaitNotInLoop") // each caller has the loop
     private long await(Condition change, long nanos) throws InterruptedException {
       int task = isOfChild || TaskWaits.isInSlot() ? 1 : 0;
       waitingTasks += task;

@@ -20,6 +20,9 @@ public record TaskError(
   /** Celery's type for a task whose worker or child process was lost. */
   public static final String WORKER_LOST = "WorkerLostError";
 
+  /** The type if a local Warren has dropped the task while it closed. */
+  public static final String WARREN_CLOSED = "WarrenClosed";
+
   /** The type for a run that the stop of its worker has interrupted. */
   public static final String WORKER_SHUTDOWN = "WorkerShutdown";
 

@@ -21,6 +21,9 @@ public final class TaskIds {
   private static final long VARIANT = 0x8000_0000_0000_0000L;
   private static final long BELOW_VARIANT = 0x3FFF_FFFF_FFFF_FFFFL;
 
+  /** Odd, so that no two items of a map get one id. */
+  private static final long ITEM_STEP = 0x9E37_79B9_7F4A_7C15L;
+
   private TaskIds() {}
 
   /** Returns a new id of version 7. */
@@ -53,6 +56,12 @@ public final class TaskIds {
             | (long) version << VERSION_SHIFT
             | random.nextInt(1 << VERSION_SHIFT);
     return new UUID(high, random.nextLong() & BELOW_VARIANT | VARIANT);
+  }
+
+  /** Returns the id of the item that is so many places behind the item with a given id. */
+  public static UUID ofItem(UUID first, long places) {
+    long low = first.getLeastSignificantBits() + places * ITEM_STEP;
+    return new UUID(first.getMostSignificantBits(), (low & BELOW_VARIANT) | VARIANT);
   }
 
   /** Returns the UUID that a text is in its usual form; null for any other text. */

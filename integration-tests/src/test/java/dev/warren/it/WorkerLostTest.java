@@ -113,7 +113,7 @@ class WorkerLostTest {
       leaving.sigterm();
       leaving.awaitExit();
 
-      assertThat(leaving.log()).contains("the broker redelivers 0 tasks", "1 were interrupted");
+      assertThat(leaving.log()).contains("0 unsettled tasks", "1 were interrupted");
       try (EmbeddedWorker next = worker(uri).startEmbedded()) {
         for (int i = 0; i < 2; i++) {
           JsonNode reply = JSON.readTree(amqp.awaitOne(replies, Deadline.HEALED).getBody());

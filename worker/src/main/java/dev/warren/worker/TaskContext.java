@@ -47,7 +47,7 @@ public interface TaskContext extends Steps {
 
   /**
    * The task's id, which is the same in every attempt. A task can use it to detect an earlier
-   * attempt.
+   * attempt. Each item of a map has its own.
    */
   String id();
 

@@ -8,6 +8,14 @@ public interface ItemResults {
   /** Takes the values of consecutive items, from an index on. It may keep the array. */
   void succeeded(long index, @Nullable Object[] values);
 
+  /** Notes how many bytes the argument or the result of a recent item has. */
+  default void weigh(long bytes) {}
+
+  /** Returns whether there is room for the result of an item. Takes no lock. */
+  default boolean hasRoomFor(long index) {
+    return true;
+  }
+
   /** Takes the failure of one item. */
   void failed(long index, WarrenException failure);
 }

@@ -4,6 +4,7 @@ import dev.warren.Callbacks;
 import dev.warren.Progress;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
@@ -303,6 +304,8 @@ public final class PendingResult<R> extends FutureResult<R> {
     }
     return switch (error.type()) {
       case TaskError.WORKER_LOST -> new WorkerLostException(id, error.message());
+      case TaskError.WARREN_CLOSED ->
+          new PoolClosedException("closed before task " + id + " had a result; " + error.message());
       case IntakeFormat.REFUSED -> new TaskRefusedException(id, error.message());
       default ->
           isRevoked

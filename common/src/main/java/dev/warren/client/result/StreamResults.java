@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * thread may add results; one thread at a time reads.
  *
  * <ul>
- *   <li>S1: At most so many items as the capacity are read from the input and not yet taken.
+ *   <li>S1: At most so many items as the capacity are read from the input and not yet taken, and no
+ *       more than fit {@link #MAX_BYTES} at the size of the recent ones.
  *   <li>S2: The reader gets the outcome of each item once, and then the end. After {@link #abort}
  *       it gets the end at once.
  * </ul>
@@ -26,18 +27,24 @@ public final class StreamResults<R> implements ItemResults {
   /** The input is woken for so large a part of the buffer, and not for each item. */
   private static final int PARTS = 16;
 
+  private static final long MAX_BYTES = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
+
   private record Failure(WarrenException cause) {}
 
   private final String queue;
   private final boolean isOrdered;
   private final int step;
+  private final Runnable whenRoom;
 
   // guarded by this
   private final Map<Long, @Nullable Object[]> arrived = new HashMap<>(); // by their first place
   private long arrivals;
   private long capacity;
   private long read;
-  private long taken;
+  private volatile long taken;
+  private volatile long fitting; // 0 until an item is weighed
+  private long weight;
+
   private boolean isInputOver;
   private boolean isAborted;
   private @Nullable RuntimeException end;
@@ -52,8 +59,10 @@ public final class StreamResults<R> implements ItemResults {
 
   /**
    * @param capacity in items
+   * @param whenRoom runs under this lock when {@link #hasRoomFor} may have changed
    */
-  public StreamResults(String queue, boolean isOrdered, long capacity) {
+  public StreamResults(String queue, boolean isOrdered, long capacity, Runnable whenRoom) {
+    this.whenRoom = whenRoom;
     this.queue = queue;
     this.isOrdered = isOrdered;
     this.capacity = capacity;
@@ -67,12 +76,31 @@ public final class StreamResults<R> implements ItemResults {
     while (!isInputOver && !hasRoom(items)) {
       wait();
     }
-    return isInputOver ? 0 : (int) Math.min(Integer.MAX_VALUE, capacity - (read - taken));
+    return isInputOver ? 0 : (int) Math.min(Integer.MAX_VALUE, room(items));
   }
 
   /** Returns whether the input may be read further. */
   public synchronized boolean hasRoom(int items) {
-    return !isInputOver && capacity - (read - taken) >= items;
+    return !isInputOver && room(items) >= items;
+  }
+
+  private long room(int atLeast) {
+    return Math.min(capacity, Math.max(atLeast, fitting)) - (read - taken);
+  }
+
+  @Override
+  public boolean hasRoomFor(long index) {
+    return index - taken <= fitting;
+  }
+
+  @Override
+  public synchronized void weigh(long bytes) {
+    weight = Math.max(bytes, weight - weight / PARTS);
+    long before = fitting;
+    fitting = capacity == Long.MAX_VALUE ? capacity : Math.max(2, MAX_BYTES / (weight + 1));
+    if (before < capacity && fitting > before) {
+      notifyAll();
+    }
   }
 
   /** Counts items that were read, and will have outcomes. Returns false if it is too late. */
@@ -84,7 +112,9 @@ public final class StreamResults<R> implements ItemResults {
   /** Lets the input be read to its end, whatever the reader does. */
   public synchronized void unbound() {
     capacity = Long.MAX_VALUE;
+    fitting = capacity;
     notifyAll();
+    whenRoom.run();
   }
 
   /**
@@ -161,7 +191,7 @@ public final class StreamResults<R> implements ItemResults {
     }
     Object outcome = current[position];
     current[position++] = null;
-    if (++unreported >= step) {
+    if (++unreported >= Math.min(step, fitting / 2)) {
       reportTaken();
     }
     if (outcome instanceof Failure failure) {
@@ -180,6 +210,7 @@ public final class StreamResults<R> implements ItemResults {
     taken += unreported;
     unreported = 0;
     notifyAll();
+    whenRoom.run();
   }
 
   /** Waits until there is a result or a final exception. Returns false at the end of the stream. */

@@ -72,7 +72,8 @@ public final class ChordSender<R> {
     // In the background, because sending may wait for room.
     InputFeeders feeders = tasks.client().feeders();
     feeders.track(
-        new InputFeeders.Input(() -> !handle.acceptedFuture().isDone(), () -> {}, handle::fail),
+        new InputFeeders.Input(
+            () -> !handle.acceptedFuture().isDone(), () -> 0, () -> {}, handle::fail),
         handle.future());
     feeders.feed(this::send, handle::fail);
     handle

@@ -12,18 +12,22 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.codec.PackedValues;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends the items of one map or stream in chunks, which it cuts as they go. A chunk is a {@code
@@ -58,7 +62,7 @@ public final class ChunkSender implements MapResult.Sender {
 
   // guarded by this
   private final ChunkSizing sizing;
-  private final Deque<Piece> waiting = new ArrayDeque<>();
+  private final Queue<Piece> waiting = new PriorityQueue<>(Comparator.comparingLong(Piece::first));
   private final Set<SentChunk> sent = new HashSet<>();
   private long waitingItems;
   private long nextIndex;
@@ -122,9 +126,14 @@ public final class ChunkSender implements MapResult.Sender {
 
   /** Sends the next items of a stream in the background. */
   synchronized void add(List<@Nullable Object> items) {
-    waiting.addLast(new Piece(nextIndex, items, false, null));
+    waiting.add(new Piece(nextIndex, UUID.fromString(tasks.newId()), items, false, null));
     nextIndex += items.size();
     waitingItems += items.size();
+    wake();
+  }
+
+  /** Goes on if the results have room again. */
+  synchronized void resume() {
     wake();
   }
 
@@ -154,7 +163,9 @@ public final class ChunkSender implements MapResult.Sender {
   }
 
   private boolean hasRoom() {
+    Piece next = waiting.peek();
     return sent.size() < sizing.window()
+        && (next == null || results.hasRoomFor(next.first()))
         && unaccepted < MAX_UNACCEPTED
         && bytesOnTheirWay < MAX_BYTES_ON_THEIR_WAY;
   }
@@ -214,10 +225,10 @@ public final class ChunkSender implements MapResult.Sender {
   }
 
   private Piece cut(int size) {
-    Piece first = waiting.removeFirst();
+    Piece first = waiting.remove();
     int count = first.isApart() ? 1 : Math.min(size, first.size());
     if (count < first.size()) {
-      waiting.addFirst(first.part(count, first.size(), first.isApart()));
+      waiting.add(first.part(count, first.size(), first.isApart()));
     }
     waitingItems -= count;
     return count == first.size() ? first : first.part(0, count, first.isApart());
@@ -257,6 +268,7 @@ public final class ChunkSender implements MapResult.Sender {
   private void send(Piece piece) throws InterruptedException {
     tasks.requireSending();
     EncodedCall message = tasks.encode(message(piece), null);
+    results.weigh(message.bytes() / piece.size());
     SentChunk chunk = new SentChunk(this, tasks, task, piece, message);
     WarrenException why;
     synchronized (this) {
@@ -287,12 +299,18 @@ public final class ChunkSender implements MapResult.Sender {
               : Messages.argument(task, 0, item);
     }
     TaskMessage message =
-        ChunkMessage.of(tasks.newId(), task.name(), Arrays.asList(written), star)
+        ChunkMessage.of(
+                piece.size() > 1 ? tasks.newId() : piece.id().toString(),
+                task.name(),
+                Arrays.asList(written),
+                star)
             .withHeaders(headers);
     if (piece.resumes() != null) {
       return nextAttempt(message, piece.resumes());
     }
-    return piece.size() > 1 ? message.withHeader(ChunkMessage.REPORTS, true) : message;
+    return piece.size() > 1
+        ? message.withHeader(ChunkMessage.REPORTS, piece.id().toString())
+        : message;
   }
 
   private TaskMessage nextAttempt(TaskMessage item, ChunkReport.ItemEnd first) {
@@ -321,7 +339,7 @@ public final class ChunkSender implements MapResult.Sender {
   /** Lets items wait ahead of those that were not sent yet. */
   synchronized void sendAgain(Piece piece) {
     if (piece.size() > 0) {
-      waiting.addFirst(piece);
+      waiting.add(piece);
       waitingItems += piece.size();
       wake();
     }
@@ -336,6 +354,28 @@ public final class ChunkSender implements MapResult.Sender {
     if (!(results instanceof MapResult<?>)) {
       sizing.keepApartUnlessGiven();
     }
+  }
+
+  /** Tells a stream the size of its results. A map keeps them all anyway. */
+  void weigh(List<JsonNode> values) {
+    if (!values.isEmpty() && !(results instanceof MapResult<?>)) {
+      long bytes = values instanceof PackedValues packed ? packed.bytes() : weight(values);
+      results.weigh(bytes / values.size());
+    }
+  }
+
+  private static long weight(Collection<JsonNode> values) {
+    long bytes = 0;
+    for (JsonNode value : values) {
+      bytes +=
+          Long.BYTES
+              + (value.isString()
+                  ? value.stringValue().length()
+                  : value.isBinary()
+                      ? value.binaryValue().length
+                      : value.isContainer() ? weight(value.values()) : 0);
+    }
+    return bytes;
   }
 
   void succeeded(long index, @Nullable Object[] values) {

@@ -16,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,11 +29,15 @@ public final class InputFeeders {
    * A map, stream or chord that has not ended.
    *
    * @param isSending whether it is about to send tasks, although no result arrives
+   * @param unfinished how many of its items have not ended
    * @param finish lets it send the rest of its input, or stop an endless one
    * @param end ends it at once; may be called twice
    */
   public record Input(
-      BooleanSupplier isSending, Runnable finish, Consumer<? super WarrenException> end) {}
+      BooleanSupplier isSending,
+      LongSupplier unfinished,
+      Runnable finish,
+      Consumer<? super WarrenException> end) {}
 
   private static final Logger log = LoggerFactory.getLogger(InputFeeders.class);
 
@@ -80,6 +85,11 @@ public final class InputFeeders {
   /** Returns whether an input is about to send tasks. */
   public boolean isSending() {
     return inputs.stream().anyMatch(input -> input.isSending.getAsBoolean());
+  }
+
+  /** Returns how many items have not ended. */
+  public long unfinishedItems() {
+    return inputs.stream().mapToLong(input -> input.unfinished.getAsLong()).sum();
   }
 
   /** Lets all inputs come to their ends. */

@@ -46,7 +46,8 @@ public final class ItemStream<R> implements ResultStream<R>, ItemResults {
     this.input = input;
     this.chunkSize = options.chunkSize();
     this.results =
-        new StreamResults<>(tasks.queueName(), isOrdered, (long) chunkSize * options.bufferSize());
+        new StreamResults<>(
+            tasks.queueName(), isOrdered, (long) chunkSize * options.bufferSize(), this::sendMore);
     this.sender = ChunkSender.ofStream(tasks, task, chunkSize, this);
   }
 
@@ -140,6 +141,20 @@ public final class ItemStream<R> implements ResultStream<R>, ItemResults {
   public void succeeded(long index, @Nullable Object[] values) {
     results.succeeded(index, values);
     completeIfOver();
+  }
+
+  @Override
+  public void weigh(long bytes) {
+    results.weigh(bytes);
+  }
+
+  @Override
+  public boolean hasRoomFor(long index) {
+    return results.hasRoomFor(index);
+  }
+
+  private void sendMore() {
+    sender.resume();
   }
 
   @Override

@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -89,6 +90,13 @@ public final class PoolTasks {
   /** Returns the id for a new task. */
   public String newId() {
     return port == null ? TaskIds.next() : TaskIds.nextLocal();
+  }
+
+  /** As {@link TaskPort#submitsUntil}. */
+  public void submitsUntil(CompletableFuture<?> end) {
+    if (port != null) {
+      port.submitsUntil(end);
+    }
   }
 
   /** The pool's own processes, or null. */

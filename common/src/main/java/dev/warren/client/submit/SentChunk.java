@@ -91,6 +91,7 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
     if (report == null || (result instanceof ArrayNode all && size() > 1 && all.size() != size())) {
       throw new EncodingException("it is no list of %d values".formatted(size()), null);
     }
+    sender.weigh(report.values());
     @Nullable Object[] values = new Object[report.values().size()];
     int place = 0;
     for (JsonNode value : report.values()) {

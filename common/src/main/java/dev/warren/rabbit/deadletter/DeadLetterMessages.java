@@ -3,6 +3,7 @@ package dev.warren.rabbit.deadletter;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.rabbit.connection.AmqpMessages;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -119,6 +120,7 @@ final class DeadLetterMessages {
         || header.equals(WireFormat.LAST_ATTEMPT)
         || header.equals(WireFormat.FORGIVEN_LOSSES)
         || header.equals(RetryBudget.HEADER) // the store has finished with the task
+        || header.equals(ChunkMessage.REPORTS) // no pool would send the rest of the chunk
         || header.equals("was-message-id")
         || header.equals("x-death")
         || header.equals("was-x-death")

@@ -332,7 +332,7 @@ public final class Json {
 
   EncodingException tooLarge(String what) {
     return new EncodingException(
-        "%s, once encoded, would have more bytes than warren.max-message-bytes allows (%d); send less, or raise it in all processes"
+        "%s, once encoded, would have more bytes than warren.max-message-bytes allows (%d); send less, or raise it in all processes (in Java: WarrenSettings.withMaxMessageBytes)"
             .formatted(what, maxBytes),
         null);
   }

@@ -289,7 +289,7 @@ class StoredMapTest {
           Stream.of("a", "halt", "b", "c").map(item -> batches.file() + "/" + item).toList();
       assertThat(ends(tasks.map(BatchWork.NOTED_BATCH.with().onQueue("deployed"), paths, 4)))
           .containsExactly("A", "WorkerLostError", "B", "C");
-      assertThat(batches.begun()).containsExactly("a+halt", "a", "halt", "halt", "halt", "b+c");
+      assertThat(batches.begun()).containsExactly("a+halt", "a", "halt", "halt", "b", "c");
     }
   }
 
@@ -304,15 +304,13 @@ class StoredMapTest {
   }
 
   @Test
-  void aStuckBatchFailsWithoutARetryAndTheRestOfItsChunkGoesOn() throws Exception {
+  void afterAStuckBatchOnlyTheItemAtFaultFails() throws Exception {
     List<String> items = List.of("frozen", "a", "b", "c", "d", "e");
-    String late = "TimeLimitExceeded";
     try {
       assertThat(ends(tasks.map(SMALL.with().timeLimit(Duration.ofSeconds(2)), items, 6)))
-          .containsExactly(late, late, late, late, "D", "E");
-      assertThat(RUNS).containsExactly(items.subList(0, 4), items.subList(4, 6));
+          .containsExactly("TimeLimitExceeded", "A", "B", "C", "D", "E");
     } finally {
-      BatchWork.RELEASE.release();
+      BatchWork.RELEASE.release(BatchWork.RELEASE.getQueueLength());
       Deadline.await("the batch ends", Deadline.TASK, () -> !BatchWork.RELEASE.hasQueuedThreads());
     }
   }

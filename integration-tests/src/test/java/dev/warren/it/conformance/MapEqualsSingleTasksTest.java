@@ -18,6 +18,7 @@ import dev.warren.it.kit.ShortLivedJvm;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.worker.Snooze;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
 import dev.warren.worker.plain.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +59,9 @@ class MapEqualsSingleTasksTest {
   public static class Scripts {
     @Task(value = "play", maxRetries = 2, backoff = "10ms", retryOn = IOException.class)
     public String play(Item item) throws IOException, InterruptedException {
+      Files.write(
+          Path.of(item.log, item.index + " has id " + TaskContext.current().id()), new byte[0]);
+
       Path log = Path.of(item.log, String.valueOf(item.index));
       Files.write(log, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       int attempt = (int) Math.min(Files.size(log), item.script.length());
@@ -181,7 +186,18 @@ class MapEqualsSingleTasksTest {
   }
 
   private static List<String> attempts(List<Item> items) throws IOException {
+    try (Stream<Path> files = Files.list(Path.of(items.get(0).log))) {
+      assertThat(
+              files
+                  .map(file -> file.getFileName().toString().split(" has id "))
+                  .filter(parts -> parts.length == 2)
+                  .map(parts -> parts[1]))
+          .as("each item has one id of its own")
+          .hasSize(ITEMS)
+          .doesNotHaveDuplicates();
+    }
     List<String> all = new ArrayList<>();
+
     for (Item item : items) {
       long count = Files.size(Path.of(item.log, String.valueOf(item.index)));
       if (count != 1 || !item.script.equals(".")) {

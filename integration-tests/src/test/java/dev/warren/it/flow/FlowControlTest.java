@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.AsyncResult;
+import dev.warren.Callbacks;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
@@ -154,7 +155,7 @@ class FlowControlTest {
     limit("{'concurrent':2,'rate':'5/min','perKey':{'rate':'500/3600s'}}");
     String view = rest.get(path).body();
 
-    assertThat(view).contains("\"5/m\"", "\"500/h\"");
+    assertThat(view).contains("\"5/min\"", "\"500/3600s\"");
     assertThat(rest.put(path, "").status()).isEqualTo(400);
     assertThat(rest.get(path).body()).isEqualTo(view);
     assertThat(rest.put(path, view).body()).isEqualTo(view);
@@ -287,11 +288,20 @@ class FlowControlTest {
   }
 
   @Test
-  void aMapUnderADeclaredLimitIsRefusedWithTheReason() {
-    assertThatThrownBy(
-            () -> warren.pool().starmap(DECLARED, List.of(List.of(tag, 1), List.of(tag, 2)), 2))
-        .hasMessageContaining("declares the limits [declared], but a chunk of a map");
-    assertThat(journal.order).isEmpty();
+  void eachItemOfAMapObeysADeclaredLimit() throws Exception {
+    AsyncResult<List<Integer>> map =
+        warren
+            .pool()
+            .starmapAsync(DECLARED, List.of(List.of(tag, 1), List.of(tag, 2)), 2, Callbacks.none());
+    Deadline.await(
+        "one waits",
+        Deadline.TASK,
+        () -> rest.get("/api/v1/keys?under=declared").json().at("/keys/0/waiting").asInt(0) == 1);
+
+    finish(List.of());
+
+    assertThat(map.get(Deadline.TASK)).containsExactly(1, 2);
+    assertThat(journal.mostAtOnce).hasValue(1);
   }
 
   @ParameterizedTest

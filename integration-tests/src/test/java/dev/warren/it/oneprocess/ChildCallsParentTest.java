@@ -20,6 +20,7 @@ import dev.warren.worker.TaskContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,13 @@ class ChildCallsParentTest {
 
   /** The tasks of the parent. */
   public static class InThreads {
+    final AtomicInteger counted = new AtomicInteger();
+
+    @Task("count")
+    public void count(int number) {
+      counted.incrementAndGet();
+    }
+
     @Task("twice")
     public int twice(int number) {
       return 2 * number;
@@ -111,6 +119,15 @@ class ChildCallsParentTest {
           parent.map(TWICE, IntStream.range(0, 1_000).boxed().toList()).get(999),
           parent.apply(Chain.of(TWICE.with(1)).then(TWICE.with())),
           parent.apply(Chord.of(Group.of(TWICE.with(1), TWICE.with(2)), SUM.with())));
+    }
+
+    @Task("forget")
+    public void forget(int count) throws InterruptedException {
+      var unused =
+          warren
+              .pool()
+              .mapAsync(
+                  TaskRef.of("count", Void.class), IntStream.range(0, count).boxed().toList());
     }
 
     @Task("echo")
@@ -186,5 +203,19 @@ class ChildCallsParentTest {
     assertThatThrownBy(() -> POOL.apply(ECHO, (Object) new byte[largest.length + 1]))
         .isInstanceOf(EncodingException.class)
         .hasMessageContaining("warren.max-message-bytes");
+  }
+
+  @Test
+  void closingWaitsForAMapThatAChildHasBegun() throws Exception {
+    InThreads tasks = new InThreads();
+    try (Warren own = Warren.local(tasks)) {
+      own.pool(
+              ProcessPoolSettings.of(1)
+                  .running(InChildren.class)
+                  .withJvmArgs(ShortLivedJvm.options()))
+          .apply(TaskRef.of("forget", Void.class), 5_000);
+    }
+
+    assertThat(tasks.counted).hasValue(5_000);
   }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
@@ -70,6 +71,17 @@ class LocalTasksTest {
       }
     }
 
+    @Task("call nobody")
+    public String callNobody() throws InterruptedException {
+      return warren.pool("other").apply(STEP, 1);
+    }
+
+    @Task("grow")
+    public byte[] grow(int number) {
+      ran.add(number);
+      return new byte[32 << 20];
+    }
+
     @Task("nest")
     public int nest(int depth) throws InterruptedException {
       return depth == 0 ? 0 : 1 + pool.apply(NEST, depth - 1);
@@ -88,7 +100,7 @@ class LocalTasksTest {
     }
 
     @Task("sort")
-    @Batch(size = 2, maxWait = "1m")
+    @Batch(size = 2, maxWait = "1m") // only a full batch runs in time
     public List<String> sort(List<String> texts) {
       Collections.sort(texts);
       return texts;
@@ -195,11 +207,44 @@ class LocalTasksTest {
   void aBatchCannotReorderItsList() {
     startWorker(1);
 
-    assertThatThrownBy(() -> pool.map(SORT, List.of("b", "a")))
+    assertThatThrownBy(() -> pool.mapAsync(SORT, List.of("b", "a")).get(Deadline.TASK))
         .hasMessageContaining("UnsupportedOperationException");
   }
 
   private static List<Integer> numbers(int from, int to) {
     return IntStream.range(from, to).boxed().toList();
+  }
+
+  @Test
+  void closingEndsTheWaitOfATaskForAQueueWithoutAWorker() {
+    startWorker(1);
+    AsyncResult<String> caller = pool.applyAsync(TaskRef.of("call nobody", String.class));
+
+    warren.close();
+
+    assertThatThrownBy(caller::get).hasMessageContaining("no worker can run it");
+  }
+
+  @Test
+  void aStreamOfLargeResultsRunsOnlyAFewItemsAheadOfItsReader() throws Exception {
+    startWorker(1);
+    try (var stream = pool.imap(TaskRef.of("grow", byte[].class), numbers(0, 40))) {
+      for (int taken = 1; taken <= 20; taken++) {
+        stream.next(Deadline.TASK);
+        pool.apply(NEST, 0); // all that was sent has run
+        assertThat(ran.size()).isLessThan(taken + 12);
+      }
+    }
+  }
+
+  @Test
+  void anItemThatACollectionRefusesStaysInItsQueue() throws Exception {
+    var queue = warren.queue("numbers", 10, Integer.class);
+    queue.putAll(numbers(0, 10));
+
+    assertThatThrownBy(() -> queue.drainTo(new ArrayBlockingQueue<>(3))).hasMessage("Queue full");
+
+    assertThat(queue.size()).isEqualTo(7);
+    assertThat(queue.poll()).isEqualTo(3);
   }
 }

@@ -258,8 +258,9 @@ class PayloadPathsTest {
             .isInstanceOf(TaskFailedException.class)
             .hasMessageContaining("key 'k2' is unknown");
       }
-      var letter = producer.rest().get("/api/v1/dead-letters/tasks").json().at("/messages/0");
-      assertThat(letter.path("reason").asString()).isEqualTo("undecodable-payload");
+      var letters = producer.rest().get("/api/v1/dead-letters/tasks").json().path("messages");
+      assertThat(letters.valueStream().map(letter -> letter.path("reason").asString()))
+          .containsExactly("undecodable-payload", "undecodable-payload");
 
       CountDownLatch items = new CountDownLatch(2);
       try (Worker worker =
@@ -272,11 +273,13 @@ class PayloadPathsTest {
                     return next.call();
                   })
               .start()) {
-        producer
-            .rest()
-            .post(
-                "/api/v1/dead-letters/tasks/" + letter.path("key").asString() + "/requeue",
-                Map.of());
+        for (var letter : letters) {
+          producer
+              .rest()
+              .post(
+                  "/api/v1/dead-letters/tasks/" + letter.path("key").asString() + "/requeue",
+                  Map.of());
+        }
         Deadline.await("both items run", Deadline.TASK, () -> items.getCount() == 0);
       }
     }

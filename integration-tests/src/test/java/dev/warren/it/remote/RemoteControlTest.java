@@ -242,7 +242,7 @@ class RemoteControlTest {
 
       assertThat(running.get(Deadline.TASK)).isEqualTo("running");
       assertThat(process.awaitExit()).isZero();
-      assertThat(process.log()).contains("stopping 4/4: done; the broker redelivers 0 tasks");
+      assertThat(process.log()).contains("stopping 4/4: done; 0 unsettled tasks");
     }
   }
 

@@ -54,7 +54,7 @@ final class ChannelBudget {
           reserved(queues),
           queues);
     } else {
-      log.info(
+      log.debug(
           "{} slots use {} of {} channels on the connection; {} are reserved",
           slots.all(),
           slots.all() * queues,

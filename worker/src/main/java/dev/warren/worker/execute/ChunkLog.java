@@ -6,7 +6,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -86,8 +85,7 @@ public final class ChunkLog {
       if (end > capacity) {
         return false;
       }
-      byte[] larger = Arrays.copyOf(target.array(), Math.min(capacity, 2 * end));
-      target = ByteBuffer.wrap(larger);
+      target = ByteBuffer.allocate(Math.min(capacity, 2 * end)).put(0, target, 0, (int) finished);
       values = target;
     }
     value.copyTo(target, (int) finished);

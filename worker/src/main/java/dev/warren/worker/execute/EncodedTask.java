@@ -45,7 +45,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
     } catch (ReplacedException e) {
       throw e.isRolledBack() || !payloads.hasCodecs()
           ? e
-          : new ReplacedException(CallEncoder.encode(e.steps(), payloads, context.id()));
+          : new ReplacedException(CallEncoder.encode(e.steps(), payloads, context.message().id()));
     }
   }
 

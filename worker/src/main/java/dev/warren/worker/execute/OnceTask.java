@@ -29,7 +29,7 @@ record OnceTask(
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Exception {
     // An initializer has no id of its own, and runs in each process.
-    String id = context.hasCaller() ? context.id() : UUID.randomUUID().toString();
+    String id = context.hasCaller() ? context.message().id() : UUID.randomUUID().toString();
     ItemPlace place = ItemPlace.of(context.headers());
     StepLine line = context.isPart() ? null : StepLine.current();
     StepAnswer.Grant grant = line == null ? null : line.ask(Verb.PAGE).grant();

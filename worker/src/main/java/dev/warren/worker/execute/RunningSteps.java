@@ -104,7 +104,7 @@ final class RunningSteps implements Steps {
       StepLine line,
       Supplier<OnceTransactions.OfTask> once) {
     this.running = running;
-    this.task = UUID.fromString(running.id());
+    this.task = UUID.fromString(running.message().id());
     this.journal = journal;
     this.rules = rules;
     this.wire = line.wire();
@@ -239,7 +239,9 @@ final class RunningSteps implements Steps {
       int hash = Arrays.hashCode(list);
       while (!Arrays.equals(
           list,
-          once.get().run(running.id(), hash | Integer.MIN_VALUE, () -> list, stored -> false))) {
+          once.get()
+              .run(
+                  running.message().id(), hash | Integer.MIN_VALUE, () -> list, stored -> false))) {
         hash++; // another round has this item
       }
     } catch (Exception e) {

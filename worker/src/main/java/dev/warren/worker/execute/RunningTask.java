@@ -11,6 +11,8 @@ import dev.warren.client.submit.Messages;
 import dev.warren.rabbit.connection.DeferredInterrupts;
 import dev.warren.wire.CallClock;
 import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.ItemPlace;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Signature;
 import dev.warren.worker.Race;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -226,7 +229,15 @@ final class RunningTask implements TaskContext {
 
   @Override
   public String id() {
-    return task.id();
+    ItemPlace place = ItemPlace.of(task.headers());
+    if (place != null) {
+      return TaskIds.ofItem(UUID.fromString(place.part()), place.first() + (long) item).toString();
+    }
+    UUID first =
+        isPart && task.headers().get(ChunkMessage.REPORTS) instanceof String id
+            ? TaskIds.parse(id)
+            : null;
+    return first == null ? task.id() : TaskIds.ofItem(first, item).toString();
   }
 
   @Override
@@ -242,7 +253,7 @@ final class RunningTask implements TaskContext {
   @Override
   public String rootId() {
     String root = task.canvas().rootId();
-    return root == null ? task.id() : root;
+    return root == null ? id() : root;
   }
 
   @Override

@@ -194,7 +194,7 @@ final class StepJournal {
   StepJournal(StepLine line, DurableRules rules, RunningTask context) {
     this.context = context;
     this.line = line;
-    this.task = UUID.fromString(context.id());
+    this.task = UUID.fromString(context.message().id());
     this.scope = task;
     this.rules = rules;
   }

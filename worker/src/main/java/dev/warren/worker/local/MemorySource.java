@@ -12,8 +12,10 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.TaskStatus;
 import dev.warren.worker.process.ChildServer;
 import dev.warren.worker.slot.Revocations;
 import java.time.Duration;
@@ -36,6 +38,7 @@ public final class MemorySource implements LocalWorkers {
   private final TaskQueues queues;
   private final LocalReplies replies;
   private final List<MemoryWorker> workers = new CopyOnWriteArrayList<>();
+
   private @Nullable ChildServer children; // guarded by this, as are the next two
   private @Nullable TaskPort elsewhere;
   private boolean isClosed;
@@ -177,8 +180,20 @@ public final class MemorySource implements LocalWorkers {
   }
 
   @Override
-  public boolean hasWork() {
-    return queues.hasWork();
+  public synchronized boolean hasWork() {
+    return queues.hasWork() || (children != null && children.hasOpenMaps());
+  }
+
+  @Override
+  public int dropUnserved() {
+    List<TaskQueue.Entry> dropped = queues.removeUnserved();
+    TaskError why = new TaskError(TaskError.WARREN_CLOSED, "no worker can run it", null);
+    for (TaskQueue.Entry entry : dropped) {
+      TaskMessage task = entry.task();
+      replies.end(
+          entry.queue().name, task, LocalReplies.failure(task.id(), TaskStatus.FAILURE, why));
+    }
+    return dropped.size();
   }
 
   @Override

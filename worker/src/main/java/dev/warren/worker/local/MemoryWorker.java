@@ -176,7 +176,7 @@ public final class MemoryWorker {
       return 0;
     }
     if (batches.gathers(first.task())) {
-      if (gathered.get() >= Math.max(1, batches.wanted(properties.concurrency()))) {
+      if (gathered.get() >= batches.wanted(properties.concurrency(), first.task().task())) {
         return 0; // each waiting call has a thread
       }
       gathered.incrementAndGet();
@@ -298,7 +298,9 @@ public final class MemoryWorker {
           new ProgressReports(
               this::progressed,
               System::nanoTime,
-              (pause, action) -> timer.schedule(action, pause.toNanos(), TimeUnit.NANOSECONDS))) {
+              (pause, action) -> {
+                var unused = timer.schedule(action, pause.toNanos(), TimeUnit.NANOSECONDS);
+              })) {
         outcome =
             runner.attempt(
                 task,

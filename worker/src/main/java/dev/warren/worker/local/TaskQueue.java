@@ -37,7 +37,7 @@ final class TaskQueue {
     boolean isPlain() {
       return task.args() instanceof PackedValues
           && task.headers().isEmpty()
-          && task.canvas() == Canvas.NONE
+          && task.canvas().equals(Canvas.NONE)
           && task.attempt() == 1
           && task.priority() == null
           && task.expires() == null

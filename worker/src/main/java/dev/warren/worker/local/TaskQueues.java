@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -306,6 +307,26 @@ final class TaskQueues {
   /** Returns whether a task runs, or waits in a queue that has a worker. */
   synchronized boolean hasWork() {
     return queues.values().stream().anyMatch(TaskQueue::hasWork);
+  }
+
+  /** Removes the tasks of queues without a worker, and those that no worker knows. */
+  synchronized List<TaskQueue.Entry> removeUnserved() {
+    List<TaskQueue.Entry> removed = new ArrayList<>();
+    for (TaskQueue queue : queues.values()) {
+      while (queue.workers.isEmpty() && queue.peek() != null) {
+        TaskQueue.Entry entry = queue.remove();
+        bytes -= entry.bytes();
+        removed.add(entry);
+      }
+      for (TaskQueue.Entry entry : List.copyOf(queue.delayed.keySet())) {
+        if (queue.workers.isEmpty() || entry.unknownSince() != null) {
+          Objects.requireNonNull(queue.delayed.remove(entry)).cancel(false);
+          removed.add(entry);
+        }
+      }
+    }
+    notifyAll();
+    return removed;
   }
 
   /** Fails the callers that wait for room, and all later ones. */

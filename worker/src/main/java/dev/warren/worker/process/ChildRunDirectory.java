@@ -66,6 +66,7 @@ final class ChildRunDirectory implements AutoCloseable {
     try {
       this.path = Files.createTempDirectory(PREFIX);
       OURS.add(path);
+
       this.lock =
           FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       lock.lock();

@@ -10,6 +10,8 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,6 +29,8 @@ public final class ChildServer implements AutoCloseable {
   private final ChildRunDirectory folder = new ChildRunDirectory();
   private final Path socket = folder.path().resolve("parent");
   private final ServerSocketChannel listener;
+  private final Set<ChildSession> sessions = ConcurrentHashMap.newKeySet();
+
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Threads.named("warren-child-link"));
 
@@ -52,12 +56,26 @@ public final class ChildServer implements AutoCloseable {
     return socket.toString();
   }
 
+  /** Returns whether a child has a map whose items it has yet to submit or to see end. */
+  public boolean hasOpenMaps() {
+    return sessions.stream().anyMatch(ChildSession::hasOpenMaps);
+  }
+
   private void accept(TaskPorts tasks, Supplier<MemoryQueues> items, WireFormat wire) {
     try {
       for (int number = 0; ; number++) {
         Frames frames = new Frames(listener.accept(), Integer.MAX_VALUE);
         Path credits = folder.path().resolve("credits-" + number);
-        threads.execute(new ChildSession(frames, credits, tasks, items.get(), wire, threads));
+        ChildSession session = new ChildSession(frames, credits, tasks, items.get(), wire, threads);
+        sessions.add(session);
+        threads.execute(
+            () -> {
+              try {
+                session.run();
+              } finally {
+                sessions.remove(session);
+              }
+            });
       }
     } catch (IOException | RejectedExecutionException e) {
       if (listener.isOpen()) {

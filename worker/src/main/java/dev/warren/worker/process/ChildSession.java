@@ -31,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,7 @@ import org.slf4j.LoggerFactory;
  *       that the child has not confirmed.
  * </ul>
  */
+@SuppressWarnings("EnumOrdinal") // both sides run the same code
 final class ChildSession implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(ChildSession.class);
 
@@ -66,10 +68,12 @@ final class ChildSession implements Runnable {
   private final ExecutorService replies =
       Executors.newSingleThreadExecutor(Threads.named("warren-child-replies"));
 
+  private final AtomicInteger maps = new AtomicInteger(); // that the child has not ended
   private final Map<Integer, Waiting> waiting = new ConcurrentHashMap<>();
 
   // Only the reading thread uses these.
   private final Map<Integer, MemoryQueue.Handle> handles = new HashMap<>();
+
   private @Nullable TaskPort port;
   private @Nullable ByteBuffer credits;
 
@@ -101,10 +105,19 @@ final class ChildSession implements Runnable {
       handles.values().forEach(MemoryQueue.Handle::close); // D3
       waiting.values().forEach(Waiting::interrupt);
       replies.shutdownNow();
+      if (hasOpenMaps()) {
+        log.warn(
+            "A child has ended with {} unfinished maps, whose remaining items are dropped; let a task wait for the maps that it begins",
+            maps.getAndSet(0));
+      }
       if (port != null) {
         port.close();
       }
     }
+  }
+
+  boolean hasOpenMaps() {
+    return maps.get() > 0;
   }
 
   private void serve(FieldFrames.Fields fields) {
@@ -113,6 +126,12 @@ final class ChildSession implements Runnable {
     switch (request) {
       case HELLO -> answer(number, this::hello);
       case SUBMIT -> submit(number, fields);
+      case MAP_BEGINS -> {
+        maps.incrementAndGet();
+
+        answer(number, List::of);
+      }
+      case MAP_ENDS -> maps.decrementAndGet();
       case REVOKE -> Objects.requireNonNull(port).revoke(fields.rest());
       case STATUS -> answer(number, () -> status(fields.text()));
       case OPEN -> answer(number, () -> open(fields));
@@ -129,6 +148,10 @@ final class ChildSession implements Runnable {
       case PUT -> put(number, handle, fields.number(), fields.bytes());
       case TAKE -> take(number, handle, fields.number());
       case DONE -> handle.done(fields.number());
+      case GIVE_BACK -> {
+        handle.giveBack(fields.number());
+        answer(number, List::of);
+      }
       case JOIN -> answerLater(number, () -> List.of(handle.join(fields.number()) ? 1 : 0));
       case SIZE -> answer(number, () -> List.of(handle.size()));
       default -> {

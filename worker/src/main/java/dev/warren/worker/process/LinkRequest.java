@@ -16,6 +16,10 @@ enum LinkRequest {
   HELLO,
   /** The queue, whether to wait for room, and the message of a task. */
   SUBMIT,
+  /** The child has begun a map, whose items it submits as it goes. */
+  MAP_BEGINS,
+  /** One such map has ended. */
+  MAP_ENDS,
   /** The ids of tasks. */
   REVOKE,
   /** A queue → its size, bound, slots and due tasks. */
@@ -30,6 +34,9 @@ enum LinkRequest {
   TAKE,
   /** A handle and a receipt. */
   DONE,
+  /** A handle and a receipt. */
+  GIVE_BACK,
+
   /** A handle and the longest wait → 1 if all items are done. */
   JOIN,
   /** A handle → the number of items. */

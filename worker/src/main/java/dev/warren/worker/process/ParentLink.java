@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * The way from a child to the tasks and queues of its parent, as {@link LinkRequest}s. It connects
  * with the first request. Thread-safe.
  */
+@SuppressWarnings("EnumOrdinal") // both sides run the same code
 public final class ParentLink implements LocalWorkers.Parent {
   /** The open socket, and what the parent has said about it. */
   private record Session(String replyQueue, ByteBuffer credits) {}
@@ -251,6 +252,13 @@ public final class ParentLink implements LocalWorkers.Parent {
           message.priority(),
           message.headers(),
           message.body());
+    }
+
+    @Override
+    public void submitsUntil(CompletableFuture<?> end) {
+      var unused = session();
+      askBriefly("", LinkRequest.MAP_BEGINS);
+      var ignored = end.whenComplete((value, failure) -> tell(LinkRequest.MAP_ENDS));
     }
 
     @Override

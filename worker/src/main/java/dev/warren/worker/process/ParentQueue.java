@@ -47,6 +47,12 @@ final class ParentQueue implements ItemPort.End {
   }
 
   @Override
+  public synchronized void giveBack(long receipt) {
+    requireOpen();
+    link.askBriefly(name, LinkRequest.GIVE_BACK, handle, receipt);
+  }
+
+  @Override
   public boolean join(long nanos) throws InterruptedException {
     return ask(LinkRequest.JOIN, handle, nanos).count() == 1;
   }

@@ -87,7 +87,7 @@ final class GracefulStop {
       slot.runner().interrupt(Duration.ZERO);
     }
     log.info(
-        "stopping 4/4: done; the broker redelivers {} tasks that are unsettled; {} were interrupted, to run again",
+        "stopping 4/4: done; {} unsettled tasks return to their queue; {} were interrupted, to run again",
         left,
         interrupted);
   }

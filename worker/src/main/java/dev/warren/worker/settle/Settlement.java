@@ -162,11 +162,13 @@ public final class Settlement {
       Delivery delivery, TaskMessage task, ChunkOutcome chunk, @Nullable Instant startedAt) {
     failures.itemEnded(task, chunk);
     Outcome next = chunk.next();
-    boolean hasFailed = next != null && next.kind() == Outcome.Kind.FAILED;
+
     events.ended(
         delivery.queue(),
         task,
-        hasFailed ? next : new Outcome(Outcome.Kind.SUCCEEDED, null, null),
+        next != null && next.kind() == Outcome.Kind.FAILED
+            ? next
+            : new Outcome(Outcome.Kind.SUCCEEDED, null, null),
         startedAt);
     List<ChunkReport> reports = chunk.reports();
     CompletableFuture<Void> earlier =

@@ -273,6 +273,12 @@ public final class Batches {
     return (int) Math.min(MOST_AHEAD, sizes * (slotCount + 1));
   }
 
+  /** As {@link #wanted(int)}, once a call of this task has come. */
+  public int wanted(int slotCount, String task) {
+    long size = Objects.requireNonNull(registry.batchRules(task)).size();
+    return (int) Math.max(wanted(slotCount), Math.min(MOST_AHEAD, size * (slotCount + 1)));
+  }
+
   /** The queues that have lately brought retries or delayed calls, which need a prefetch, too. */
   public synchronized Set<String> withDeferredCalls() {
     deferred.values().removeIf(Deadline::hasPassed);

@@ -143,6 +143,7 @@ public final class JobRunner {
    * @return null if the listener has got the outcome, because the task was stuck
    */
   public @Nullable Outcome attempt(TaskMessage task, Listener listener) {
+
     ChunkReport.Rest apart = registry.apart(task);
     if (apart != null) {
       return forSender(task, ChunkOutcome.refusing(apart, registry.wire()));
