@@ -33,7 +33,7 @@ class CodeSizeTest {
   /** Longer parameter lists: records that mirror a message or a row. Settings are exempt. */
   private static final Map<String, Integer> PARAMETER_LISTS =
       Map.ofEntries(
-          Map.entry("GroupView", 12),
+          Map.entry("GroupView", 13),
           Map.entry("DeadLetterView", 14),
           Map.entry("FollowUp", 12),
           Map.entry("LimitBody", 9),
@@ -44,7 +44,7 @@ class CodeSizeTest {
           Map.entry("StepRequest", 9),
           Map.entry("StepRequest.RunClaim", 9),
           Map.entry("StoredTask", 18),
-          Map.entry("TaskGroup", 10),
+          Map.entry("TaskGroup", 11),
           Map.entry("TaskMessage", 21),
           Map.entry("TaskMessage#new", 21),
           Map.entry("TaskOptions", 12),

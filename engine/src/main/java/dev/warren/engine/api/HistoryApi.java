@@ -20,7 +20,9 @@ import dev.warren.wire.codec.OneLine;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -124,25 +126,42 @@ public record HistoryApi(
   }
 
   /**
-   * Returns groups of failures, those that were seen last first.
+   * Returns groups of failures, those with the most tasks or those seen last first.
    *
    * @param statuses names with commas between them; null for all
    * @param failed a task whose group alone is wanted, or null
    */
-  public List<ErrorGroupView> errors(
+  public ErrorListView errors(
       @Nullable String statuses,
       @Nullable String task,
       @Nullable String queue,
       @Nullable UUID failed,
+      boolean isByCount,
       int limit) {
     Instant now = clock.instant();
     Set<Status> chosen = statuses(statuses);
-    return views(
-        failed == null
-            ? errors.list(chosen, task, queue, limit, now)
-            : errors.ofTask(failed, now).stream().toList(),
-        now);
+    if (failed != null) {
+      List<ErrorGroupView> own = views(errors.ofTask(failed, now).stream().toList(), now);
+      return new ErrorListView(own, own.size());
+    }
+    List<ErrorGroup> found = errors.list(chosen, task, queue, limit, now);
+    int total = found.size() < limit ? found.size() : errors.count(chosen, task, queue, now);
+    if (isByCount && total > limit) { // only then are all tasks counted
+      found = errors.mostFrequent(chosen, task, queue, limit, now);
+    }
+    List<ErrorGroupView> views = new ArrayList<>(views(found, now));
+    if (isByCount) {
+      views.sort(Comparator.comparingInt(view -> -view.failures().count()));
+    }
+    return new ErrorListView(views, total);
   }
+
+  /**
+   * Some groups.
+   *
+   * @param total how many match, also beyond the limit
+   */
+  public record ErrorListView(List<ErrorGroupView> errors, int total) {}
 
   /** Marks the cause of an error as repaired. If the failure comes back, the group is REGRESSED. */
   public ErrorGroupView resolve(ApiCaller by, String fingerprint) {

@@ -10,6 +10,7 @@ import dev.warren.engine.flow.LimitBody;
 import dev.warren.engine.flow.Limits;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.wire.OptionRules;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.Turn;
@@ -103,9 +104,21 @@ public record LimitsApi(
         .toList();
   }
 
+  /** A limit with the entity tag of its numbers. */
+  public record Tagged(LimitView view, String tag) {}
+
+  /** Returns a limit, and refuses a name that none has. */
+  public Tagged get(String name) {
+    FlowReads.Use use = reads.uses(clock.instant()).get(name);
+    if (use == null) {
+      throw unknown(name);
+    }
+    return new Tagged(LimitView.of(name, use), use.limit().entityTag());
+  }
+
   /** Creates or replaces a limit from a {@link LimitBody}. Returns whether it is new. */
-  public boolean put(ApiCaller by, String name, JsonNode limit) {
-    boolean isNew = limits.put(name, LimitBody.read(name, limit, binder));
+  public boolean put(ApiCaller by, String name, JsonNode limit, Precondition expected) {
+    boolean isNew = limits.put(name, LimitBody.read(name, limit, binder), expected);
     by.changed("limit.put", name, limit.toString());
     return isNew;
   }

@@ -244,6 +244,7 @@ public final class OverviewApi implements AutoCloseable {
    *     begun
    * @param version that has recorded their oldest step
    * @param unfinished includes the tasks that have this name as an undo call or a later stage
+   * @param planned how many of them only have it so
    * @param oldestAt when the first of them was submitted
    * @param runnableBy the versions of the queue's workers that have this name; {@code unknown} for
    *     a worker without one
@@ -254,6 +255,7 @@ public final class OverviewApi implements AutoCloseable {
       @Nullable String application,
       @Nullable String version,
       long unfinished,
+      long planned,
       Instant oldestAt,
       List<String> runnableBy) {}
 
@@ -281,6 +283,7 @@ public final class OverviewApi implements AutoCloseable {
         kind.application(),
         kind.version(),
         count.tasks(),
+        count.planned(),
         count.oldest(),
         workers.of(kind.queue()).stream()
             .filter(one -> workers.tasks().getOrDefault(one.name(), Set.of()).contains(kind.task()))

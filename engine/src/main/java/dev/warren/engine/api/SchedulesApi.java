@@ -22,6 +22,7 @@ import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.schedule.TicksBody;
 import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.task.Idempotency;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
@@ -116,13 +117,9 @@ public record SchedulesApi(
   /** A schedule that is stored, and whether it is new. */
   public record Put(StoredSchedule schedule, boolean isNew) {}
 
-  /**
-   * Creates or replaces a schedule from a {@link ScheduleBody}, or from its view.
-   *
-   * @param match the entity tag that it must have; null for any
-   */
-  public Put put(ApiCaller by, String id, JsonNode definition, @Nullable String match) {
-    Schedules.Put put = schedules.put(id, views.definitionIn(id, definition), match);
+  /** Creates or replaces a schedule from a {@link ScheduleBody}, or from its view. */
+  public Put put(ApiCaller by, String id, JsonNode definition, Precondition expected) {
+    Schedules.Put put = schedules.put(id, views.definitionIn(id, definition), expected);
     by.changed("schedule.put", id, put.isNew() ? "new" : "");
     return new Put(put.schedule(), put.isNew());
   }

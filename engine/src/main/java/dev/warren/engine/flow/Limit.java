@@ -2,6 +2,8 @@ package dev.warren.engine.flow;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.schedule.RateText;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -69,6 +71,11 @@ public record Limit(
   public boolean hasRatesOf(Limit other) {
     return total.perSecond() == other.total.perSecond()
         && perKey.perSecond() == other.perKey.perSecond();
+  }
+
+  /** Returns a tag that changes with each of its numbers. */
+  public String entityTag() {
+    return "\"" + UUID.nameUUIDFromBytes(text().getBytes(StandardCharsets.UTF_8)) + "\"";
   }
 
   public static Limit read(String text) {

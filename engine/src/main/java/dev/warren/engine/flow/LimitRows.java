@@ -5,6 +5,7 @@ import dev.warren.engine.db.OldRows;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.Precondition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,10 +54,12 @@ public final class LimitRows implements OldRows {
   }
 
   /** Creates or replaces a limit, and returns whether it is new. */
-  public boolean put(String name, Limit limit) {
+  public boolean put(String name, Limit limit, Precondition expected) {
     return database.write(
         () -> {
           AdmissionRound.lock(database);
+          Limit before = read().get(name);
+          expected.require("limit", before == null ? null : before.entityTag());
           return putNow(name, limit);
         });
   }

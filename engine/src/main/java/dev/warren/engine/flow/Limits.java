@@ -2,6 +2,7 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.TurnRule;
@@ -99,9 +100,10 @@ public final class Limits implements FlowRules {
   /**
    * Creates or replaces a limit, and returns whether it is new.
    *
-   * @throws RefusalException {@code invalid-limit} if there are too many
+   * @throws RefusalException {@code invalid-limit} if there are too many, or {@code
+   *     precondition-failed}
    */
-  public boolean put(String name, Limit limit) {
+  public boolean put(String name, Limit limit, Precondition expected) {
     Set<String> known = readNames().value;
     if (known.size() >= LimitRows.MOST && !known.contains(name)) {
       throw new RefusalException(
@@ -109,7 +111,7 @@ public final class Limits implements FlowRules {
           "there are %d limits already; delete one, or use one limit with perKey"
               .formatted(known.size()));
     }
-    boolean isNew = rows.put(name, limit);
+    boolean isNew = rows.put(name, limit, expected);
     readNames();
     return isNew;
   }

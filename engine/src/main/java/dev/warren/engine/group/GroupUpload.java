@@ -276,6 +276,7 @@ public final class GroupUpload implements AutoCloseable {
         group.chunkSize(),
         0,
         0,
+        0,
         parts == 0 ? Map.of() : Map.of(state, parts),
         now,
         parts == 0 ? now : null);

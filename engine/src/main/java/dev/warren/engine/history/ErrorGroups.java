@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * The groups of equal failures, shared by all producers. Thread-safe; blocks for the database, and
@@ -43,6 +44,8 @@ public final class ErrorGroups {
           + " last_seen, "
           + STATUS
           + " as status_now from error_group g where ";
+
+  private static final String LATEST = "last_seen desc, fingerprint desc limit :limit";
 
   private static final String SEEN =
       """
@@ -189,15 +192,45 @@ public final class ErrorGroups {
    */
   public List<ErrorGroup> list(
       Set<Status> statuses, @Nullable String task, @Nullable String queue, int limit, Instant now) {
+    return matching(SELECT + "%s order by " + LATEST, statuses, task, queue, now)
+        .param("limit", limit)
+        .query(ErrorGroups::group)
+        .list();
+  }
+
+  /** As {@link #list}, but those with the most tasks first. Reads the index of all their tasks. */
+  public List<ErrorGroup> mostFrequent(
+      Set<Status> statuses, @Nullable String task, @Nullable String queue, int limit, Instant now) {
+    String tasks = "(select count(*) from task t where t.error_fingerprint = g.fingerprint)";
+    return matching(
+            SELECT + "%s order by " + tasks + " desc, " + LATEST, statuses, task, queue, now)
+        .param("limit", limit)
+        .query(ErrorGroups::group)
+        .list();
+  }
+
+  /** Counts the groups that {@link #list} chooses from. */
+  public int count(
+      Set<Status> statuses, @Nullable String task, @Nullable String queue, Instant now) {
+    return matching("select count(*) from error_group g where %s", statuses, task, queue, now)
+        .query(Integer.class)
+        .single();
+  }
+
+  private JdbcClient.StatementSpec matching(
+      String sql,
+      Set<Status> statuses,
+      @Nullable String task,
+      @Nullable String queue,
+      Instant now) {
     String failed = " and exists (select 1 from task t where t.error_fingerprint = g.fingerprint";
+    String condition =
+        STATUS
+            + " = any(:statuses)"
+            + (task == null ? "" : failed + " and t.task = :task)")
+            + (queue == null ? "" : failed + " and t.queue = :queue)");
     return database
-        .standalone(
-            SELECT
-                + STATUS
-                + " = any(:statuses)"
-                + (task == null ? "" : failed + " and t.task = :task)")
-                + (queue == null ? "" : failed + " and t.queue = :queue)")
-                + " order by last_seen desc, fingerprint desc limit :limit")
+        .standalone(sql.formatted(condition))
         .param("now", SqlValues.time(now))
         .param(
             "statuses",
@@ -205,10 +238,7 @@ public final class ErrorGroups {
                 (statuses.isEmpty() ? Set.of(Status.values()) : statuses)
                     .stream().map(Status::name).toList()))
         .param("task", task)
-        .param("queue", queue)
-        .param("limit", limit)
-        .query(ErrorGroups::group)
-        .list();
+        .param("queue", queue);
   }
 
   /** The group with a fingerprint. */

@@ -70,6 +70,7 @@ public enum Cause {
       "schedule",
       "Correct the name, or start a worker that has this task",
       "schedule get %s"),
+  SCHEDULE_FAILING(Level.WARN, "schedule", "Read the error of that task", "schedule runs %s"),
   SCHEDULE_MISSED(Level.WARN, "schedule", "Backfill what is still needed", "schedule runs %s"),
   SCHEDULE_PAUSED(Level.WARN, "schedule", "Resume it", "schedule resume %s"),
   SCHEDULE_ORPHANED(Level.WARN, "schedule", "Delete it, or start a worker that has its annotation"),

@@ -26,14 +26,16 @@ public record Census(Instant at, Map<Kind, Count> counts) {
    * Some tasks.
    *
    * @param tasks includes those that only plan such a call
+   * @param planned those that only plan it
    * @param waiting those that do not run now, without planned calls
    * @param oldest when the first of them was submitted
    * @param turns those that are due, and wait behind a limit or a key
    */
-  public record Count(long tasks, long waiting, Instant oldest, Turns turns) {
+  public record Count(long tasks, long planned, long waiting, Instant oldest, Turns turns) {
     Count plus(Count other) {
       return new Count(
           tasks + other.tasks,
+          planned + other.planned,
           waiting + other.waiting,
           oldest.isBefore(other.oldest) ? oldest : other.oldest,
           turns.plus(other.turns));

@@ -116,7 +116,7 @@ final class CensusWalk {
     for (PlannedCalls.Call call : database.read(() -> PlannedCalls.of(database, batch))) {
       counts.merge(
           bounded(new Kind(call.task(), call.queue(), null, null)),
-          new Count(1, 0, call.submittedAt(), new Census.Turns(0, null)),
+          new Count(1, 1, 0, call.submittedAt(), new Census.Turns(0, null)),
           Count::plus);
     }
     batch.forEach(counted -> callers.remove()); // only now, because a failed step is repeated
@@ -187,6 +187,7 @@ final class CensusWalk {
     long tasks = row.getLong("tasks");
     return new Count(
         tasks,
+        0,
         TaskRows.text(row, "state").equals("STARTED") ? 0 : tasks,
         TaskRows.instant(row, "oldest"),
         new Census.Turns(row.getLong("turns"), TaskRows.timestamp(row, "oldest_turn")));

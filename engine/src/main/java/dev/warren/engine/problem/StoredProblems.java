@@ -8,6 +8,7 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.history.TaskSeries;
+import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.task.TaskRows;
@@ -176,6 +177,16 @@ record StoredProblems(
             (id, since) ->
                 found.add(
                     new FoundProblem(Cause.SCHEDULE_MISSED, id, 1, "It missed a tick", since)));
+    schedules
+        .standings(schedules.failing(most))
+        .forEach(
+            (id, standing) -> {
+              ScheduleHealth health = ScheduleHealth.of(standing, now);
+              if (health.level() == ScheduleHealth.Level.FAILING) {
+                String detail = Objects.requireNonNull(health.problem());
+                found.add(new FoundProblem(Cause.SCHEDULE_FAILING, id, 1, detail, now));
+              }
+            });
     for (StoredSchedule late : schedules.late(now.minus(LATE), most)) {
       Instant due = Objects.requireNonNull(late.progress().nextAt());
       found.add(new FoundProblem(Cause.SCHEDULE_LATE, late.id(), 1, "Its tick has not fired", due));

@@ -1,7 +1,5 @@
 package dev.warren.engine.schedule;
 
-import java.util.Arrays;
-
 /**
  * The entity tag of a schedule, which changes with its definition and its status.
  *
@@ -13,12 +11,5 @@ public final class EntityTag {
 
   public static String of(StoredSchedule schedule) {
     return "\"" + schedule.revision().number() + "\"";
-  }
-
-  /** Whether the value of an {@code If-Match} header allows a change. */
-  static boolean matches(String match, StoredSchedule schedule) {
-    return Arrays.stream(match.split(","))
-        .map(String::strip)
-        .anyMatch(tag -> tag.equals("*") || tag.equals(of(schedule)));
   }
 }

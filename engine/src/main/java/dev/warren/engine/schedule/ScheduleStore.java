@@ -45,6 +45,9 @@ public final class ScheduleStore {
   private static final String RUNS =
       "select r.*, t.state from schedule_run r left join task t on t.id = r.task_id where ";
 
+  private static final String LAST_ENDED =
+      "finished_at is not null and state <> 'REVOKED' order by finished_at desc";
+
   private final Database database;
   private final ScheduleChanges changes;
 
@@ -156,10 +159,22 @@ public final class ScheduleStore {
         .query(TaskRows.mapBy("schedule_id", String.class, ScheduleRows::run));
   }
 
+  /** Returns the ids of active schedules whose last task has failed or expired. */
+  public List<String> failing(int limit) {
+    return database
+        .standalone(
+            "select s.id from (select distinct schedule_id as id from task where state in ('FAILED', 'EXPIRED') and schedule_id is not null) f"
+                + " join schedule s on s.id = f.id where s.status = 'ACTIVE' and (select state from task where schedule_id = s.id and "
+                + LAST_ENDED
+                + " limit 1) <> 'SUCCEEDED' order by s.id limit :limit")
+        .param("limit", limit)
+        .query((row, index) -> TaskRows.text(row, "id"))
+        .list();
+  }
+
   /** How the tasks of each of these schedules fare. */
   public Map<String, Standing> standings(Collection<String> ids) {
-    Map<String, TaskOfSchedule> last =
-        oneOfEach(ids, "finished_at is not null and state <> 'REVOKED' order by finished_at desc");
+    Map<String, TaskOfSchedule> last = oneOfEach(ids, LAST_ENDED);
     Map<String, TaskOfSchedule> waiting =
         oneOfEach(ids, "finished_at is null and started_at is null order by submitted_at");
     Map<String, Standing> standings = new HashMap<>();

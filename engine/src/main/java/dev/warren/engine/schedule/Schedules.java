@@ -12,6 +12,7 @@ import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.StrictJson;
@@ -65,11 +66,10 @@ public final class Schedules {
   /**
    * Creates or replaces a schedule. If nothing changes, its revision stays.
    *
-   * @param match the entity tag that the schedule must have, or null
    * @throws RefusalException {@code invalid-schedule}, {@code never-fires}, {@code
    *     precondition-failed} or {@code managed-by-code}
    */
-  public Put put(String id, JsonNode body, @Nullable String match) {
+  public Put put(String id, JsonNode body, Precondition expected) {
     Instant now = now();
     ScheduleDefinition schedule = reader.read(id, body, now);
     Put[] put = new Put[1];
@@ -77,7 +77,7 @@ public final class Schedules {
         id,
         locked -> {
           StoredSchedule before = locked == null ? null : locked.schedule();
-          requireMatch(before, match);
+          expected.require("schedule", before == null ? null : EntityTag.of(before));
           if (before != null && before.declaration() != null && before.declaration().isBinding()) {
             throw new RefusalException(
                 Refusal.MANAGED_BY_CODE,
@@ -89,16 +89,6 @@ public final class Schedules {
           return after.equals(before) ? null : ScheduleChange.to(after);
         });
     return put[0];
-  }
-
-  private static void requireMatch(@Nullable StoredSchedule before, @Nullable String match) {
-    if (match != null && (before == null || !EntityTag.matches(match, before))) {
-      throw new RefusalException(
-          Refusal.PRECONDITION_FAILED,
-          before == null
-              ? "the schedule does not exist"
-              : "the schedule was changed; read it again before you change it");
-    }
   }
 
   /** Counting reads all schedules, so it does not happen for each new one. */

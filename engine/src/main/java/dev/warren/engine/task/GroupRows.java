@@ -63,6 +63,7 @@ public final class GroupRows {
         row.getInt("chunk_size"),
         0,
         0,
+        0,
         Map.of(),
         TaskRows.instant(row, "submitted_at"),
         null);
@@ -92,6 +93,7 @@ public final class GroupRows {
     private final Map<TaskState, Integer> parts = new EnumMap<>(TaskState.class);
     private int done;
     private int failed;
+    private int cancelled;
     private @Nullable Instant finishedAt;
 
     void add(ResultSet row) throws SQLException {
@@ -101,6 +103,7 @@ public final class GroupRows {
       int given = state.isFinished() ? row.getInt("items") - row.getInt("done") : 0;
       done += row.getInt("done") + given;
       failed += row.getInt("failed") + given;
+      cancelled += state == TaskState.REVOKED ? given : 0;
       Instant at = TaskRows.timestamp(row, "finished_at");
       if (at != null && (finishedAt == null || at.isAfter(finishedAt))) {
         finishedAt = at;
@@ -118,6 +121,7 @@ public final class GroupRows {
           group.chunkSize(),
           done,
           failed,
+          cancelled,
           parts,
           group.submittedAt(),
           finished ? end : null);

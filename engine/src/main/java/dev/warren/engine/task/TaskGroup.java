@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param chunkSize how many items a part has; the last part may have fewer
  * @param done how many items have an outcome
  * @param failed how many items have failed, been revoked or expired
+ * @param cancelled how many of those a cancel has left without an outcome
  * @param parts how many parts are in each state; states without a part are left out
  * @param submittedAt when it was accepted
  * @param finishedAt when its last part finished; null before
@@ -26,6 +27,7 @@ public record TaskGroup(
     int chunkSize,
     int done,
     int failed,
+    int cancelled,
     Map<TaskState, Integer> parts,
     Instant submittedAt,
     @Nullable Instant finishedAt) {

@@ -17,6 +17,7 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskUpdate;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.TurnNote;
@@ -96,7 +97,8 @@ public abstract class FlowFixture {
     limits.put(
         name,
         LimitBody.read(
-            name, JsonMapper.shared().readTree(json.replace('\'', '"')), RequestFixture.BINDER));
+            name, JsonMapper.shared().readTree(json.replace('\'', '"')), RequestFixture.BINDER),
+        Precondition.NONE);
   }
 
   /** Runs rounds until none has work, and publishes nothing. */

@@ -54,9 +54,9 @@ class CensusWalkTest {
         .isEqualTo(
             Map.of(
                 new Census.Kind("t", "q", null, "1"),
-                new Census.Count(30, 30, BEGIN.plusSeconds(1), none),
+                new Census.Count(30, 0, 30, BEGIN.plusSeconds(1), none),
                 new Census.Kind("t", "q", null, "2"),
-                new Census.Count(7, 0, BEGIN.plusSeconds(1), none)));
+                new Census.Count(7, 0, 0, BEGIN.plusSeconds(1), none)));
   }
 
   @Test

@@ -16,6 +16,7 @@ import dev.warren.engine.problem.Situation.Workers;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.schedule.ScheduleStore;
 import dev.warren.engine.schedule.StoredSchedule;
+import dev.warren.engine.task.TaskState;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerEvent;
 import dev.warren.rabbit.Broker;
@@ -82,7 +83,7 @@ class ProblemWatchTest {
             BEGIN,
             Map.of(
                 new Census.Kind(task, "mail", null, null),
-                new Census.Count(tasks, tasks, BEGIN, turns)));
+                new Census.Count(tasks, 0, tasks, BEGIN, turns)));
     store = new Store(Backlog.NONE, null, census, List.of());
   }
 
@@ -391,6 +392,21 @@ class ProblemWatchTest {
 
   private static ProducerInstance producer(String version, String host, int startedAt) {
     return new ProducerInstance(UUID.randomUUID(), version, host, BEGIN.plusSeconds(startedAt));
+  }
+
+  @Test
+  void aScheduleWhoseLastTaskHasFailedIsAProblem() {
+    ScheduleStore.TaskOfSchedule last =
+        new ScheduleStore.TaskOfSchedule(UUID.randomUUID(), TaskState.FAILED, "q", BEGIN, "Boom");
+    ScheduleStore schedules = mock();
+    when(schedules.failing(anyInt())).thenReturn(List.of("nightly"));
+    when(schedules.standings(List.of("nightly")))
+        .thenReturn(Map.of("nightly", new ScheduleStore.Standing(last, null)));
+
+    assertThat(new StoredProblems(mock(), mock(), schedules, mock(), mock()).read(BEGIN).problems())
+        .singleElement()
+        .returns("schedule-failing", problem -> problem.cause().code())
+        .returns("nightly", FoundProblem::name);
   }
 
   @Test

@@ -321,6 +321,8 @@ public abstract class TaskStoreContract {
     assertThat(errors.ofTask(good.id(), NOW)).isEmpty();
     assertThat(errors.list(Set.of(Status.OPEN), "t", "q", 9, NOW))
         .containsExactly(group, errors.ofTask(third.id(), NOW).orElseThrow());
+    assertThat(errors.mostFrequent(Set.of(), "t", "q", 1, NOW)).containsExactly(group);
+    assertThat(errors.count(Set.of(), "t", "q", NOW)).isEqualTo(2);
     assertThat(errors.list(Set.of(), "other", null, 9, NOW)).isEmpty();
 
     String other = errors.ofTask(third.id(), NOW).orElseThrow().fingerprint().id();

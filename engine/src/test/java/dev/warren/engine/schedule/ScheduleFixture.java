@@ -10,6 +10,7 @@ import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -56,7 +57,7 @@ final class ScheduleFixture {
 
   /** Creates or replaces a schedule; single quotes stand for double ones. */
   void put(String id, String body) {
-    schedules.put(id, json(body), null);
+    schedules.put(id, json(body), Precondition.NONE);
   }
 
   static JsonNode json(String body) {

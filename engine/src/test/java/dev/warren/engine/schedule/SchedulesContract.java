@@ -207,8 +207,10 @@ public abstract class SchedulesContract {
     clock.tick(Duration.ofMinutes(58));
     one.poll();
     assertThat(health().level()).isEqualTo(Level.FAILING);
+    assertThat(one.store.failing(9)).containsExactly("hourly");
 
     finish("t");
+    assertThat(one.store.failing(9)).isEmpty();
     assertThat(health()).isEqualTo(new ScheduleHealth(Level.OK, null));
   }
 

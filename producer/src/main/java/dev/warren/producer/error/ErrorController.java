@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.HistoryApi;
 import dev.warren.engine.api.HistoryApi.ErrorGroupView;
+import dev.warren.engine.api.HistoryApi.ErrorListView;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
@@ -21,7 +22,6 @@ import jakarta.validation.constraints.Min;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +41,6 @@ public record ErrorController(
   private static final int PAGE = 50;
   private static final int LARGEST_PAGE = 200;
 
-  /** Groups, those that were seen last first. */
-  public record ErrorListView(List<ErrorGroupView> errors) {}
-
   record IgnoreBody(
       @JsonSetter(nulls = Nulls.SKIP)
           @ErrorDetail(Parameters.UNTIL_RULE)
@@ -57,15 +54,21 @@ public record ErrorController(
       @QueryParam("the name of a task that has failed") @Nullable String task,
       @QueryParam("the queue of a task that has failed") @Nullable String queue,
       @QueryParam("the id of a failed task: only its group") @Nullable String of,
+      @QueryParam("latest, or count: those with the most tasks first. Default: latest")
+          @Nullable String order,
       @QueryParam("how many at most. Default: 50") @Min(1) @Max(LARGEST_PAGE)
           @Nullable Integer limit) {
 
     String name = Parameters.name("task", task);
     String source = Parameters.name("queue", queue);
     UUID failed = of == null ? null : Parameters.id("of", of);
-    return new ErrorListView(
-        readLimiter.call(
-            () -> history.errors(status, name, source, failed, limit == null ? PAGE : limit)));
+    boolean isByCount = "count".equals(order);
+    if (order != null && !isByCount && !order.equals("latest")) {
+      throw Parameters.invalid("order", "must be latest or count");
+    }
+    return readLimiter.call(
+        () ->
+            history.errors(status, name, source, failed, isByCount, limit == null ? PAGE : limit));
   }
 
   @PostMapping("/{fingerprint}/resolve")

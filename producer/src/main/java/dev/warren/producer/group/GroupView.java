@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param chunkSize how many items a part has; one may have fewer
  * @param done how many items have an outcome
  * @param failed how many items have failed, been revoked or expired
+ * @param cancelled how many of those a cancel has left without an outcome
  * @param fraction the part of the items that is done, from 0 to 1
  * @param parts how many parts are in each state; states without a part are left out
  */
@@ -25,6 +26,7 @@ public record GroupView(
     int chunkSize,
     int done,
     int failed,
+    int cancelled,
     double fraction,
     Map<TaskState, Integer> parts,
     Instant submittedAt,
@@ -40,6 +42,7 @@ public record GroupView(
         group.chunkSize(),
         group.done(),
         group.failed(),
+        group.cancelled(),
         group.items() == 0 ? 1 : (double) group.done() / group.items(),
         group.parts(),
         group.submittedAt(),

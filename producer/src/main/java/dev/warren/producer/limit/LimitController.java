@@ -13,6 +13,7 @@ import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
+import dev.warren.wire.Precondition;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -49,11 +50,13 @@ record LimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLimite
 
   @GetMapping("/limits/{name}")
   @Operation(summary = "Ask for a limit")
-  LimitView getLimit(@PathVariable String name) {
-    return listLimits().limits.stream()
-        .filter(limit -> limit.name().equals(name))
-        .findAny()
-        .orElseThrow(() -> LimitsApi.unknown(name));
+  ResponseEntity<LimitView> getLimit(@PathVariable String name) {
+    return answer(HttpStatus.OK, name);
+  }
+
+  private ResponseEntity<LimitView> answer(HttpStatus status, String name) {
+    LimitsApi.Tagged limit = readLimiter.call(() -> limits.get(name));
+    return ResponseEntity.status(status).eTag(limit.tag()).body(limit.view());
   }
 
   @PutMapping(path = "/limits/{name}", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -69,8 +72,9 @@ record LimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLimite
           "the body is empty; send the limit, or {} for one without values");
     }
     JsonNode given = body.read(request, LimitBody.class);
-    boolean isNew = RestCaller.change(request, by -> limits.put(by, name, given));
-    return ResponseEntity.status(isNew ? HttpStatus.CREATED : HttpStatus.OK).body(getLimit(name));
+    Precondition expected = Parameters.precondition(request);
+    boolean isNew = RestCaller.change(request, by -> limits.put(by, name, given, expected));
+    return answer(isNew ? HttpStatus.CREATED : HttpStatus.OK, name);
   }
 
   @DeleteMapping("/limits/{name}")

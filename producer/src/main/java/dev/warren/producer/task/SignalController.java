@@ -53,7 +53,7 @@ record SignalController(
       path = TaskController.PATH + "/{id}/signals/{name}",
       consumes = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Give a signal to a durable task")
-  @JsonBody(value = String.class, description = "the signal's value: any JSON but null")
+  @JsonBody(value = Object.class, description = "the signal's value: any JSON but null")
   @SubmitsWork
   @Audited("task.signal")
   ResponseEntity<SignalView> signal(
@@ -64,7 +64,7 @@ record SignalController(
   /** As above, with any name, and also to the task that holds a unique key. */
   @PostMapping(path = "/api/v1/signals", consumes = MediaType.APPLICATION_JSON_VALUE)
   @Operation(summary = "Give a signal to a durable task, by its id or its unique key")
-  @JsonBody(value = String.class, description = "the signal's value: any JSON but null")
+  @JsonBody(value = Object.class, description = "the signal's value: any JSON but null")
   @SubmitsWork
   @Audited("task.signal")
   ResponseEntity<SignalView> addressSignal(

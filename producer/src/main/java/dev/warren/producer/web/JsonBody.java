@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface JsonBody {
 
-  /** The record that describes the body. */
+  /** The record that describes the body; {@code Object} for any JSON. */
   Class<?> value();
 
   boolean required() default true;

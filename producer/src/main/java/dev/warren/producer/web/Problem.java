@@ -52,7 +52,8 @@ public enum Problem {
   TOKEN_EXPIRED(409, "token-expired", "The dry run is too old"),
   ARGUMENTS_REMOVED(410, "arguments-removed", "The task's arguments are removed"),
   OUTPUT_REMOVED(410, "output-removed", "The task's values and streams are removed"),
-  PRECONDITION_FAILED(412, "precondition-failed", "The schedule has changed meanwhile"),
+  PRECONDITION_FAILED(
+      412, "precondition-failed", "It is not in the state that the request expects"),
   PAYLOAD_TOO_LARGE(413, "payload-too-large", "The body is too large"),
   URI_TOO_LONG(414, "uri-too-long", "The URI is too long"),
   UNSUPPORTED_MEDIA_TYPE(415, "unsupported-media-type", "Only application/json is accepted"),

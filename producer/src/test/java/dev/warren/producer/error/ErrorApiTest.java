@@ -35,13 +35,13 @@ class ErrorApiTest {
     this.store = new TaskStore(source);
   }
 
-  private StoredTask failedTask() {
+  private StoredTask failedTask(String name, String message) {
     Instant now = Instant.now();
     StoredTask task =
         StoredTask.submitted(
-            StoreIds.next(now.toEpochMilli()), "shop.order", "tasks", TaskOptions.NONE, now, null);
+            StoreIds.next(now.toEpochMilli()), name, "tasks", TaskOptions.NONE, now, null);
     store.add(List.of(new NewRow(task, "[]", "{}", null, true, null)));
-    store.apply(List.of(Updates.failure(task.id(), "order 7 is gone")), now);
+    store.apply(List.of(Updates.failure(task.id(), message)), now);
     return task;
   }
 
@@ -54,7 +54,7 @@ class ErrorApiTest {
 
   @Test
   void anOperatorResolvesIgnoresAndReopensAnError() throws Exception {
-    StoredTask task = failedTask();
+    StoredTask task = failedTask("shop.order", "order 7 is gone");
 
     JsonNode error = http.get("/api/v1/errors?of=" + task.id()).json().path("errors").path(0);
     String id = error.path("fingerprint").asString();
@@ -66,12 +66,22 @@ class ErrorApiTest {
     assertThat(error.path("tasks").toString()).isEqualTo("[\"shop.order\"]");
     assertThat(post(id + "/resolve", "").json().path("status").asString()).isEqualTo("RESOLVED");
     assertThat(http.get("/api/v1/errors?task=shop.order&status=OPEN").json())
-        .hasToString("{\"errors\":[]}");
+        .hasToString("{\"errors\":[],\"total\":0}");
 
     JsonNode ignored = post(id + "/ignore", "{\"until\":\"2036-01-01T00:00:00Z\"}").json();
     assertThat(ignored.path("status").asString()).isEqualTo("IGNORED");
     assertThat(ignored.path("ignoredUntil").asString()).isEqualTo("2036-01-01T00:00:00Z");
     assertThat(post(id + "/reopen", "").json().path("status").asString()).isEqualTo("OPEN");
+  }
+
+  @Test
+  void theMostFrequentErrorIsFoundBehindLaterOnesAndAllAreCounted() throws Exception {
+    List.of("often", "often", "rare", "late").forEach(message -> failedTask("shop.mail", message));
+
+    JsonNode found = http.get("/api/v1/errors?task=shop.mail&order=count&limit=1").json();
+
+    assertThat(found.at("/errors/0/message").asString()).isEqualTo("often");
+    assertThat(found.path("total").asInt()).isEqualTo(3);
   }
 
   @Test

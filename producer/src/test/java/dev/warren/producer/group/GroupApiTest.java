@@ -123,6 +123,7 @@ class GroupApiTest {
             "chunkSize",
             "done",
             "failed",
+            "cancelled",
             "fraction",
             "parts",
             "submittedAt",

@@ -106,6 +106,8 @@ class ScheduleApiTest {
 
     assertThat(putIf(tag, YEARLY.replace("report", "other")).status()).isEqualTo(200);
     putIf(tag, YEARLY).isProblem(412, "precondition-failed");
+    http.send(json("PUT", PATH + id, YEARLY).header("If-None-Match", "*"))
+        .isProblem(412, "precondition-failed");
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.inprocess.InProcessBroker.QueueView;
 import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
@@ -292,7 +293,11 @@ public final class Rig implements AutoCloseable {
               () ->
                   site.engine
                       .bean(LimitsApi.class)
-                      .put(ApiCaller.TEST, name, JsonMapper.shared().valueToTree(definition)));
+                      .put(
+                          ApiCaller.TEST,
+                          name,
+                          JsonMapper.shared().valueToTree(definition),
+                          Precondition.NONE));
     } catch (RefusalException e) {
       throw new IllegalArgumentException("limit " + name + ": " + e.inWords(), e);
     }

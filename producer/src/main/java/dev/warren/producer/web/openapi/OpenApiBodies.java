@@ -20,7 +20,10 @@ final class OpenApiBodies implements GlobalOperationComponentsCustomizer {
     if (body == null) {
       return operation;
     }
-    Schema<?> schema = AnnotationsUtils.resolveSchemaFromType(body.value(), components, null, true);
+    Schema<?> schema =
+        body.value() == Object.class
+            ? OpenApiSchemas.any()
+            : AnnotationsUtils.resolveSchemaFromType(body.value(), components, null, true);
     return operation.requestBody(
         new RequestBody()
             .description(body.description().isEmpty() ? null : body.description())

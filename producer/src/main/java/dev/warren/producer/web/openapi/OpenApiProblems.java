@@ -97,6 +97,7 @@ final class OpenApiProblems {
               Problem.TOO_MANY_SIGNALS),
           new Rule("(GET|DELETE) .*/limits/.*|PUT .*/limits/.*/keys", Problem.LIMIT_NOT_FOUND),
           new Rule("PUT .*/limits/.*", Problem.INVALID_LIMIT),
+          new Rule("PUT .*/limits/\\{name}", Problem.PRECONDITION_FAILED),
           new Rule("POST .*/skip", Problem.NOT_STOPPED),
           new Rule("POST .*/tasks/.*/(resume|fail)", Problem.NOT_HELD),
           new Rule(".*/stack", Problem.NOT_RUNNING, Problem.COMMAND_REFUSED),

@@ -88,7 +88,7 @@ final class OpenApiSchemas {
     return new Schema<>().$ref(name);
   }
 
-  private static Schema<?> any() {
+  static Schema<?> any() {
     return new Schema<>();
   }
 

@@ -168,6 +168,16 @@ class OpenApiTest {
     }
   }
 
+  @Test
+  void theValueOfASignalIsAnyJson() throws Exception {
+    assertThat(operations())
+        .filteredOn(operation -> operation.path.matches(".*/signals(/\\{name})?"))
+        .map(
+            operation ->
+                operation.node.at("/requestBody/content/application~1json/schema").toString())
+        .containsExactly("{}", "{}");
+  }
+
   /** An operation tells whoever sends a parameter that it does not know which ones it does. */
   @Test
   void eachOperationTakesTheParametersThatTheDocumentNames() throws Exception {
