@@ -1,6 +1,7 @@
 // Calls of the REST API. Each failure is a Problem, which has the API's stable type.
 
 const ROOT = new URL("../api/v1/", document.baseURI);
+const TIMEOUT_SECONDS = 30;
 
 export class Problem extends Error {
   constructor(status, body) {
@@ -45,25 +46,27 @@ function switchToCookieToken() {
   return true;
 }
 
-async function call(method, path, { body, headers = {}, signal } = {}) {
+/** Returns the answer's JSON as `value`, and its `headers`. */
+async function call(method, path, { body, headers = {} } = {}) {
   const all = { Accept: "application/json", ...(method === "GET" ? {} : host.csrf), ...headers };
   if (body !== undefined) all["Content-Type"] = "application/json";
-  let answer;
+  let answer, text;
   try {
     answer = await fetch(new URL(path, ROOT), {
       method,
       headers: all,
-      body: typeof body === "object" ? JSON.stringify(body) : body,
-      signal,
+      body,
+      signal: AbortSignal.timeout(TIMEOUT_SECONDS * 1000),
+      cache: "no-store", // an entity tag covers a definition, not the figures beside it
       credentials: "same-origin", // the session's cookie, which no script can read
     });
+    text = await answer.text();
   } catch (e) {
-    if (e.name === "AbortError") throw e;
-    throw new Problem(0, { title: "The producer cannot be reached" });
+    const cause = e.name === "TimeoutError" ? `The producer has not answered for ${TIMEOUT_SECONDS} s` : "The producer cannot be reached";
+    throw new Problem(0, { title: method === "GET" ? cause : `${cause}. The request may have taken effect.` });
   }
   learnOfHost(answer);
-  if (answer.status === 403 && method !== "GET" && switchToCookieToken()) return call(method, path, { body, headers, signal });
-  const text = await answer.text();
+  if (answer.status === 403 && method !== "GET" && switchToCookieToken()) return call(method, path, { body, headers });
   let json = null;
   try {
     json = text ? figures(parse(text)) : null;
@@ -72,7 +75,36 @@ async function call(method, path, { body, headers = {}, signal } = {}) {
     if (answer.ok) throw new Problem(answer.status, json);
   }
   if (!answer.ok) throw new Problem(answer.status, json || {});
-  return json;
+  return { value: json, headers: answer.headers };
+}
+
+/** The changes whose outcome is not known yet, by their request. */
+const unsettled = new Map();
+addEventListener("hashchange", () => unsettled.clear());
+
+const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-"); // randomUUID needs HTTPS
+
+/**
+ * Sends a change once. An equal request joins one that is under way. After a lost answer it has the same Idempotency-Key,
+ * so the producer submits nothing twice. The result's `isReplayed` says that an earlier request has done the work.
+ */
+export function change(method, parts, content, { parameters, headers } = {}) {
+  const target = path(parts, parameters);
+  const body = typeof content === "object" ? JSON.stringify(content) : content;
+  const request = JSON.stringify([method, target, body, headers]);
+  const sent = unsettled.get(request) ?? { key: randomKey() };
+  unsettled.set(request, sent);
+  return (sent.answer ??= call(method, target, { body, headers: { "Idempotency-Key": sent.key, ...headers } }).then(
+    (answer) => {
+      unsettled.delete(request);
+      return { value: answer.value, isReplayed: answer.headers.has("Idempotent-Replayed") };
+    },
+    (e) => {
+      sent.answer = null;
+      if (e.status >= 400 && e.status < 500 && e.type !== "in-progress") unsettled.delete(request);
+      throw e;
+    },
+  ));
 }
 
 /** A path below /api/v1/ with parameters; empty ones are left out. */
@@ -84,10 +116,16 @@ export function path(parts, parameters = {}) {
 }
 
 export const url = (parts) => new URL(path(parts), ROOT).href;
-export const get = (parts, parameters, options) => call("GET", path(parts, parameters), options);
-export const post = (parts, body, { parameters, ...options } = {}) => call("POST", path(parts, parameters), { body, ...options });
-export const put = (parts, body, options) => call("PUT", path(parts), { body, ...options });
-export const remove = (parts, parameters) => call("DELETE", path(parts, parameters));
+export const get = async (parts, parameters) => (await call("GET", path(parts, parameters))).value;
+export const post = async (parts, body, options) => (await change("POST", parts, body, options)).value;
+export const put = async (parts, body, options) => (await change("PUT", parts, body, options)).value;
+export const remove = async (parts, parameters) => (await change("DELETE", parts, undefined, { parameters })).value;
+
+/** Returns a `value` with its entity `tag`. A proxy that compresses makes the tag weak, which If-Match never accepts. */
+export async function getTagged(parts) {
+  const { value, headers } = await call("GET", path(parts));
+  return { value, tag: headers.get("ETag")?.replace(/^W\//, "") };
+}
 
 /** The value, or the fallback if the caller may not read it or the producer is too old to know it. */
 export async function optional(promise, fallback = null) {

@@ -2,6 +2,7 @@
 import { html, nothing, render } from "./lib/lit-html.js";
 import { Problem, get, host, optional, post, remove } from "./api.js";
 import { attempt, isOpen, say } from "./parts/dialogs.js";
+import { isHeld } from "./parts/hold.js";
 import { help, listen } from "./parts/keys.js";
 import { LOOPBACK, empty, settings } from "./parts/format.js";
 import { badge, forgetErrors, summarize } from "./parts/summary.js";
@@ -31,6 +32,7 @@ const NAVIGATION = {
 };
 const REFUSALS = { 403: "Your key does not permit this page", 404: "Not found" };
 const LONGEST_PAUSE = 30_000;
+const STALE_AFTER = 4000;
 /** Scopes whose changes a read-only producer refuses. */
 const CHANGING = ["cancel", "operate", "admin"];
 
@@ -41,6 +43,8 @@ let visit = 0;
 let loads = 0;
 let faults = 0;
 let isPaused = false;
+let isSlow = false; // a load has not ended in time
+let dataQuery = ""; // the parameters that the data are for
 let isMenuOpen = false; // only a narrow window has a menu
 let signInFault = null;
 let summary = null;
@@ -52,7 +56,7 @@ page.may = (...scopes) =>
   !page.me || scopes.every((scope) => page.me.scopes.includes(scope) && !(page.me.features?.readOnly && CHANGING.includes(scope)));
 page.isSignedIn = () => Boolean(page.me) && page.me.caller !== LOOPBACK && !host.signsIn;
 /** Whether the page may change by itself now. */
-page.isLive = () => settings.every > 0 && !isPaused && !document.hidden && !isOpen();
+page.isLive = () => settings.every > 0 && !isPaused && !document.hidden && !isOpen() && !isHeld();
 /** The fragment with other parameters; empty ones are left out. */
 page.link = (changes) => {
   const query = new URLSearchParams(page.query);
@@ -72,10 +76,8 @@ async function open() {
   const name = modules?.[Math.min(parts.length, 2) - 1] ?? (parts.length ? "missing" : "overview");
   const isSame = `${page.path}` === `${parts}`;
   Object.assign(page, { path: parts, query: new URLSearchParams(query) });
-  if (!isSame || !page.module) {
-    Object.assign(page, { state: {}, data: null, fault: null, module: null });
-    draw();
-  }
+  if (!isSame || !page.module) Object.assign(page, { state: {}, data: null, fault: null, module: null });
+  draw();
   const url = import.meta.resolve(`./pages/${name}.js`);
   const module = await import(url).catch(() => null);
   if (mine !== visit) return;
@@ -100,27 +102,42 @@ function reloadLater(url, mine) {
   }, 5000);
 }
 
-/** Loads the data of the page and draws it. An answer is dropped if a later load has begun. */
-async function load(mine) {
+/**
+ * Loads the data of the page and draws it. An answer is dropped if a later load has begun, or if nobody has asked for it
+ * and the page must now stay still.
+ */
+async function load(mine, isPeriodic = false) {
   if (mine !== visit) return; // or it would end the refresh of the next page
   clearTimeout(timer);
   const turn = ++loads;
   const isLate = () => mine !== visit || turn !== loads;
+  const isWanted = () => !isLate() && (!isPeriodic || page.isLive());
+  const slow = setTimeout(() => isLate() || ((isSlow = true), draw()), STALE_AFTER);
   page.summary = summarize(page); // a page that shows these numbers waits for them; no other one does
   const counted = page.summary.catch(() => null).then((latest) => isLate() || (summary = latest));
   try {
     const data = (await page.module?.load?.(page)) ?? {};
-    if (isLate()) return;
-    Object.assign(page, { data, fault: null });
-    faults = 0;
+    if (isWanted()) {
+      Object.assign(page, { data, fault: null });
+      dataQuery = `${page.query}`;
+      faults = 0;
+    }
   } catch (e) {
-    if (isLate() || e.name === "AbortError") return;
     if (!(e instanceof Problem)) console.error(e);
-    page.fault = e;
-    faults++;
+    if (isWanted()) {
+      page.fault = e;
+      faults++;
+    }
   }
+  if (isLate()) return;
   draw();
-  counted.then(() => isLate() || (draw(), plan(mine)));
+  counted.then(() => {
+    clearTimeout(slow);
+    if (isLate()) return;
+    isSlow = false;
+    draw();
+    plan(mine);
+  });
 }
 
 function plan(mine) {
@@ -128,7 +145,7 @@ function plan(mine) {
   clearTimeout(timer); // two loads may end one after the other
   if (!pause || isPaused || page.module?.once) return;
   timer = setTimeout(
-    () => (page.isLive() ? load(mine) : plan(mine)),
+    () => (page.isLive() ? load(mine, true) : (draw(), plan(mine))),
     Math.min(pause * 2 ** Math.min(faults, 5), Math.max(pause, LONGEST_PAUSE)),
   );
 }
@@ -175,13 +192,15 @@ function content() {
   if (!data && fault?.status in REFUSALS) {
     return html`<main tabindex="-1"><section class="card" role="alert">${empty(REFUSALS[fault.status], fault.message)}</section></main>`;
   }
-  return html`<main tabindex="-1">
+  const isOutdated = Boolean(data) && dataQuery !== `${page.query}`;
+  return html`<main tabindex="-1" class=${isOutdated ? "outdated" : ""}>
     ${fault
       ? html`<div class="notice bad" role="alert">
-          <span>${fault.message}${data ? ". The page shows what was there before." : ""}</span>
+          <span>${fault.message}${data && !isOutdated ? ". The page shows what was there before." : ""}</span>
         </div>`
       : nothing}
     ${module && data ? module.view(page, data) : fault ? nothing : html`<div class="empty">Loading…</div>`}
+    ${isOutdated && !fault ? html`<div class="toast loading" role="status">Loading…</div>` : nothing}
   </main>`;
 }
 
@@ -190,11 +209,17 @@ function beside(route) {
   return one ? html`<span class="badge ${one.tone}" title=${`${one.text} ${one.meaning}`}>${one.text}<span class="hidden"> ${one.meaning}</span></span>` : nothing;
 }
 
-/** Whether the page follows the producer. */
+/** Returns the tone and the word that say whether the page follows the producer. */
+function freshness() {
+  if (isSlow || (page.fault && !(page.fault.status in REFUSALS))) return ["bad", "stale"];
+  if (isPaused) return ["warn", "paused"];
+  if (!settings.every || page.module?.once) return ["", "still"];
+  return isHeld() || isOpen() ? ["warn", "held"] : ["good", "live"];
+}
+
 function pulse() {
   if (!page.me || page.fault?.status === 401) return nothing;
-  const isAway = page.fault && !(page.fault.status in REFUSALS);
-  const [tone, text] = isAway ? ["bad", "stale"] : isPaused ? ["warn", "paused"] : settings.every && !page.module?.once ? ["good", "live"] : ["", "still"];
+  const [tone, text] = freshness();
   return html`<button class="pulse ${tone}" title=${isPaused ? "Continue the refresh" : "Pause the refresh"} @click=${togglePause}>${text}</button>`;
 }
 

@@ -4,6 +4,7 @@ import { get, post } from "../api.js";
 import { title as name } from "../parts/bulk.js";
 import { ask } from "../parts/dialogs.js";
 import { caller, chip, count, empty, number, older, time } from "../parts/format.js";
+import { table, unseen } from "../parts/table.js";
 
 export const title = () => "Bulk operations";
 export const load = (page) => get("bulk", { limit: 50, cursor: page.query.get("cursor") });
@@ -30,29 +31,32 @@ const stop = (page, operation) =>
 const skipped = (operation) =>
   Object.entries(operation.skipped).map(([reason, tasks]) => `${number(tasks)} ${REASONS[reason] ?? reason}`).join(", ");
 
-function row(page, operation) {
+const description = (operation) => html`<a href=${`#/tasks${operation.filter && `?q=${encodeURIComponent(operation.filter)}`}`}>${name(operation)}</a>
+  <span class="sub">by ${caller(operation.caller)}${operation.error ? `: ${operation.error}` : ""}</span>
+  ${operation.report?.map((line) => html`<div>${line}</div>`)}`;
+
+function progress(operation) {
   const { value, exact } = operation.matches;
   const handled = operation.done + Object.values(operation.skipped).reduce((sum, tasks) => sum + tasks, 0);
   const left = operation.report ? "" : skipped(operation);
-  return html`<tr>
-    <td class="fit">${chip(operation.state)}</td>
-    <td><a href=${`#/tasks${operation.filter && `?q=${encodeURIComponent(operation.filter)}`}`}>${name(operation)}</a>
-      <span class="sub">by ${caller(operation.caller)}${operation.error ? `: ${operation.error}` : ""}</span>
-      ${operation.report?.map((line) => html`<div class="anywhere">${line}</div>`)}</td>
-    <td class="nowrap">${operation.state === "RUNNING" && exact
-      ? html`<progress max=${Math.max(value, handled, 1)} value=${handled} aria-label="Progress"></progress> ` : nothing}${number(operation.done)}
-      ${operation.report ? "" : `of ${number(value)}${exact ? "" : "+"}`} ${DONE[operation.action]}${left ? html`<span class="sub">skipped: ${left}</span>` : nothing}</td>
-    <td class="fit muted">${time(operation.startedAt)}</td>
-    <td class="fit">${operation.state === "RUNNING" && page.may("operate") ? html`<button @click=${() => stop(page, operation)}>Stop</button>` : nothing}</td>
-  </tr>`;
+  return html`${operation.state === "RUNNING" && exact
+    ? html`<progress max=${Math.max(value, handled, 1)} value=${handled} aria-label="Progress"></progress> ` : nothing}${number(operation.done)}
+    ${operation.report ? "" : `of ${number(value)}${exact ? "" : "+"}`} ${DONE[operation.action]}${left ? html`<span class="sub">skipped: ${left}</span>` : nothing}`;
 }
+
+const columns = (page) => ({
+  state: { label: "State", kind: "fit", cell: (one) => chip(one.state) },
+  operation: { label: "Operation", kind: "wide anywhere", cell: description },
+  tasks: { label: "Tasks", kind: "nowrap", cell: progress },
+  started: { label: "Started", kind: "fit muted", cell: (one) => time(one.startedAt) },
+  stop: { label: unseen("Stop"), kind: "fit", cell: (one) =>
+    (one.state === "RUNNING" && page.may("operate") ? html`<button @click=${() => stop(page, one)}>Stop</button>` : nothing) },
+});
 
 export const view = (page, { operations, next }) => html`
   <div class="head"><h1>Bulk operations</h1></div>
   <section class="card">${operations.length
-    ? html`<div class="scroll"><table>
-        <thead><tr><th>State</th><th>Operation</th><th>Tasks</th><th>Started</th><th><span class="hidden">Stop</span></th></tr></thead>
-        <tbody>${operations.map((one) => row(page, one))}</tbody></table></div>`
+    ? table(columns(page), operations)
     : empty("No bulk operations yet", html`Filter <a href="#/tasks?state=FAILED">tasks</a>, and cancel, run again or delete all that match.`)}
   </section>
   ${older(page, next)}`;

@@ -3,6 +3,7 @@ import { html, nothing } from "../lib/lit-html.js";
 import { get, parse, post, remove, url } from "../api.js";
 import { ask, attempt, say } from "../parts/dialogs.js";
 import { bytes, code, count, empty, json, time } from "../parts/format.js";
+import { keyed } from "../parts/table.js";
 
 export const title = () => "Dead letters";
 
@@ -30,41 +31,48 @@ const UNKNOWN = "This page cannot read the arguments. What you leave empty stays
 const LATE = "If the task has already failed for its caller, it stays failed there.";
 const DROP = { title: "Drop this message?", text: "It is lost for good.", confirm: "Drop", danger: true };
 
+/** A question that names its message. */
+const about = (one, question) =>
+  ({ ...question, text: html`<p><b>${one.task ?? "not a task"}</b> <code>${one.id ?? one.key}</code></p>${question.text}` });
+
 const MOST = 1000;
 const THESE = {
   requeued: { verb: "Requeue", text: `They go ahead of new tasks. ${ONCE}`, call: (name, parameters) => post(["dead-letters", name, "requeue"], undefined, { parameters }) },
   dropped: { verb: "Drop", text: "They are lost for good.", danger: true, call: (name, parameters) => remove(["dead-letters", name], parameters) },
 };
 
-/** Requeues or drops what the search finds, also behind the end of this page. It counts first, and takes no more than it has counted. */
+/** Requeues or drops what the search finds, also behind the end of this page. It counts first, and takes only what it has counted. */
 async function changeThese(page, done) {
   const { verb, text, danger, call } = THESE[done];
   const { queue, reason, task } = Object.fromEntries(page.query);
-  const left = new Map();
+  const find = (name) => get("dead-letters", { queue: name, reason, task, limit: MOST });
   let found;
-  if (!(await attempt(null, async () => { found = await get("dead-letters", { queue, reason, task, limit: MOST }); }))) return;
-  found.messages.forEach((one) => left.set(one.queue, (left.get(one.queue) ?? 0) + 1));
-  const total = found.messages.length;
+  if (!(await attempt(null, async () => { found = (await find(queue)).messages; }))) return;
+  const counted = new Set(found.map((one) => one.key));
+  const left = new Set(found.map((one) => one.queue));
+  const total = found.length;
   if (!total) return say("No dead letter matches any more");
   const scope = Object.entries({ queue, reason, task }).filter(([, value]) => value).map(([name, value]) => `${name}:${value}`).join(" ");
   const sum = { requeued: 0, dropped: 0, skipped: {} };
   await change(page, {
     title: `${verb} ${total < MOST ? "" : "the oldest "}${count(total, "dead letter")}?`,
-    text: html`<span class="muted">Filter:</span> <code>${scope || `all of ${[...left.keys()].join(", ")}`}</code><br />${text}`,
+    text: html`<span class="muted">Filter:</span> <code>${scope || `all of ${[...left].join(", ")}`}</code><br />${text}`,
     confirm: `${verb} them`,
     danger,
   }, async () => {
-    for (const [name, limit] of left) {
+    for (const name of left) {
       try {
-        const { requeued = 0, dropped = 0, skipped = {} } = await call(name, { reason, task, limit });
+        // The producer takes the oldest ones, and a colleague may have taken some of those meanwhile.
+        const { messages, busy } = await find(name);
+        if (busy.length) throw new Error(`Another call or program uses the dead letters of ${name}. Try again.`);
+        const limit = messages.filter((one) => counted.has(one.key)).length;
+        const { requeued = 0, dropped = 0, skipped = {} } = limit ? await call(name, { reason, task, limit }) : {};
         sum.requeued += requeued;
         sum.dropped += dropped;
         Object.entries(skipped).forEach(([why, messages]) => (sum.skipped[why] = (sum.skipped[why] ?? 0) + messages));
         left.delete(name); // if the next queue fails, a second try must not take more of this one
       } catch (e) {
-        const part = e.body?.[done] ?? 0;
-        sum[done] += part;
-        left.set(name, limit - part);
+        sum[done] += e.body?.[done] ?? 0;
         throw e;
       }
     }
@@ -132,9 +140,9 @@ const message = (page, { queue: name, ...one }) => html`<details class="card">
     ${one.detail ? html`<p>${one.detail}</p>` : nothing}
     ${one.redacted ? html`<p class="muted">Your key needs the scope read-args to show this message.</p>` : body(page, name, one)}
     <div class="head"><span class="muted">${one.worker ?? ""} <code>${one.id ?? ""}</code></span>${mayChange(page) ? html`<div class="actions">
-      <button @click=${() => change(page, AGAIN, () => post(["dead-letters", name, one.key, "requeue"]), "requeued")}>Run again</button>
+      <button @click=${() => change(page, about(one, AGAIN), () => post(["dead-letters", name, one.key, "requeue"]), "requeued")}>Run again</button>
       ${page.may("submit") || page.may("admin") ? html`<button @click=${() => attempt(null, () => edit(page, name, one))}>Correct and run</button>` : nothing}
-      <button @click=${() => change(page, DROP, () => remove(["dead-letters", name, one.key]), "dropped")}>Drop</button></div>` : nothing}</div>
+      <button @click=${() => change(page, about(one, DROP), () => remove(["dead-letters", name, one.key]), "dropped")}>Drop</button></div>` : nothing}</div>
   </div>
 </details>`;
 
@@ -155,5 +163,5 @@ export const view = (page, { queues, name, messages, busy }) => html`
     html`<a href=${`#/dead-letters?queue=${encodeURIComponent(queue.name)}`} aria-current=${queue.name === name ? "true" : nothing}>${queue.name} <small>${queue.dead}</small></a>`)}</nav>` : nothing}
   ${filters(page)}
   ${busy.length ? html`<div class="notice"><span>Another call or program uses the dead letters of ${busy.join(", ")}.</span></div>` : nothing}
-  ${messages.length ? messages.map((one) => message(page, one))
+  ${messages.length ? keyed(messages, (one) => message(page, one))
     : html`<section class="card">${empty("No dead letters", "Messages come here that are not tasks, or that lost too many workers.")}</section>`}`;

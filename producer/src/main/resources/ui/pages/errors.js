@@ -5,7 +5,7 @@ import { ask, attempt } from "../parts/dialogs.js";
 import { start } from "../parts/bulk.js";
 import { bars } from "../parts/chart.js";
 import { counted, tasksOf } from "../parts/failures.js";
-import { chip, empty, exactTime, time } from "../parts/format.js";
+import { chip, empty, exactTime, number, time } from "../parts/format.js";
 import { find, HELD } from "../parts/summary.js";
 import { figure, table, unseen } from "../parts/table.js";
 
@@ -18,17 +18,17 @@ const MAX_HELD_SEARCHES = 20;
 const heldOf = (error) => `${HELD} fingerprint:${error.fingerprint}`;
 
 export async function load(page) {
-  const [{ errors }, held] = await Promise.all([
-    get("errors", { status: page.query.get("status") || "OPEN,REGRESSED", task: page.query.get("task"), queue: page.query.get("queue") }),
+  const [{ errors, total }, held] = await Promise.all([
+    get("errors", { status: page.query.get("status") || "OPEN,REGRESSED", task: page.query.get("task"), queue: page.query.get("queue"), order: "count" }),
     find(HELD),
   ]);
   const mayHold = (error) => held?.tasks.some(({ task }) => !held.exact || error.tasks.includes(task));
   for (const error of errors.filter(mayHold).slice(0, MAX_HELD_SEARCHES)) error.held = (await find(heldOf(error)))?.value;
-  return { errors };
+  return { errors, total };
 }
 
 const decide = (page, error, action, done) =>
-  attempt(done, () => post(["errors", error.fingerprint, action], {})).then(page.refresh);
+  attempt(`${done}: ${error.type}`, () => post(["errors", error.fingerprint, action], {})).then(page.refresh);
 
 const ignore = (page, error) =>
   ask({
@@ -66,16 +66,17 @@ const columns = (page) => ({
   ...(page.may("operate") && { actions: { label: unseen("Actions"), kind: "fit", cell: (error) => buttons(page, error) } }),
 });
 
-export function view(page, { errors }) {
+export function view(page, { errors, total }) {
   const status = page.query.get("status") ?? "";
   const href = (one) => `#/errors${one ? `?status=${one}` : ""}`;
   return html`
     <div class="head"><h1>Errors</h1></div>
     <nav class="tabs" aria-label="Status">${Object.entries(TABS).map(([one, label]) =>
       html`<a href=${href(one)} aria-current=${status === one ? "true" : nothing}>${label}</a>`)}</nav>
-    <section class="card wraps">${errors.length
+    <section class="card">${errors.length
       ? table(columns(page), errors, page, "-tasks")
       : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good or are held appear here, equal failures as one error.")}</section>
-    <p class="muted">Each row shows the latest of its failures. These are errors of stored tasks;
+    <p class="muted">${total > errors.length ? `These are the ${errors.length} most frequent of ${number(total)} errors.` : nothing}
+      Each row shows the latest of its failures. These are errors of stored tasks;
       <a href="#/tasks?state=FAILED">failed tasks</a> also lists direct ones, if the producer observes them.</p>`;
 }

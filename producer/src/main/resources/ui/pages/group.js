@@ -58,7 +58,8 @@ export function view(page, { group, results, from, parts, failed }) {
     </div>
     <section class="card"><div class="body grid">
       <p class="outcomes"><span><b>${number(group.done - group.failed)}</b> succeeded</span>
-        ${group.failed ? html`<span class="bad"><b>${number(group.failed)}</b> failed</span>` : nothing}
+        ${group.failed > group.cancelled ? html`<span class="bad"><b>${number(group.failed - group.cancelled)}</b> failed</span>` : nothing}
+        ${group.cancelled ? html`<span><b>${number(group.cancelled)}</b> cancelled</span>` : nothing}
         ${group.done < group.items ? html`<span><b>${number(group.items - group.done)}</b> to go</span>` : nothing}
         <span class="muted">of ${number(group.items)} items</span></p>
       ${groupBar(group)}

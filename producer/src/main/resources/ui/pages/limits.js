@@ -1,7 +1,8 @@
 // The limits with their use, and the keys whose tasks wait.
 import { html, nothing } from "../lib/lit-html.js";
-import { get, put, remove } from "../api.js";
-import { ask } from "../parts/dialogs.js";
+import { get, getTagged, remove } from "../api.js";
+import { create, replace } from "../parts/conflicts.js";
+import { ask, attempt } from "../parts/dialogs.js";
 import { card, chip, count, empty, named, number, time } from "../parts/format.js";
 import { table, unseen } from "../parts/table.js";
 import { keyLink, limitLink, limitLinks, retry, searchLink, skip } from "../parts/turns.js";
@@ -9,18 +10,20 @@ import { keyLink, limitLink, limitLinks, retry, searchLink, skip } from "../part
 /**
  * @typedef {{concurrent?: number, rate?: string, burst?: number}} Rule
  * @typedef {Rule & {name: string, perKey?: Rule, admitted: number, waiting: number, closedUntil?: string, beforePause?: Rule}} Limit
- * @typedef {{queue: string, key: string, limits: string[], inOrder: boolean, waiting: number, stoppedBy: string, stoppedAt: string}} Key
- * @typedef {{query: URLSearchParams, may: (...scopes: string[]) => boolean, refresh: () => void}} Page
+ * @typedef {{queue: string, key: string, limits: string[], inOrder: boolean, waiting: number, stoppedBy: string, stoppedAt: string, isPaused?: boolean}} Key
+ * @typedef {(definition: object) => Promise<unknown>} Save
+ * @typedef {{query: URLSearchParams, may: (...scopes: string[]) => boolean, refresh: () => void, summary: Promise<import("../parts/summary.js").Summary>}} Page
  */
 
 export const title = () => "Limits and keys";
 
 /** @param {Page} page */
 export async function load(page) {
-  const [{ limits }, stopped] = await Promise.all([get("limits"), get("keys", { stopped: true })]);
+  const [{ limits }, stopped, { overview }] = await Promise.all([get("limits"), get("keys", { stopped: true }), page.summary]);
   const chosen = page.query.get("under");
   const under = limits.find((/** @type {Limit} */ one) => one.name === chosen)?.name; // it may have been deleted
   const { keys } = await get("keys", { under });
+  for (const one of keys) one.isPaused = overview?.problems.some((/** @type {any} */ { code, name }) => code === "key-paused" && name === one.key);
   return { limits, under, stopped: stopped.keys, keys: keys.filter((/** @type {Key} */ one) => one.waiting > 0) };
 }
 
@@ -34,11 +37,26 @@ function ruleOf(...texts) {
   return { concurrent, rate, burst };
 }
 
+/** @param {Limit} limit */
+const definition = ({ concurrent, rate, burst, perKey }) => ({ concurrent, rate, burst, perKey });
+
 /**
- * @param {Limit[]} all
- * @param {Limit} [limit] none for a new one
+ * Asks about a limit as it is now, and lets the question save over only that.
+ *
+ * @param {Limit} limit
+ * @param {(limit: Limit, save: Save) => Promise<unknown>} question
  */
-const edit = (all, limit) =>
+const change = ({ name }, question) =>
+  attempt(null, async () => {
+    const seen = await getTagged(["limits", name]);
+    await question(seen.value, (body) => replace(["limits", name], seen, definition, body));
+  });
+
+/**
+ * @param {Limit} [limit] none for a new one
+ * @param {Save} [save] none for a new one
+ */
+const edit = (limit, save) =>
   ask({
     title: limit ? `Change ${limit.name}` : "New limit",
     text: "An empty field sets no bound. 0 pauses.",
@@ -55,28 +73,28 @@ const edit = (all, limit) =>
     action: async (given) => {
       const name = limit?.name ?? given.name.trim();
       if (!name) throw new Error("The limit needs a name.");
-      if (!limit && all.some((one) => one.name === name)) throw new Error(`Limit ${name} exists. Change it in the list.`);
       const perKey = ruleOf(given.keyConcurrent, given.keyRate, given.keyBurst);
-      return put(["limits", name], { ...ruleOf(given.concurrent, given.rate, given.burst), perKey });
+      const body = { ...ruleOf(given.concurrent, given.rate, given.burst), perKey };
+      return save ? save(body) : create(["limits", name], body);
     },
   });
 
-/** @param {Limit} limit */
-const pause = ({ name, concurrent, rate, burst, perKey }) =>
+/** @type {(limit: Limit, save: Save) => Promise<unknown>} */
+const pause = ({ name, concurrent, rate, burst, perKey }, save) =>
   ask({
     title: `Pause ${name}?`,
     text: `Its tasks at a time go from ${concurrent ?? "any number"} to 0. Admitted tasks still run. Resume restores the number.`,
     confirm: "Pause it",
-    action: () => put(["limits", name], { concurrent: 0, rate, burst, perKey }),
+    action: () => save({ concurrent: 0, rate, burst, perKey }),
   });
 
-/** @param {Limit} limit */
-const resume = ({ name, rate, burst, perKey, waiting, beforePause }) =>
+/** @type {(limit: Limit, save: Save) => Promise<unknown>} */
+const resume = ({ name, concurrent, rate, burst, perKey, waiting, beforePause }, save) =>
   ask({
     title: `Resume ${name}?`,
-    text: `Its tasks at a time go back to ${beforePause?.concurrent ?? "any number"}. It has ${count(waiting, "waiting task")}.`,
+    text: `Its tasks at a time go back to ${(beforePause ?? { concurrent }).concurrent ?? "any number"}. It has ${count(waiting, "waiting task")}.`,
     confirm: "Resume it",
-    action: () => put(["limits", name], { concurrent: beforePause?.concurrent, rate, burst, perKey }),
+    action: () => save({ concurrent: (beforePause ?? { concurrent }).concurrent, rate, burst, perKey }),
   });
 
 /** @param {Limit} limit */
@@ -107,16 +125,6 @@ const runAgain = ({ key, stoppedBy }) =>
 const button = (page, scope, label, question) =>
   (page.may(scope) ? html`<button @click=${async () => (await question()) && page.refresh()}>${label}</button> ` : nothing);
 
-/**
- * A narrow table has no head, so a figure says what it is.
- *
- * @param {string} text
- */
-const unit = (text) => html`<span class="unit"> ${text}</span>`;
-
-/** @param {unknown} rows */
-const wrapping = (rows) => html`<div class="wraps">${rows}</div>`;
-
 /** @param {Rule} [rule] */
 const isZero = (rule) => rule?.concurrent === 0 || Number.parseFloat(rule?.rate ?? "") === 0;
 
@@ -134,20 +142,19 @@ const use = ({ admitted, concurrent }) => (concurrent
 
 /**
  * @param {Page} page
- * @param {Limit[]} all
  * @returns {Record<string, {label: unknown, kind?: string, by?: (one: Limit) => unknown, cell: (one: Limit) => unknown}>}
  */
-const limitColumns = (page, all) => ({
+const limitColumns = (page) => ({
   name: { label: "Limit", kind: "name", by: (one) => one.name, cell: (one) => html`${limitLink(one.name)} ${isPaused(one) ? chip("PAUSED") : nothing}` },
-  admitted: { label: "Admitted", kind: "fit nowrap", by: (one) => one.admitted, cell: (one) => [use(one), unit("admitted")] },
+  admitted: { label: "Admitted", kind: "fit nowrap", by: (one) => one.admitted, cell: (one) => use(one) },
   waiting: { label: "Waiting", kind: "number", by: (one) => one.waiting, cell: (one) =>
-    html`<a href=${searchLink(`limit:${one.name} waiting:turn`)}>${number(one.waiting)}${unit("waiting")}</a>` },
+    html`<a href=${searchLink(`limit:${one.name} waiting:turn`)}>${number(one.waiting)}</a>` },
   total: { label: "In total", cell: (one) => html`${words(one)}${one.closedUntil ? html`<span class="sub">opens ${time(one.closedUntil)}</span>` : nothing}` },
-  perKey: { label: "For each key", cell: (one) => [words(one.perKey ?? {}), unit("for each key")] },
+  perKey: { label: "For each key", cell: (one) => words(one.perKey ?? {}) },
   actions: { label: unseen("Actions"), kind: "fit nowrap", cell: (one) => [
-    button(page, "operate", "Change", () => edit(all, one)),
-    isPaused(one) ? nothing : button(page, "operate", "Pause", () => pause(one)),
-    one.beforePause ? button(page, "operate", "Resume", () => resume(one)) : nothing,
+    button(page, "operate", "Change", () => change(one, edit)),
+    isPaused(one) ? nothing : button(page, "operate", "Pause", () => change(one, pause)),
+    one.beforePause ? button(page, "operate", "Resume", () => change(one, resume)) : nothing,
     button(page, "operate", "Delete", () => drop(one)),
   ] },
 });
@@ -155,10 +162,10 @@ const limitColumns = (page, all) => ({
 /** @type {Record<string, {label: unknown, kind?: string, cell: (one: Key) => unknown}>} */
 const KEY_COLUMNS = {
   key: { label: "Key", kind: "name", cell: (one) =>
-    html`${one.key ? keyLink(one.key) : html`<span class="muted">no key</span>`}${one.inOrder ? html`<span class="sub">in order</span>` : nothing}` },
+    html`${one.key ? keyLink(one.key) : html`<span class="muted">no key</span>`} ${one.isPaused ? chip("PAUSED") : nothing}${one.inOrder ? html`<span class="sub">in order</span>` : nothing}` },
   queue: { label: "Queue", kind: "name", cell: (one) => named("queues", one.queue) },
   limits: { label: "Limits", cell: (one) => limitLinks(one.limits) },
-  waiting: { label: "Waiting", kind: "number", cell: (one) => [number(one.waiting), unit("waiting")] },
+  waiting: { label: "Waiting", kind: "number", cell: (one) => number(one.waiting) },
 };
 
 /**
@@ -179,11 +186,11 @@ const stoppedColumns = (page) => ({
  * @param {{limits: Limit[], under?: string, stopped: Key[], keys: Key[]}} data
  */
 export const view = (page, { limits, under, stopped, keys }) => html`
-  <div class="head"><h1>Limits and keys</h1><div class="actions">${button(page, "operate", "New limit", () => edit(limits))}</div></div>
-  ${stopped.length ? card("Stopped keys", wrapping(table(stoppedColumns(page), stopped))) : nothing}
+  <div class="head"><h1>Limits and keys</h1><div class="actions">${button(page, "operate", "New limit", () => edit())}</div></div>
+  ${stopped.length ? card("Stopped keys", table(stoppedColumns(page), stopped)) : nothing}
   ${card("Limits", limits.length
-    ? wrapping(table(limitColumns(page, limits), limits, page))
+    ? table(limitColumns(page), limits, page)
     : empty("No limits yet", "A limit bounds how many tasks run at a time, or start in a time, over all workers."))}
   ${card(under ? `Longest backlogs under ${under}` : "Longest backlogs",
-    keys.length ? wrapping(table(KEY_COLUMNS, keys)) : empty("No task waits for its turn", "Tasks with a key or a limit wait here."),
+    keys.length ? table(KEY_COLUMNS, keys) : empty("No task waits for its turn", "Tasks with a key or a limit wait here."),
     under ? html`<a href="#/limits">All keys</a>` : nothing)}`;

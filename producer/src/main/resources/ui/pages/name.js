@@ -21,7 +21,7 @@ export async function load(page) {
   const [[outcomes, run, wait], known, open, direct, found, latest, described] = await Promise.all([
     series(page, [{ by: "outcome", q }, { metric: "run", by: "task", q, isInBars: true }, { metric: "wait", by: "task", q }]),
     optional(get("task-names")),
-    optional(get("errors", { status: "OPEN,REGRESSED", task: name })),
+    optional(get("errors", { status: "OPEN,REGRESSED", task: name, order: "count" })),
     directFailures(page, name),
     optional(get("schedules", { q: name, limit: 100 })),
     get("tasks", { task: name, source: everySource(page), args: page.may("read-args"), limit: 10 }),

@@ -53,9 +53,10 @@ function names({ known, backlog, finished, failed }) {
   for (const one of known) Object.assign(of(one.name), one);
   for (const { name, tasks, values } of finished?.series ?? []) Object.assign(of(name), { finished: tasks, perMinute: (tasks * 60) / (values.length * finished.stepSeconds) });
   for (const { name, tasks } of failed?.series ?? []) of(name).failed = tasks;
-  for (const { task, unfinished, oldestAt } of backlog) {
+  for (const { task, unfinished, planned, oldestAt } of backlog) {
+    if (unfinished === planned) continue;
     const one = of(task || "other");
-    one.unfinished += unfinished;
+    one.unfinished += unfinished - planned;
     if (!one.oldest || Date.parse(oldestAt) < Date.parse(one.oldest)) one.oldest = oldestAt;
   }
   return [...all.values()].toSorted((one, other) => other.unfinished - one.unfinished || other.finished - one.finished);

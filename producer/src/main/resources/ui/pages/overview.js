@@ -5,6 +5,7 @@ import { directFailures, failuresCard } from "../parts/failures.js";
 import { card, chip, count, empty, named, number, short, tile, time, quoted } from "../parts/format.js";
 import { ranges, series, seriesCard, timesCard } from "../parts/series.js";
 import { OPEN_FAILURES, tally } from "../parts/summary.js";
+import { table } from "../parts/table.js";
 
 export const title = () => "Overview";
 
@@ -44,14 +45,22 @@ function problemList(problems) {
     ${more.length ? html`<details><summary>${count(more.length, "more problem")}</summary><ul class="problems">${more.map(problem)}</ul></details>` : nothing}`;
 }
 
-export function view(page, { tiles, problems, turns, counts, held, openFailures = counts.FAILED, errors, direct, charts: [outcomes, run, wait], queues }) {
+const queueColumns = (behind) => ({
+  name: { label: "Queue", kind: "anywhere", cell: (one) => html`${named("queues", one.name)} ${one.paused ? chip("PAUSED") : nothing}` },
+  size: { label: "In the queue", kind: "number", cell: (one) =>
+    html`${number(one.size + one.due)}${one.maxLength ? html`<span class="muted"> / ${number(one.maxLength)}</span>` : nothing}` },
+  ...(behind && { behind: { label: "Behind limits", kind: "number", cell: (one) => html`<a href="#/limits">${number(behind(one.name))}</a>` } }),
+  consumers: { label: "Consumers", kind: "number", cell: (one) => number(one.consumers) },
+});
+
+export function view(page, { tiles, problems, turns, counts, held, openFailures = counts.FAILED, errors, errorCount, direct, charts: [outcomes, run, wait], queues }) {
   const { slots } = tiles;
   const behind = (queue) => turns.find((one) => one.queue === queue)?.tasks ?? 0;
   const allBehind = turns.reduce((sum, one) => sum + one.tasks, 0);
   // Queues also hold direct tasks, which have no row before a worker reports them.
   const backlog = [tiles.waiting && `${number(tiles.waiting)} in queues`, allBehind && `${number(allBehind)} behind limits or keys`, tiles.oldestSeconds && `oldest ${short(tiles.oldestSeconds)}`];
   const retried = (counts.FAILED?.value ?? 0) - (openFailures?.value ?? 0);
-  const failures = [errors?.length && count(errors.length, "open error"),
+  const failures = [errorCount && count(errorCount, "open error"),
     retried > 0 && (openFailures.exact && counts.FAILED.exact ? `${count(retried, "other task")} ran again` : `${tally(counts.FAILED)} with those that ran again`)];
   const state = (name, label, more) => tile(tally(counts[name]), label, { href: `#/tasks?state=${name}`, ...more });
   return html`
@@ -69,13 +78,7 @@ export function view(page, { tiles, problems, turns, counts, held, openFailures 
     <div class="columns lead">
       ${timesCard("Run time", run, "names")}
       <div class="pile">
-      ${card("Queues", queues.length ? html`<div class="scroll"><table>
-        <thead><tr><th>Queue</th><th class="number">Waiting</th>${allBehind ? html`<th class="number">Behind limits</th>` : nothing}<th class="number">Consumers</th></tr></thead>
-        <tbody>${queues.map((one) => html`<tr>
-          <td class="anywhere">${named("queues", one.name)} ${one.paused ? chip("PAUSED") : nothing}</td>
-          <td class="number">${number(one.size + one.due)}${one.maxLength ? html`<span class="muted"> / ${number(one.maxLength)}</span>` : nothing}</td>
-          ${allBehind ? html`<td class="number"><a href="#/limits">${number(behind(one.name))}</a></td>` : nothing}
-          <td class="number">${number(one.consumers)}</td></tr>`)}</tbody></table></div>`
+      ${card("Queues", queues.length ? table(queueColumns(allBehind && behind), queues)
         : empty("The broker is away", "Queues appear when it answers."))}
       ${timesCard("Wait time", wait, "queues")}
       </div>

@@ -2,20 +2,33 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional, post } from "../api.js";
 import { ask } from "../parts/dialogs.js";
-import { caller, card, chip, duration, empty, exactTime, facts, number, quoted, time } from "../parts/format.js";
+import { caller, card, chip, duration, empty, exactTime, facts, named, number, quoted, time } from "../parts/format.js";
 import { ranges, series, seriesCard } from "../parts/series.js";
+import { table } from "../parts/table.js";
 
 export const title = (page) => `Queue ${page.path[1]}`;
 
+/** Returns how many tasks are due and have not begun: in `all`, and by the `places` where they wait. */
+export function waitingIn(queue, load, overview) {
+  const places = {
+    "in the queue": queue.size + queue.due,
+    "in workers": load ? load.backlog - load.running - load.waiting - load.due - load.outbox - load.dueWithin60s : 0,
+    "in the database": load?.outbox ?? 0,
+    "behind limits or keys": overview?.turns.find((one) => one.queue === queue.name)?.tasks ?? 0,
+  };
+  return { all: Object.values(places).reduce((sum, tasks) => sum + tasks), places: Object.entries(places).filter(([, tasks]) => tasks > 0) };
+}
+
 export async function load(page) {
   const name = page.path[1];
-  const [queue, load, workers, [chart]] = await Promise.all([
+  const [{ overview }, queue, load, workers, [chart]] = await Promise.all([
+    page.summary,
     get(["queues", name]),
     optional(get(["queues", name, "load"])),
     optional(get("workers"), []),
     series(page, [{ by: "outcome", q: `queue:${quoted(name)}` }]),
   ]);
-  return { queue, load, chart, workers: workers.filter((one) => one.queues.some((share) => share.name === name)) };
+  return { queue, load, chart, waiting: waitingIn(queue, load, overview), workers: workers.filter((one) => one.queues.some((share) => share.name === name)) };
 }
 
 const pause = (page, queue) =>
@@ -32,9 +45,18 @@ export const pauseButton = (page, queue) => (!page.may("operate") ? nothing : qu
   ? html`<button class="primary" @click=${() => resume(page, queue)}>Resume</button>`
   : html`<button @click=${() => pause(page, queue)}>Pause</button>`);
 
-const share = (worker, queue) => worker.queues.find((one) => one.name === queue.name);
+function workerColumns(queue) {
+  const share = (label, field) => ({ label, kind: "number", cell: (worker) => number(worker.queues.find((one) => one.name === queue.name)[field]) });
+  return {
+    name: { label: "Worker", kind: "name", cell: (worker) => named("workers", worker.name) },
+    status: { label: "Status", kind: "fit", cell: (worker) => chip(worker.status) },
+    running: share("Running", "running"),
+    held: share("Held", "held"),
+    weight: share("Weight", "weight"),
+  };
+}
 
-export function view(page, { queue, load, chart, workers }) {
+export function view(page, { queue, load, chart, waiting, workers }) {
   return html`
     <div class="head">
       <div><p class="crumb"><a href="#/queues">Queues</a></p><h1>${queue.name}</h1></div>
@@ -48,8 +70,8 @@ export function view(page, { queue, load, chart, workers }) {
       queue.paused.reason ? `: ${queue.paused.reason}` : ""}${queue.paused.until ? `, until ${exactTime(queue.paused.until)}` : ""}.</span></div>` : nothing}
     <div class="columns">
       ${card("Now", html`<div class="body">${facts([
-        ["Waiting", html`${number(queue.size)}${queue.maxLength ? html` <span class="muted">of at most ${number(queue.maxLength)}</span>` : nothing}`],
-        ["In the database", load?.outbox ? number(load.outbox) : null],
+        ["Waiting", html`${number(waiting.all)}<span class="sub">${waiting.places.map(([place, tasks]) => `${number(tasks)} ${place}`).join(", ")}</span>`],
+        ["Max. length", queue.maxLength ? number(queue.maxLength) : null],
         ["Due", number(queue.due)],
         ["Running", load ? html`${number(load.running)} <span class="muted">of ${number(load.slots.all)} slots</span>` : null],
         ["Oldest waits for", load?.oldestSeconds ? duration(load.oldestSeconds) : null],
@@ -61,10 +83,6 @@ export function view(page, { queue, load, chart, workers }) {
       ])}</div>`)}
       ${seriesCard(page, "Tasks", chart, ranges(page))}
     </div>
-    ${card("Workers", workers.length ? html`<div class="scroll"><table>
-      <thead><tr><th>Worker</th><th>Status</th><th class="number">Running</th><th class="number">Held</th><th class="number">Weight</th></tr></thead>
-      <tbody>${workers.map((worker) => html`<tr><td><a href=${`#/workers/${encodeURIComponent(worker.name)}`}>${worker.name}</a></td>
-        <td class="fit">${chip(worker.status)}</td><td class="number">${number(share(worker, queue).running)}</td>
-        <td class="number">${number(share(worker, queue).held)}</td><td class="number">${share(worker, queue).weight}</td></tr>`)}</tbody></table></div>`
+    ${card("Workers", workers.length ? table(workerColumns(queue), workers)
       : empty("No worker takes tasks from this queue", html`Start one with <code>warren.worker.queues=${queue.name}</code>.`))}`;
 }

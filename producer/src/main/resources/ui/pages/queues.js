@@ -3,12 +3,16 @@ import { html, nothing } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
 import { chip, empty, named, number, short } from "../parts/format.js";
 import { figure, table, unseen } from "../parts/table.js";
-import { pauseButton } from "./queue.js";
+import { pauseButton, waitingIn } from "./queue.js";
 
 export const title = () => "Queues";
 
 const withLoad = async (queue) => ({ ...queue, load: await optional(get(["queues", queue.name, "load"])) });
-export const load = async () => ({ queues: await Promise.all((await get("queues")).map(withLoad)) });
+
+export async function load(page) {
+  const [queues, { overview }] = await Promise.all([get("queues").then((all) => Promise.all(all.map(withLoad))), page.summary]);
+  return { queues: queues.map((one) => ({ ...one, waiting: waitingIn(one, one.load, overview).all })) };
+}
 
 const bound = (one) => (one.maxLength
   ? html`<progress class=${one.full ? "full" : ""} max=${one.maxLength} value=${one.size} aria-label="How full it is"></progress> ${number(one.maxLength)}`
@@ -16,7 +20,7 @@ const bound = (one) => (one.maxLength
 
 const columns = (page) => ({
   name: { label: "Queue", kind: "name", by: (one) => one.name, cell: (one) => html`${named("queues", one.name)} ${one.paused ? chip("PAUSED") : nothing}` },
-  waiting: figure("Waiting", (one) => one.size + (one.load?.outbox ?? 0), number),
+  waiting: figure("Waiting", (one) => one.waiting, number),
   bound: { label: "Max. length", kind: "fit", cell: bound },
   oldest: figure("Oldest", (one) => one.load?.oldestSeconds, short),
   in: figure("In/s", (one) => one.load?.rate?.in, number),

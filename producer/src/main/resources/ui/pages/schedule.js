@@ -1,9 +1,10 @@
 // One schedule: next ticks, past runs, pause, run now.
 import { html, nothing } from "../lib/lit-html.js";
-import { get, post, remove } from "../api.js";
+import { change, get, post, remove } from "../api.js";
 import { ask, attempt, say } from "../parts/dialogs.js";
 import { card, chip, code, count, empty, exactTime, facts, json, time, tone, word } from "../parts/format.js";
 import { definition, edit } from "../parts/schedule-form.js";
+import { table } from "../parts/table.js";
 import { condition, when } from "./schedules.js";
 
 export const title = (page) => `Schedule ${page.path[1]}`;
@@ -27,7 +28,10 @@ const pause = (page, { id }) =>
     action: ({ note }) => post(["schedules", id, "pause"], note ? { note } : {}) }).then(after(page));
 
 const runNow = async (page, { id }) => {
-  await attempt("Submitted", () => post(["schedules", id, "run"]));
+  await attempt(null, async () => {
+    const { value: task, isReplayed } = await change("POST", ["schedules", id, "run"]);
+    say(`Task …${task.id.slice(-6)} ${isReplayed ? "had been submitted by your last try" : "is submitted"}`);
+  });
   page.refresh();
 };
 
@@ -54,9 +58,12 @@ async function backfill(page, { id }) {
 const bars = (runs) => html`<div class="runs" role="img" aria-label=${`Last runs: ${runs.map((run) => word(run.state ?? run.outcome)).join(", ")}`}>
   ${runs.toReversed().map((run) => html`<i class=${tone(run.state ?? run.outcome)} title=${`${exactTime(run.tick)}: ${word(run.state ?? run.outcome)}`}></i>`)}</div>`;
 
-const runRow = (run) => html`<tr><td class="nowrap">${exactTime(run.tick)}</td>
-  <td>${chip(run.outcome)} ${run.count > 1 ? html`<span class="muted">${run.count} ticks</span>` : nothing} ${run.reason ? html`<span class="muted">${run.reason}</span>` : nothing}</td>
-  <td>${run.task ? html`<a href=${`#/tasks/${run.task}`}>${run.state ? word(run.state) : "task"}</a>` : nothing}</td></tr>`;
+const RUN = {
+  tick: { label: "Tick", kind: "nowrap", cell: (run) => exactTime(run.tick) },
+  outcome: { label: "Outcome", cell: (run) =>
+    html`${chip(run.outcome)} ${run.count > 1 ? html`<span class="muted">${run.count} ticks</span>` : nothing} ${run.reason ? html`<span class="muted">${run.reason}</span>` : nothing}` },
+  task: { label: "Task", cell: (run) => (run.task ? html`<a href=${`#/tasks/${run.task}`}>${run.state ? word(run.state) : "task"}</a>` : nothing) },
+};
 
 export function view(page, { schedule, runs }) {
   const { preview } = page.state;
@@ -67,7 +74,7 @@ export function view(page, { schedule, runs }) {
         ${page.may("operate", "submit") ? html`<button @click=${() => runNow(page, schedule)}>Run now</button>
           <button @click=${() => backfill(page, schedule)}>Run past ticks</button>
           <button ?disabled=${schedule.redacted} title=${schedule.redacted ? "Your key needs the scope read-args" : nothing}
-            @click=${() => edit(page, schedule)}>Edit</button>` : nothing}
+            @click=${() => attempt(null, () => edit(page, schedule.id))}>Edit</button>` : nothing}
         ${page.may("operate") ? html`${schedule.status === "PAUSED"
           ? html`<button class="primary" @click=${() => attempt("Resumed", () => post(["schedules", schedule.id, "resume"], {})).then(page.refresh)}>Resume</button>`
           : html`<button ?disabled=${schedule.status === "DONE"} @click=${() => pause(page, schedule)}>Pause</button>`}
@@ -89,7 +96,6 @@ export function view(page, { schedule, runs }) {
         ${preview?.ticks.length ? preview.ticks.map((tick) => html`<div>${exactTime(tick.tick)} <span class="muted">${time(tick.fireAt)}</span></div>`) : html`<p class="muted">No further tick.</p>`}
         ${(preview?.warnings ?? []).map((text) => html`<p class="notice">${text}</p>`)}</div>`)}
     </div>
-    ${card("Runs", runs.length ? html`<div class="body">${bars(runs)}</div><div class="scroll"><table>
-      <thead><tr><th>Tick</th><th>Outcome</th><th>Task</th></tr></thead><tbody>${runs.map(runRow)}</tbody></table></div>` : empty("It has not run yet", "Runs appear here, also those that were missed."))}
+    ${card("Runs", runs.length ? html`<div class="body">${bars(runs)}</div>${table(RUN, runs)}` : empty("It has not run yet", "Runs appear here, also those that were missed."))}
     ${schedule.kwargs && Object.keys(schedule.kwargs).length ? card("Keyword arguments", html`<div class="body">${code(json(schedule.kwargs))}</div>`) : nothing}`;
 }

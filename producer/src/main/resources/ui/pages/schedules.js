@@ -3,6 +3,7 @@ import { html, nothing } from "../lib/lit-html.js";
 import { get } from "../api.js";
 import { card, chip, count, empty, exactTime, time } from "../parts/format.js";
 import { edit } from "../parts/schedule-form.js";
+import { table } from "../parts/table.js";
 
 export const title = () => "Schedules";
 
@@ -27,21 +28,24 @@ function days(ticks) {
     ? Map.groupBy(ticks, ({ tick }) => exactTime(tick).split(",")[0])
     : ticks.reduce((map, one) => map.set(exactTime(one.tick).split(",")[0], [...(map.get(exactTime(one.tick).split(",")[0]) ?? []), one]), new Map());
   return [...byDay].slice(0, 7).map(([day, ofDay]) => html`<tr><td class="fit nowrap"><b>${day}</b></td><td>
-    ${ofDay.slice(0, 12).map(({ id, tick }) => html`<a class="nowrap" href=${`#/schedules/${id}`}>${exactTime(tick).split(", ")[1]?.slice(0, 5)} ${id}</a>&ensp;`)}
+    ${ofDay.slice(0, 12).map(({ id, tick }) => html`<a class="tick" href=${`#/schedules/${id}`}>${exactTime(tick).split(", ")[1]?.replace(/:\d\d /, " ")} ${id}</a>&ensp;`)}
     ${ofDay.length > 12 ? html`<span class="muted">and ${ofDay.length - 12} more</span>` : nothing}</td></tr>`);
 }
+
+const COLUMNS = {
+  id: { label: "Schedule", kind: "name", cell: (one) => html`<a href=${`#/schedules/${one.id}`}>${one.id}</a><span class="sub">${one.task}</span>` },
+  status: { label: "Status", kind: "fit", cell: (one) =>
+    html`${condition(one)}${one.warnings.length ? html`<span class="sub">${count(one.warnings.length, "warning")}</span>` : nothing}` },
+  when: { label: "When", kind: "wide", cell: (one) => html`${one.words ?? html`<code>${when(one)}</code>`}<span class="sub">${one.zone}</span>` },
+  last: { label: "Last run", kind: "fit", cell: ({ lastRun }) =>
+    (lastRun ? html`${chip(lastRun.state ?? lastRun.outcome)} <span class="muted">${time(lastRun.tick)}</span>` : nothing) },
+  next: { label: "Next", kind: "fit", cell: (one) => (one.status === "ACTIVE" ? time(one.nextAt) : nothing) },
+};
 
 export const view = (page, { schedules, next, calendar }) => html`
   <div class="head"><h1>Schedules</h1>${page.may("operate", "submit") ? html`<div class="actions"><button class="primary" @click=${() => edit(page)}>New schedule</button></div>` : nothing}</div>
   <section class="card">${schedules.length
-    ? html`<div class="scroll"><table>
-        <thead><tr><th>Schedule</th><th>Status</th><th>When</th><th>Last run</th><th>Next</th></tr></thead>
-        <tbody>${schedules.map((one) => html`<tr>
-          <td><a href=${`#/schedules/${one.id}`}>${one.id}</a><span class="sub">${one.task}</span></td>
-          <td class="fit">${condition(one)}${one.warnings.length ? html`<span class="sub">${count(one.warnings.length, "warning")}</span>` : nothing}</td>
-          <td>${one.words ?? html`<code>${when(one)}</code>`}<span class="sub">${one.zone}</span></td>
-          <td>${one.lastRun ? html`${chip(one.lastRun.state ?? one.lastRun.outcome)} <span class="muted">${time(one.lastRun.tick)}</span>` : nothing}</td>
-          <td class="fit">${one.status === "ACTIVE" ? time(one.nextAt) : nothing}</td></tr>`)}</tbody></table></div>`
+    ? table(COLUMNS, schedules)
     : empty("No schedules yet", "A schedule runs a task again and again, for example each night at 2:00.")}</section>
   ${next ? html`<div class="head"><div class="actions"><button @click=${() => page.search({ cursor: next })}>More</button></div></div>` : nothing}
   ${calendar.ticks.length ? card("The next 7 days", html`<div class="scroll"><table><tbody>${days(calendar.ticks)}</tbody></table></div>`,

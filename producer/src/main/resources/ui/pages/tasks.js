@@ -52,7 +52,7 @@ function narrowed(page) {
 }
 
 /** Rows must not move away below the user's choice. */
-const isHeld = (page) => !isLive(page) || page.state.chosen.size > 0 || Boolean(document.querySelector("main td :focus-visible"));
+const isHeld = (page) => !isLive(page) || page.state.chosen.size > 0;
 
 async function list(page) {
   const { state } = page;

@@ -1,10 +1,13 @@
 // Submit a task by hand.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional, post } from "../api.js";
+import { requireJson } from "../parts/dialogs.js";
 import { describe, entered, fields } from "../parts/parameters.js";
 
 export const once = true;
 export const title = () => "Run a task";
+
+const JSON_FIELDS = { args: "Arguments (JSON list)", kwargs: "Keyword arguments (JSON object)", options: "Options (JSON object)" };
 
 export async function load(page) {
   const task = page.query.get("task");
@@ -40,6 +43,7 @@ async function submit(event, page) {
   const form = new FormData(event.target);
   const parameters = parametersOf(page);
   try {
+    for (const [name, label] of Object.entries(JSON_FIELDS)) if (form.get(name)) requireJson(label, form.get(name));
     const { task, queue, args, kwargs, options } = { ...Object.fromEntries(form), ...(parameters && entered(parameters, form)) };
     // As text, so that large numbers keep their digits.
     const place = queue ? `"queue":${JSON.stringify(queue)},` : ""; // without the broker no queue can be chosen
@@ -53,8 +57,8 @@ async function submit(event, page) {
 }
 
 const asJson = html`
-  <label>Arguments (JSON list)<textarea name="args" rows="4" placeholder='["the quick brown fox"]' spellcheck="false"></textarea></label>
-  <label>Keyword arguments (JSON object)<textarea name="kwargs" rows="2" placeholder="{}" spellcheck="false"></textarea></label>`;
+  <label>${JSON_FIELDS.args}<textarea name="args" rows="4" placeholder='["the quick brown fox"]' spellcheck="false"></textarea></label>
+  <label>${JSON_FIELDS.kwargs}<textarea name="kwargs" rows="2" placeholder="{}" spellcheck="false"></textarea></label>`;
 
 export function view(page, { names, queues }) {
   const parameters = parametersOf(page);
@@ -71,7 +75,7 @@ export function view(page, { names, queues }) {
     ${parameters ? html`${fields(parameters)}` : asJson}
     <label class="check"><input type="checkbox" .checked=${Boolean(page.state.isJson)}
       @change=${({ target }) => ((page.state.isJson = target.checked), page.update())} /><span>Enter the arguments as JSON</span></label>
-    <label>Options (JSON object)<textarea name="options" rows="2" placeholder='{"maxRetries": 3, "countdown": 10}' spellcheck="false"></textarea></label>
+    <label>${JSON_FIELDS.options}<textarea name="options" rows="2" placeholder='{"maxRetries": 3, "countdown": 10}' spellcheck="false"></textarea></label>
     ${page.state.fault ? html`<p class="fault" role="alert">${page.state.fault}</p>` : nothing}
     <div class="buttons"><button class="primary">Run</button></div>
   </form></section>`;

@@ -33,9 +33,11 @@ const send = (page, worker, command) => {
     } }).then((done) => done && page.refresh());
 };
 
-const held = (tasks, begun) => html`<div class="scroll"><table>
-  <tbody>${tasks.map((task) => html`<tr><td><a href=${`#/tasks/${task.id}`}>${task.task}</a><span class="sub mono">${task.args ?? task.id}</span></td>
-    <td>${task.queue}</td><td class="fit muted">${begun ? time(task.startedAt) : nothing}</td></tr>`)}</tbody></table></div>`;
+const HELD = {
+  task: { label: "Task", kind: "name", cell: (task) => html`<a href=${`#/tasks/${task.id}`}>${task.task}</a><span class="sub mono">${task.args ?? task.id}</span>` },
+  queue: { label: "Queue", cell: (task) => task.queue },
+};
+const RUNNING = { ...HELD, started: { label: "Started", kind: "fit muted", cell: (task) => time(task.startedAt) } };
 
 function plain(value) {
   if (Array.isArray(value)) return value.map((one) => (typeof one === "object" ? JSON.stringify(one) : one)).join(", ");
@@ -45,7 +47,7 @@ function plain(value) {
 }
 
 const SETTING = {
-  name: { label: "Setting", kind: "anywhere", cell: ([name]) => html`<code>${name}</code>` },
+  name: { label: "Setting", kind: "name", cell: ([name]) => html`<code>${name}</code>` },
   value: { label: "Value", kind: "anywhere", cell: ([, value]) => (value === null ? html`<span class="muted">not set</span>` : plain(value)) },
 };
 
@@ -70,9 +72,9 @@ export const view = (page, worker) => html`
       ["Host, process", `${worker.process.host}, ${worker.process.pid ?? "?"}`],
       ["Runs on", `${worker.kind} ${worker.version ?? ""}`],
     ])}</div>`)}
-    ${card("Running", worker.live?.running.length ? held(worker.live.running, true) : empty("Nothing runs", "It waits for tasks."))}
+    ${card("Running", worker.live?.running.length ? table(RUNNING, worker.live.running) : empty("Nothing runs", "It waits for tasks."))}
   </div>
-  ${worker.live?.reserved.length ? card("Waiting in this worker", held(worker.live.reserved)) : nothing}
+  ${worker.live?.reserved.length ? card("Waiting in this worker", table(HELD, worker.live.reserved)) : nothing}
   ${worker.live ? html`
     ${card(`Tasks that it knows (${worker.live.tasks.length})`, html`<div class="body links">${worker.live.tasks.map((name) => named("names", name))}</div>`)}
     ${card("Settings", html`<div class="dense">${table(SETTING, Object.entries(worker.live.settings))}</div>`)}` : nothing}`;

@@ -5,8 +5,17 @@ const place = document.getElementById("dialogs");
 
 export const isOpen = () => Boolean(place.querySelector("dialog[open]"));
 
+/** Refuses a text that is not one JSON value, and names its field. */
+export function requireJson(label, text) {
+  try {
+    JSON.parse(text);
+  } catch (e) {
+    throw new Error(`${label}: ${text.trim() ? e.message : "it must not be empty"}`, { cause: e });
+  }
+}
+
 /**
- * Asks before something changes. Fields are {name, label, value, rows, type}. Without `confirm`, the dialog only informs.
+ * Asks before something changes. Fields are {name, label, value, rows, type}; one with rows holds JSON. Without `confirm`, the dialog only informs.
  * Returns their values, or null if the user cancels. The action may refuse: then its words are shown.
  */
 export function ask({ title, text = "", fields = [], confirm, danger = false, action = async (values) => values }) {
@@ -27,6 +36,7 @@ export function ask({ title, text = "", fields = [], confirm, danger = false, ac
       isBusy = true;
       draw();
       try {
+        for (const { name, label, value, rows } of fields) if (rows && (value || values[name].trim())) requireJson(label, values[name]);
         close((await action(values)) ?? true);
       } catch (e) {
         if (isClosed) return say(e.message, true);

@@ -64,5 +64,5 @@ export function failuresCard(errors, direct, href) {
     ? html`<ul class="failures">${all.slice(0, SHOWN).map((one) => html`<li>
         <div><a href=${one.href}>${one.task}</a> ${one.mark}<span class="sub" title=${one.type}>${one.message || one.type}</span></div>
         <div class="right"><b>${number(one.count)}${one.isMore ? "+" : ""} ×</b><span class="sub">${time(one.last)}</span></div></li>`)}</ul>`
-    : none, html`<a href=${href}>${all.length > SHOWN ? `${all.length - SHOWN} more` : "All errors"}</a>`);
+    : none, html`<a href=${href}>All errors</a>`);
 }

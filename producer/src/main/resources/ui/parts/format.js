@@ -85,8 +85,8 @@ export function duration(seconds) {
 export const between = (from, to) => (from && to ? (new Date(to) - new Date(from)) / 1000 : undefined);
 
 export function exactTime(iso) {
-  const options = { dateStyle: "medium", timeStyle: "medium", ...(settings.utc && { timeZone: "UTC" }) };
-  return new Intl.DateTimeFormat("en-GB", options).format(new Date(iso)) + (settings.utc ? " UTC" : "");
+  const options = { dateStyle: "medium", timeStyle: "long", ...(settings.utc && { timeZone: "UTC" }) };
+  return new Intl.DateTimeFormat("en-GB", options).format(new Date(iso));
 }
 
 /** The time of day; with the day if a chart is long. */

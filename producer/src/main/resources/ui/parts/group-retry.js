@@ -1,5 +1,6 @@
 // Submits the items of a group that have not succeeded, as a new group.
-import { get, post } from "../api.js";
+import { html } from "../lib/lit-html.js";
+import { change, get } from "../api.js";
 import { ask } from "./dialogs.js";
 import { count } from "./format.js";
 
@@ -20,9 +21,10 @@ async function failedParts(id) {
 
 /**
  * @param {any} group a finished one
- * @returns {Promise<{id: string}>} the new group
+ * @param {boolean} isRepeat whether the user knows that the items have run again before
+ * @returns {Promise<{value: {id: string}, isReplayed: boolean}>} the new group, or the one of the first time
  */
-async function submit(group) {
+async function submit(group, isRepeat) {
   const parts = await failedParts(group.id);
   const items = [];
   for (const { id, group: { first, items: limit } } of parts) {
@@ -33,8 +35,8 @@ async function submit(group) {
   if (JSON.stringify(items).includes('"[secret]"')) throw new Error("The items have secrets, which this page does not get. Submit them anew.");
   const options = { ...parts[0].options, eta: undefined, expires: undefined };
   const { task, queue, chunkSize } = group;
-  // With the key, a second click finds the first one's group.
-  return post("groups", { task, queue, chunkSize, star: Boolean(parts[0].group.star), options, items }, { headers: { "Idempotency-Key": `again-${group.id}` } });
+  const headers = isRepeat ? {} : { "Idempotency-Key": `again-${group.id}` }; // finds the group of an earlier click, also a colleague's
+  return change("POST", "groups", { task, queue, chunkSize, star: Boolean(parts[0].group.star), options, items }, { headers });
 }
 
 /**
@@ -42,11 +44,19 @@ async function submit(group) {
  * @param {any} group a finished one
  */
 export async function runFailedAgain(group) {
+  let isRepeat = false;
   const next = await ask({
     title: `Run ${count(group.failed, "item")} again?`,
     text: "They become a new group with the same queue, limits and labels, but without custom headers. This group stays as it is.",
     confirm: "Run them again",
-    action: () => submit(group),
+    action: async () => {
+      const { value, isReplayed } = await submit(group, isRepeat);
+      if (isRepeat || !isReplayed) return value;
+      isRepeat = true;
+      throw Object.assign(new Error("They have run again already."), {
+        words: html`They have run again already, as <a href=${`#/groups/${value.id}`}>another group</a>. Confirm again to repeat them all the same.`,
+      });
+    },
   });
   if (next?.id) location.hash = `#/groups/${next.id}`;
 }

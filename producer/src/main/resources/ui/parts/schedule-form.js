@@ -1,5 +1,6 @@
 // Creates or changes a schedule.
-import { put } from "../api.js";
+import { getTagged } from "../api.js";
+import { create, replace } from "./conflicts.js";
 import { ask } from "./dialogs.js";
 import { json } from "./format.js";
 
@@ -12,18 +13,19 @@ export const definition = (schedule) =>
 
 const NEW = { task: "report.daily", when: [{ cron: "0 2 * * *" }], zone: Intl.DateTimeFormat().resolvedOptions().timeZone, args: ["${tick}"] };
 
-/** The form shows the definition as JSON, so that every field can be changed. */
-export async function edit(page, schedule) {
-  const isNew = !schedule;
+/** The form shows the definition as JSON, so that every field can be changed. `known` is the id of a schedule that exists. */
+export async function edit(page, known) {
+  const isNew = !known;
+  const seen = isNew ? null : await getTagged(["schedules", known]);
   const saved = await ask({
-    title: isNew ? "New schedule" : `Edit ${schedule.id}`,
+    title: isNew ? "New schedule" : `Edit ${known}`,
     confirm: "Save",
     fields: [
       ...(isNew ? [{ name: "id", label: "Name", hint: "Small letters, digits, dots and hyphens" }] : []),
-      { name: "text", label: "Definition (JSON)", value: json(isNew ? NEW : definition(schedule)), rows: 14,
+      { name: "text", label: "Definition (JSON)", value: json(isNew ? NEW : definition(seen.value)), rows: 14,
         hint: "when: cron, every (such as 15m) or at. dialect: spring, crontab, quartz. catchUp: none, last, all. overlap: skip, queueOne, queueAll, cancelRunning, allow." },
     ],
-    action: ({ id, text }) => put(["schedules", isNew ? id : schedule.id], text),
+    action: ({ id, text }) => (isNew ? create(["schedules", id], text) : replace(["schedules", known], seen, definition, text)),
   });
   if (saved?.id) location.hash = `#/schedules/${saved.id}`;
   if (saved) page.refresh();

@@ -3,15 +3,13 @@ import { get, optional } from "../api.js";
 
 /**
  * @typedef {{value: number, exact: boolean}} Count
- * @typedef {{overview: any, counts: Record<string, Count>, errors: any[] | null, openFailures?: Count, held?: Count}} Summary
+ * @typedef {{overview: any, counts: Record<string, Count>, errors: any[] | null, errorCount?: number, openFailures?: Count, held?: Count}} Summary
  */
 
-/** The most errors that one answer has. */
-export const MOST_ERRORS = 50;
 const ERRORS_FRESH_FOR = 15_000;
 const COMPACT = new Intl.NumberFormat("en", { notation: "compact" });
 
-/** @type {{at: number, failed: number | undefined, errors: any[] | null, openFailures?: Count} | null} */
+/** @type {{at: number, failed: number | undefined, errors: any[] | null, errorCount?: number, openFailures?: Count} | null} */
 let known = null;
 
 /** @type {Set<string>} */
@@ -66,12 +64,12 @@ export async function summarize(page) {
   const failed = counts.FAILED?.value;
   if (!known || known.failed !== failed || Date.now() - known.at >= ERRORS_FRESH_FOR) {
     const [open, openFailures] = await Promise.all([
-      optional(get("errors", { status: "OPEN,REGRESSED", limit: MOST_ERRORS })),
+      optional(get("errors", { status: "OPEN,REGRESSED", order: "count" })),
       failed ? find(OPEN_FAILURES, everySource(page)) : undefined,
     ]);
-    known = { at: Date.now(), failed, errors: open?.errors ?? null, openFailures };
+    known = { at: Date.now(), failed, errors: open?.errors ?? null, errorCount: open?.total, openFailures };
   }
-  return { overview, counts, held, errors: known.errors, openFailures: known.openFailures };
+  return { overview, counts, held, errors: known.errors, errorCount: known.errorCount, openFailures: known.openFailures };
 }
 
 /**
@@ -93,15 +91,15 @@ export function tally(count) {
  */
 export function badge(route, summary) {
   if (!summary) return null;
-  const { overview, counts, errors } = summary;
+  const { overview, counts, errorCount } = summary;
   /** @type {Record<string, [number | undefined, string, string]>} */
   const badges = {
     "": [overview?.problems.length, "problems", "warn"],
     tasks: [counts.STARTED?.value, "running", "busy"],
-    errors: [errors?.length, "open", "bad"],
+    errors: [errorCount, "open", "bad"],
     queues: [overview?.tiles.waiting, "messages wait", ""],
     "dead-letters": [overview?.tiles.deadLetters, "messages", "bad"],
   };
   const [value, meaning, tone] = badges[route] ?? [0, "", ""];
-  return value ? { text: `${COMPACT.format(value)}${route === "errors" && value === MOST_ERRORS ? "+" : ""}`, meaning, tone } : null;
+  return value ? { text: COMPACT.format(value), meaning, tone } : null;
 }

@@ -1,6 +1,6 @@
 // What a list can show of a task, and the user's choice of it.
 import { html, nothing } from "../lib/lit-html.js";
-import { between, chip, duration, named, number, quoted, time, waitOf, word } from "./format.js";
+import { between, chip, count, duration, named, number, quoted, time, waitOf, word } from "./format.js";
 import { hasFailedUndo } from "./summary.js";
 
 export function stateOf(task) {
@@ -9,6 +9,7 @@ export function stateOf(task) {
   return wait ? html`<span class="chip ${wait[0]}">${wait[1]}</span>` : chip(task.state);
 }
 
+const MAX_MESSAGE = 200;
 const PLANS = { "warren.workflow": "workflow", "warren.undo": "undo", "warren.signal": "signal" };
 
 /** The kind of a task that the engine runs itself, and whose arguments are calls. */
@@ -47,12 +48,13 @@ export const progressOf = ({ current, total, fraction }) => (total > 0
   ? html`<progress max="1" value=${fraction} aria-label="Progress"></progress> ${number(current)} of ${number(total)}`
   : `${number(current)} done`);
 
-const name = (task, { id, state, source, error, progress, parent } = task) => html`<a href=${`#/tasks/${id}`}>${nameOf(task)}</a>
+const name = (task, { id, state, source, error, progress, parent, group } = task) => html`<a href=${`#/tasks/${id}`}>${nameOf(task)}</a>
   ${kindTag(task)} ${parent ? html`<span class="tag">child</span>` : nothing}
+  ${group ? html`<span class="tag">part with ${count(group.items, "item")}</span>` : nothing}
   ${source ? html`<span class="tag" title="Only observed: it went straight to its queue">direct</span>` : nothing}
   ${progress && state === "STARTED" ? html`<span class="sub">${progressOf(progress)}</span>` : nothing}
   ${waitsUntil(task)}
-  ${error ? html`<span class="sub">${error.type}: ${error.message.slice(0, 200)}</span>` : nothing}`;
+  ${error ? html`<span class="sub">${error.type}: ${error.message.slice(0, MAX_MESSAGE)}${error.message.length > MAX_MESSAGE ? "…" : ""}</span>` : nothing}`;
 
 const ALWAYS = {
   state: { label: "State", kind: "fit", cell: (task) => stateOf(task) },

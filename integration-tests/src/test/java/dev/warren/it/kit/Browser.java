@@ -154,6 +154,18 @@ public final class Browser implements AutoCloseable {
         WebElement::click);
   }
 
+  /** Double-clicks the first button with a text. */
+  public void doubleClick(String text) {
+    act(
+        foremost("button[normalize-space()=\"%s\"]".formatted(text)),
+        button -> new Actions(driver).doubleClick(button).perform());
+  }
+
+  /** Moves the pointer to the first element that matches a CSS selector. */
+  public void pointAt(String selector) {
+    act(By.cssSelector(selector), element -> new Actions(driver).moveToElement(element).perform());
+  }
+
   /** Elements of the open dialog, which covers the page; of the page if there is no dialog. */
   private static By foremost(String... elements) {
     return By.xpath(
@@ -213,6 +225,11 @@ public final class Browser implements AutoCloseable {
     return String.valueOf(driver.executeScript("return document.body?.innerText"));
   }
 
+  /** The text of the first element that matches a CSS selector. */
+  public String text(String selector) {
+    return driver.findElement(By.cssSelector(selector)).getText();
+  }
+
   /** How many elements of the page match a CSS selector. */
   public int count(String selector) {
     return driver.findElements(By.cssSelector(selector)).size();
@@ -233,6 +250,13 @@ public final class Browser implements AutoCloseable {
   public boolean scrollsSideways() {
     return Boolean.TRUE.equals(
         driver.executeScript("return document.documentElement.scrollWidth > innerWidth"));
+  }
+
+  /** Whether a table has columns that are out of sight. */
+  public boolean hidesColumns() {
+    return Boolean.TRUE.equals(
+        driver.executeScript(
+            "return [...document.querySelectorAll('.scroll')].some(box => box.scrollWidth > box.clientWidth + 1)"));
   }
 
   /** Writes what the window shows to {@code target/console/}. */

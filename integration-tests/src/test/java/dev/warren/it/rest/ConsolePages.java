@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -46,12 +47,14 @@ abstract class ConsolePages {
   @AutoClose private static ProducerProcess producer;
   private static String address;
   private static Rest rest;
+  private static AccessTokens tokens;
 
   /** Each route, and a text that shows that the page has its data. */
   private static final Map<String, String> PAGES = new LinkedHashMap<>();
 
   @BeforeAll
-  static void start() {
+  static void start() throws Exception {
+    tokens = new AccessTokens();
     String uri = TestBroker.shared().uri();
     worker = WorkerProcess.on(uri).queue(QUEUE).named(MARKUP + "@" + QUEUE).start();
     producer =
@@ -59,14 +62,19 @@ abstract class ConsolePages {
             .queue(QUEUE)
             .set("warren.producer.observe", "tasks")
             .set("warren.queues." + QUEUE + "-orders.max-length", 9)
+            .set("warren.queues." + QUEUE + "-keys.max-length", 9)
             .set(
                 "spring.application.json",
                 "{\"warren.queues[%s].max-length\": 9}".formatted(MARKED_QUEUE))
+            .set(
+                "spring.security.oauth2.resourceserver.jwt.public-key-location",
+                tokens.publicKeyLocation())
+            .set("spring.security.oauth2.resourceserver.jwt.audiences", AccessTokens.AUDIENCE)
             .set("server.servlet.context-path", "/warren")
             .set("server.forward-headers-strategy", "framework")
             .startReady();
     address = producer.address() + "/warren";
-    rest = new Rest(address + "/api/v1/");
+    rest = new Rest(address + "/api/v1/", () -> Map.of("X-API-Key", Keys.ALL));
     browser = Browser.on(address);
     worker.awaitReady();
     fillPages();
@@ -164,10 +172,7 @@ abstract class ConsolePages {
           Deadline.HEALED,
           () -> {
             amqp.publish("celeryev", "task.succeeded", new BasicProperties(), event);
-            return rest.post(
-                        "tasks/" + observed + "/cancel", Map.of("X-API-Key", Keys.ALL), Map.of())
-                    .status()
-                != 404;
+            return rest.post("tasks/" + observed + "/cancel", Map.of()).status() != 404;
           });
     }
   }
@@ -178,9 +183,18 @@ abstract class ConsolePages {
 
   /** Returns the id in the answer. */
   static String post(String path, Map<String, ?> body) {
-    Rest.Answer answer = rest.post(path, Map.of("X-API-Key", Keys.ALL), body);
+    Rest.Answer answer = rest.post(path, body);
     assertThat(answer.status()).as(answer.body()).isLessThan(300);
     return answer.json().path("id").asString("");
+  }
+
+  static void put(String path, Map<String, ?> body) {
+    Rest.Answer answer = rest.put(path, JsonMapper.shared().writeValueAsString(body));
+    assertThat(answer.status()).as(answer.body()).isLessThan(300);
+  }
+
+  static JsonNode get(String path) {
+    return rest.get(path).json();
   }
 
   @BeforeEach
@@ -225,6 +239,27 @@ abstract class ConsolePages {
     } finally {
       signOut();
     }
+  }
+
+  @Test
+  void anOAuth2TokenSignsInBehindAPrefixProxyAndItsSubjectMakesTheChanges() throws Exception {
+    try (PrefixProxy proxy = new PrefixProxy(address)) {
+      signOut();
+      browser.moveTo(proxy.address());
+      signInWith(tokens.signed("alice", "read read-args operate submit"));
+      browser.open("schedules/nightly");
+      browser.click("Edit");
+      browser.click("Save");
+      Deadline.await("the dialog has closed", Deadline.TASK, () -> browser.count("dialog") == 0);
+      browser.open("audit");
+      browser.awaitText("does not permit this page");
+      signOut();
+    } finally {
+      browser.moveTo(address);
+    }
+
+    assertThat(get("audit?action=schedule.put").at("/changes/0/caller").asString())
+        .contains("alice");
   }
 
   @Test
@@ -311,6 +346,9 @@ abstract class ConsolePages {
     List<String> faults = new ArrayList<>(browser.accessibilityFaults());
     if (browser.scrollsSideways()) {
       faults.add("wider than the window");
+    }
+    if (width < 400 && browser.hidesColumns()) {
+      faults.add("a table is wider than the window");
     }
     return faults.stream().map(fault -> name + ": " + fault).toList();
   }

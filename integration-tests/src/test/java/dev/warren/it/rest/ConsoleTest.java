@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an operator does in the console, in a real browser. */
 @Tag(Ci.SLOW)
-class ConsoleTest extends ConsolePages {
+class ConsoleTest extends ConsoleSafeguards {
 
   @Test
   void aWrongKeyOpensNothing() {
@@ -106,7 +106,8 @@ class ConsoleTest extends ConsolePages {
     group.put("star", true);
     group.put("chunkSize", 2);
     group.put("items", List.of(List.of(1, 0), List.of(-7, 0), List.of(-8, 0), List.of(1, 0)));
-    browser.open("groups/" + post("groups", group));
+    String first = post("groups", group);
+    browser.open("groups/" + first);
 
     browser.click("Run failed items again");
     browser.click("Run them again");
@@ -114,6 +115,15 @@ class ConsoleTest extends ConsolePages {
     browser.awaitText("of 2 items");
     browser.awaitText("1000000: -7");
     browser.awaitText("1000000: -8");
+
+    String second = browser.page();
+    browser.open("groups/" + first);
+    browser.click("Run failed items again");
+    browser.click("Run them again");
+    browser.awaitText("They have run again already");
+    browser.click("Run them again");
+    browser.awaitText("of 2 items");
+    assertThat(browser.page()).isNotEqualTo(second);
   }
 
   @Test
@@ -247,6 +257,16 @@ class ConsoleTest extends ConsolePages {
       String id = post("tasks", Map.of("task", "unrefundable", "queue", queue));
       browser.open("tasks/" + id);
       browser.awaitText("sleeping");
+      browser.open("names");
+      String backlog = "a[href*='%s'][href*='unfinished']";
+      Deadline.await(
+          "the order is counted",
+          Deadline.HEALED,
+          () -> browser.count(backlog.formatted("unrefundable")) == 1);
+      assertThat(browser.text(backlog.formatted("demo.fail")))
+          .as("the backlog of the name of an armed undo call")
+          .isEqualTo("" + get("tasks?task=demo.fail&q=state:unfinished").path("tasks").size());
+      browser.open("tasks/" + id);
       post("tasks/" + id + "/cancel", Map.of());
 
       browser.awaitText("cancelled, undo failed");

@@ -51,13 +51,16 @@ class ConsoleConfiguration implements HandlerInterceptor {
         (request, response) ->
             request.getRequestDispatcher("index.html").forward(request, response);
     SimpleUrlHandlerMapping mapping = new SimpleUrlHandlerMapping();
-    // The library has a wildcard, so that its handler gets only the name of the file.
+    // The library has a wildcard, so that its handler gets only the path within the library.
     mapping.setUrlMap(
         Map.of(
             "/", toConsole,
             "/ui", toConsole,
             "/ui/", page,
             "/ui/lib/lit-html?js", consoleLibrary,
+            "/ui/lib/directive?js", consoleLibrary,
+            "/ui/lib/directive-helpers?js", consoleLibrary,
+            "/ui/lib/directive?/repeat.js", consoleLibrary,
             "/ui/**", consoleFiles));
     mapping.setInterceptors(this);
     return mapping;

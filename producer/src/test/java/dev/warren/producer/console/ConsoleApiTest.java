@@ -30,7 +30,8 @@ class ConsoleApiTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/ui/", "/ui/app.js", "/ui/lib/lit-html.js"})
+  @ValueSource(
+      strings = {"/ui/", "/ui/app.js", "/ui/lib/lit-html.js", "/ui/lib/directives/repeat.js"})
   void aBrowserKeepsAFileUntilItsContentChanges(String path) throws Exception {
     Http.Answer file = http.send(head(path));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ class ConsoleFilesTest {
 
   private static final Path FILES = Path.of("src/main/resources/ui");
   private static final Pattern IMPORT = Pattern.compile("from \"([^\"]+)\"");
-  private static final int MOST_BYTES = 250_000;
+  private static final int MOST_BYTES = 265_000;
 
   @Test
   void everyImportLeadsToAFile() throws IOException {
@@ -31,7 +32,7 @@ class ConsoleFilesTest {
 
   private static boolean isThere(Path file) {
     return file.startsWith(FILES.resolve("lib"))
-        ? file.getFileName().toString().equals("lit-html.js")
+        ? Set.of("lit-html.js", "repeat.js").contains(file.getFileName().toString())
         : Files.exists(file);
   }
 
