@@ -57,6 +57,13 @@ public record RetryBudget(int used, int most) {
     return task.withHeader(HEADER, new RetryBudget(used, budget.most).text());
   }
 
+  /** Gives a budget to a stored chunk that waits on the broker from 1699a8be or earlier. */
+  public static TaskMessage ensured(TaskMessage task) {
+    return task.wantsPartial() && of(task.headers()) == null
+        ? task.withHeader(HEADER, new RetryBudget(0, 0).text())
+        : task;
+  }
+
   /** Returns the value of the header. */
   public String text() {
     return used + "/" + most;

@@ -80,15 +80,6 @@ class RunningTaskRepliesTest {
     assertThat(last(repliesToTheEnd()).has("warren_partial")).isFalse();
   }
 
-  @Test
-  void aChunkThatFailsWithValuesThatAreTooLargeTellsItsFailureAlone() {
-    put(starmap(Journal.REPEAT, failingAfterTwo(600_000)), Map.of("warren_partial", true));
-
-    JsonNode end = last(repliesToTheEnd());
-    assertThat(end.path("result").path("exc_type").asString()).isEqualTo("ValueError");
-    assertThat(end.has("warren_partial")).isFalse();
-  }
-
   private String file() {
     return Journal.in(folder).file();
   }

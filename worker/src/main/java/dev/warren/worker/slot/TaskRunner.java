@@ -3,6 +3,7 @@ package dev.warren.worker.slot;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
@@ -173,7 +174,7 @@ public final class TaskRunner {
 
   /** Runs a task and settles its delivery. Blocks until the task has ended. */
   void run(Delivery delivery, TaskMessage task) {
-    TaskMessage called = chords.resolve(delivery, task);
+    TaskMessage called = chords.resolve(delivery, RetryBudget.ensured(task));
     if (called == null) {
       return; // settled, or deferred until more results are there
     }
