@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param taskClasses Spring components or configurations that define the {@link TaskRef tasks} of
  *     the processes. They must be on this JVM's class path. Default: the tasks of the demo worker,
  *     if its classes are on the class path
- * @param maxTasksPerChild how many calls, or items of maps, a process handles before it is
- *     replaced. Default: null, which means no limit
+ * @param maxTasksPerChild how many calls a process handles before it is replaced. On RabbitMQ, a
+ *     chunk of a map counts as one. Default: null, which means no limit
  * @param initializer a task that every process runs once, before it takes other tasks; positional
  *     arguments only. Default: null, which means none
  * @param jvmArgs options for the JVMs of the processes. Everybody on the machine can read them.

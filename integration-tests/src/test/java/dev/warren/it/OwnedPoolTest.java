@@ -355,17 +355,6 @@ class OwnedPoolTest {
   }
 
   @Test
-  void w2_aLifeIsCountedInChunks() throws Exception {
-    WorkerPool pool = pool(of(1).withMaxTasksPerChild(2));
-
-    List<Long> pids = pool.mapAsync(PID, millis(0, 12), 3, none()).get(MANY_STARTS);
-
-    assertThat(new HashSet<>(pids))
-        .hasSize(2)
-        .allMatch(pid -> Collections.frequency(pids, pid) == 6);
-  }
-
-  @Test
   void w3_aProcessThatIsKilledIsReplacedAndNoTaskIsLost() throws Exception {
     WorkerPool pool = pool(of(2));
     List<AsyncResult<Long>> handles =

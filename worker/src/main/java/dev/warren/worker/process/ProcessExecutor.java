@@ -231,7 +231,7 @@ public final class ProcessExecutor implements TaskExecutor {
     }
     boolean wasRevoked = revoked.getAsBoolean();
     String why = wasRevoked ? "its task was revoked" : "the worker stops";
-    log.debug("{} is killed: {}", child, why);
+    log.info("{} is killed: {}", child, why);
     child.kill(why);
     child.awaitOver(REAP);
 
