@@ -5,8 +5,11 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.StepRecord.Kind;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +17,8 @@ class RunningStepsTest {
   @Test
   void theSpanOfARenamedWaitHasTheNameInTheCode() {
     RunningTask task = mock(RETURNS_DEEP_STUBS);
-    when(task.id()).thenReturn(UUID.randomUUID().toString());
+    when(task.message())
+        .thenReturn(TaskMessage.of(UUID.randomUUID().toString(), "task", List.of(), Map.of()));
     when(task.name()).thenReturn("order");
     StepJournal journal = mock();
     when(journal.begin("new", Kind.SLEEP)).thenReturn(new StepJournal.Begun("old", mock()));

@@ -8,6 +8,7 @@ import static org.mockito.Mockito.when;
 
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRecord;
@@ -16,6 +17,7 @@ import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +34,7 @@ class StepJournalTest {
           recorded.addAll(request.steps());
           return StepAnswer.of(StepAnswer.Verdict.GO_ON);
         };
-    when(context.id()).thenReturn(id.toString());
+    when(context.message()).thenReturn(TaskMessage.of(id.toString(), "task", List.of(), Map.of()));
     StepRun run = new StepRun(id, mock(RETURNS_DEEP_STUBS), WarrenTelemetry.NONE, store, () -> {});
     return new StepJournal(run, mock(), context);
   }
