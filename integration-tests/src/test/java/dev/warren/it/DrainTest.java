@@ -86,7 +86,7 @@ class DrainTest {
       worker.stop();
 
       assertThat(worker.log())
-          .contains("3/4: 1 tasks run", "redelivers 0 tasks")
+          .contains("3/4: 1 tasks run", "0 unsettled tasks")
           .doesNotContain("did not end in time");
     }
   }
