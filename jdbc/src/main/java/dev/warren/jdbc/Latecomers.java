@@ -29,7 +29,8 @@ final class Latecomers implements Predicate<Intake.Entry> {
   /** Returns whether the entry is in the outbox now. */
   @Override
   public boolean test(Intake.Entry entry) {
-    Set<UUID> series = outbox.series().before(entry);
+    Intake.Order order = entry.order();
+ Set<UUID> series = outbox.series().before(order);
     boolean isChosen = entry.hasChosenId();
     if (series.isEmpty() && !isChosen) {
       outbox.recent().bypass(entry.id());
@@ -39,8 +40,7 @@ final class Latecomers implements Predicate<Intake.Entry> {
       if (isEmpty()) {
         return false;
       }
-      if (!series.isEmpty()
-          && (entry.series().get(0).equals(entry.keylessSeries()) || hasRows(series))) {
+      if (!series.isEmpty() && (order.isKeyless() || hasRows(series))) {
         long dueAt = System.currentTimeMillis() + transaction.lease().toMillis();
         outbox
             .sender()

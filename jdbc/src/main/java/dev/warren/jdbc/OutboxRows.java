@@ -89,19 +89,19 @@ final class OutboxRows {
   }
 
   /**
-   * Returns the series of an earlier row that may have the same key as an ordered row; else null.
+   * Returns the series of a row that is earlier than another; null if there is none.
    *
-   * @param keyless see {@link Intake.Entry#keylessSeries}
+   * @param series where to look. The row's own stands for all others
    */
-  static @Nullable UUID earlierSeries(Connection connection, RowKey row, UUID keyless)
+  static @Nullable UUID earlierSeries(Connection connection, RowKey row, UUID series)
       throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement(
             SELECT_KEYS
                 + "where order_key "
-                + (keyless.equals(row.order()) ? "<>" : "=")
+                + (series.equals(row.order()) ? "<>" : "=")
                 + " ? and place < (select place from warren_outbox where task_id = ? and nonce = ?) limit 1")) {
-      select.setString(1, keyless.toString());
+      select.setString(1, series.toString());
       bind(select, 2, row);
       return keys(select, Long.MAX_VALUE).stream()
           .map(RowKey::order)

@@ -46,9 +46,8 @@ import org.slf4j.LoggerFactory;
  *   <li>While its own sends fail or hang, it leaves due rows to other instances first. After a
  *       failure it sends one row at a time, so that copies do not fill the intake.
  *   <li>Of the rows of a {@link Series} it sends only the earliest, and the next when that one is
- *       deleted. So neither a failure nor another instance changes their order. An ordered call
- *       that names no key may have any, so no ordered call of its queue passes it, and it passes
- *       none.
+ *       deleted. So neither a failure nor another instance changes their order. A row passes none of another series with
+ *       which it shares a key. An ordered call that names no key may have any of its queue.
  * </ol>
  */
 final class OutboxSender implements AutoCloseable {
@@ -66,6 +65,7 @@ final class OutboxSender implements AutoCloseable {
   private record Answer(RowKey row, @Nullable Throwable failure) {}
 
   private final DataSource source;
+ private final Series series;
   private final Function<Intake.Entry, CompletableFuture<Void>> intake;
   private final Duration lease;
   private final OutboxWatch watch;
@@ -98,8 +98,7 @@ final class OutboxSender implements AutoCloseable {
    * @param lease how long other instances leave a row alone that this one sends
    */
   OutboxSender(
-      DataSource source, Function<Intake.Entry, CompletableFuture<Void>> intake, Duration lease) {
-    this.source = source;
+      DataSource source, Series series, Function<Intake.Entry, CompletableFuture<Void>> intake, Duration lease) { this.source = source; this.series = series;
     this.intake = intake;
     this.lease = lease;
     this.watch = new OutboxWatch(source, lease);
@@ -257,18 +256,15 @@ final class OutboxSender implements AutoCloseable {
   /** Puts off the rows that an earlier row of another series may share a key with. */
   private Map<RowKey, byte[]> withoutOvertakers(Connection connection, Map<RowKey, byte[]> rows)
       throws SQLException {
-    Map<UUID, Boolean> hasKeyless = new HashMap<>();
+    Map<UUID, Boolean> hasRows = new HashMap<>();
     Map<RowKey, byte[]> ready = new LinkedHashMap<>();
     for (Map.Entry<RowKey, byte[]> one : rows.entrySet()) {
       RowKey row = one.getKey();
-      UUID keyless = new Intake.Entry(row.task(), one.getValue()).keylessSeries();
-      if (keyless != null && !hasKeyless.containsKey(keyless)) {
-        hasKeyless.put(keyless, !OutboxRows.firsts(connection, List.of(keyless)).isEmpty());
-      }
+      Intake.Order order = new Intake.Entry(row.task(), one.getValue()).order();
       UUID earlier =
-          keyless != null && hasKeyless.getOrDefault(keyless, false)
-              ? OutboxRows.earlierSeries(connection, row, keyless)
-              : null;
+          order.isKeyless()
+              ? OutboxRows.earlierSeries(connection, row, Objects.requireNonNull(row.order()))
+              : earlierSeries(connection, row, series.before(order), hasRows);
       if (earlier == null) {
         ready.put(row, one.getValue());
       } else {
@@ -278,6 +274,25 @@ final class OutboxSender implements AutoCloseable {
       }
     }
     return ready;
+  }
+
+  /** Returns one of the other series that has an earlier row; else null. */
+  private static @Nullable UUID earlierSeries(
+      Connection connection, RowKey row, Set<UUID> candidates, Map<UUID, Boolean> hasRows)
+      throws SQLException {
+    for (UUID other : candidates) {
+      if (other.equals(row.order())) {
+        continue;
+      }
+      if (!hasRows.containsKey(other)) {
+        hasRows.put(other, !OutboxRows.firsts(connection, List.of(other)).isEmpty());
+      }
+      if (hasRows.getOrDefault(other, false)
+          && OutboxRows.earlierSeries(connection, row, other) != null) {
+        return other;
+      }
+    }
+    return null;
   }
 
   private int batch() {

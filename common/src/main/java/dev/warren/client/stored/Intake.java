@@ -44,14 +44,10 @@ public interface Intake {
       return IntakeFormat.changesSchedule(bytes);
     }
 
-    /**
-     * Stands for each series of calls within which this entry must keep its place: that of its
-     * ordered key, of its debounce key and of its unique key, in this order.
-     */
-    public List<UUID> series() {
+    /** Parses the entry, if it may keep an order. */
+ public Order order() {
       if (ORDERING.stream().noneMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)) {
-        return List.of();
-      }
+        return new Order(List.of(), null); }
       JsonNode call = JsonMapper.shared().readTree(bytes);
       JsonNode options = call.path("options");
       List<UUID> series = new ArrayList<>();
@@ -66,23 +62,28 @@ public interface Intake {
                   option + call.path("task") + (key.isMissingNode() ? call.path("args") : key)));
         }
       }
-      return series;
-    }
+      return new Order(series, options.has("inOrder") ? ordered(call, MissingNode.getInstance()) : null); }
 
-    /**
-     * Returns the series of the ordered calls to this entry's queue that leave their key to their
-     * task. Only an engine knows those keys, so each may be the key of any ordered call.
-     *
-     * @return null if this entry is not ordered
-     */
-    public @Nullable UUID keylessSeries() {
-      JsonNode call =
-          series().isEmpty() ? MissingNode.getInstance() : JsonMapper.shared().readTree(bytes);
-      return call.path("options").has("inOrder") ? ordered(call, MissingNode.getInstance()) : null;
-    }
 
     private static UUID ordered(JsonNode call, JsonNode key) {
       return Hash.uuid(call.path("queue") + " " + key);
+    }
+  }
+
+  /**
+   * The calls among which an entry must keep its place.
+   *
+   * @param series stands for those with its ordered key, its debounce key and its unique key, in
+   *     this order; empty if it has none
+   * @param keyless the series of the ordered calls to its queue that leave their key to their task.
+   *     Only an engine knows those keys, so each may be the key of any ordered call. Null if the
+   *     entry is not ordered
+   */
+  record Order(List<UUID> series, @Nullable UUID keyless) {
+
+    /** Whether the entry is ordered, and leaves its key to its task. */
+    public boolean isKeyless() {
+      return keyless != null && keyless.equals(series.get(0));
     }
   }
 

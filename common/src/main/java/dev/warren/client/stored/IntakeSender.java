@@ -184,7 +184,7 @@ final class IntakeSender {
 
   /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
   CompletableFuture<Void> send(Intake.Entry entry, Origin origin) {
-    boolean isOrdered = !entry.series().isEmpty();
+    boolean isOrdered = !entry.order().series().isEmpty();
     boolean isPlain = !isOrdered && !entry.changesSchedule();
     Waiting one =
         new Waiting(

@@ -140,7 +140,7 @@ class OutboxTest {
 
   @ParameterizedTest
   @EnumSource
-  void orderedCallsThatNameTheirKeyAndThoseThatDoNotLeaveInOrder(UserDatabase database)
+  void callsThatMayShareAKeyLeaveInOrderAcrossTheirSeries(UserDatabase database)
       throws Exception {
     List<UUID> sent = new CopyOnWriteArrayList<>();
     List<UUID> written = new ArrayList<>();
@@ -157,6 +157,14 @@ class OutboxTest {
       connection.setAutoCommit(false);
       TaskCall<String> keyless = Ledger.NOTE.with(entry).inOrder();
       TaskCall<String> named = keyless.key("k");
+      TaskCall<String> unique = Ledger.NOTE.with(entry).unique("u");
+      TaskCall<String> both = unique.key("a").inOrder();
+      outbox
+          .on(connection)
+          .enqueueAll(List.of(unique, unique, unique, both, both, both.key("b"), unique))
+          .forEach(id -> written.add(id.uuid()));
+      connection.commit();
+      Deadline.await("all are sent", Deadline.TASK, () -> sent.containsAll(written));
       outbox
           .on(connection)
           .enqueueAll(List.of(named, named, keyless, keyless, named, keyless))
