@@ -101,7 +101,7 @@ public interface StoredTasks {
    *     many small items.
    * @throws IllegalArgumentException if the call has keyword arguments or an id
    * @throws WarrenException.TaskRefusedException if an option is wrong, the store is full, or the
-   *     key is that of a map with other items or arguments
+   *     key is that of a map with other items, arguments, headers or another key
    * @throws WarrenException.EngineUnavailableException if no engine answers for the publish timeout
    * @throws WarrenException.OutcomeUnknownException if the last answer was lost, so that the map
    *     may run

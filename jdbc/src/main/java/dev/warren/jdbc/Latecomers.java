@@ -30,7 +30,7 @@ final class Latecomers implements Predicate<Intake.Entry> {
   @Override
   public boolean test(Intake.Entry entry) {
     Intake.Order order = entry.order();
- Set<UUID> series = outbox.series().before(order);
+    Set<UUID> series = outbox.series().before(order);
     boolean isChosen = entry.hasChosenId();
     if (series.isEmpty() && !isChosen) {
       outbox.recent().bypass(entry.id());

@@ -51,7 +51,8 @@ public final class Outbox implements AutoCloseable {
   private Outbox(StoredTasks direct, DataSource source, JdbcSettings settings) {
     this.direct = direct;
     this.source = source;
-    this.sender = new OutboxSender(source, series, Intake.of(direct)::commit, settings.takeOverAfter());
+    this.sender =
+        new OutboxSender(source, series, Intake.of(direct)::commit, settings.takeOverAfter());
   }
 
   /** As below, with the default settings. */

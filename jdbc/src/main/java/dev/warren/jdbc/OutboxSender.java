@@ -46,8 +46,9 @@ import org.slf4j.LoggerFactory;
  *   <li>While its own sends fail or hang, it leaves due rows to other instances first. After a
  *       failure it sends one row at a time, so that copies do not fill the intake.
  *   <li>Of the rows of a {@link Series} it sends only the earliest, and the next when that one is
- *       deleted. So neither a failure nor another instance changes their order. A row passes none of another series with
- *       which it shares a key. An ordered call that names no key may have any of its queue.
+ *       deleted. So neither a failure nor another instance changes their order. A row passes none
+ *       of another series with which it shares a key. An ordered call that names no key may have
+ *       any of its queue.
  * </ol>
  */
 final class OutboxSender implements AutoCloseable {
@@ -65,7 +66,7 @@ final class OutboxSender implements AutoCloseable {
   private record Answer(RowKey row, @Nullable Throwable failure) {}
 
   private final DataSource source;
- private final Series series;
+  private final Series series;
   private final Function<Intake.Entry, CompletableFuture<Void>> intake;
   private final Duration lease;
   private final OutboxWatch watch;
@@ -98,7 +99,12 @@ final class OutboxSender implements AutoCloseable {
    * @param lease how long other instances leave a row alone that this one sends
    */
   OutboxSender(
-      DataSource source, Series series, Function<Intake.Entry, CompletableFuture<Void>> intake, Duration lease) { this.source = source; this.series = series;
+      DataSource source,
+      Series series,
+      Function<Intake.Entry, CompletableFuture<Void>> intake,
+      Duration lease) {
+    this.source = source;
+    this.series = series;
     this.intake = intake;
     this.lease = lease;
     this.watch = new OutboxWatch(source, lease);

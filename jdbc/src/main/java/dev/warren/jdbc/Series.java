@@ -2,7 +2,6 @@ package dev.warren.jdbc;
 
 import dev.warren.client.stored.Intake;
 import dev.warren.rabbit.connection.BoundedMaps;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -71,7 +71,9 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
                 "fingerprint",
                 fingerprint(items),
                 "arguments",
-                fingerprint(call.args()));
+                fingerprint(call.args()),
+                "options",
+                entries.head(id, call, null).getOrDefault("options", Map.of()));
     String earlier = mapOfKey(id, request);
     return new Handle<>(
         this,

@@ -45,9 +45,10 @@ public interface Intake {
     }
 
     /** Parses the entry, if it may keep an order. */
- public Order order() {
+    public Order order() {
       if (ORDERING.stream().noneMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)) {
-        return new Order(List.of(), null); }
+        return new Order(List.of(), null);
+      }
       JsonNode call = JsonMapper.shared().readTree(bytes);
       JsonNode options = call.path("options");
       List<UUID> series = new ArrayList<>();
@@ -62,8 +63,9 @@ public interface Intake {
                   option + call.path("task") + (key.isMissingNode() ? call.path("args") : key)));
         }
       }
-      return new Order(series, options.has("inOrder") ? ordered(call, MissingNode.getInstance()) : null); }
-
+      return new Order(
+          series, options.has("inOrder") ? ordered(call, MissingNode.getInstance()) : null);
+    }
 
     private static UUID ordered(JsonNode call, JsonNode key) {
       return Hash.uuid(call.path("queue") + " " + key);

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 public final class TaskInserts {
 
   private static final String INSERT_KEY =
-      "insert into idempotency (request_key, fingerprint, task_id) values (?, ?, ?)"
+      "insert into idempotency (request_key, fingerprint, context, task_id) values (?, ?, ?, ?)"
           + " on conflict do nothing";
 
   private static final String HOLDERS =
@@ -293,7 +293,15 @@ public final class TaskInserts {
   }
 
   private static void bindKey(ParameterBinder to, Idempotency key, UUID task) throws SQLException {
-    to.text(key.key()).text(key.fingerprint()).id(task);
+    to.text(key.key()).text(key.fingerprint()).text(key.context()).id(task);
+  }
+
+  /** Inserts keys with the task that each leads to, within a transaction. */
+  public void insertKeys(Map<Idempotency, UUID> keys) {
+    database.batchAtOnce(
+        INSERT_KEY,
+        List.copyOf(keys.entrySet()),
+        (to, one) -> bindKey(to, one.getKey(), one.getValue()));
   }
 
   /**
@@ -302,7 +310,9 @@ public final class TaskInserts {
    * @return the group that has the key already, or null if it is this one's now
    */
   public @Nullable EarlierGroup claim(Idempotency key, UUID group) {
-    if (database.sql(INSERT_KEY).params(key.key(), key.fingerprint(), group).update() > 0) {
+    if (!database
+        .changed(INSERT_KEY, List.of(key), (to, one) -> bindKey(to, one, group))
+        .isEmpty()) {
       return null;
     }
     Known known =

@@ -2,6 +2,7 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.CallerContext;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Flow;
@@ -16,11 +17,10 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.step.PlanFormat;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,8 +34,6 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.cfg.JsonNodeFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds the duplicates among new tasks, within their transaction.
@@ -46,13 +44,14 @@ import tools.jackson.databind.json.JsonMapper;
  *       which never becomes true again.
  *   <li><b>I3</b> A debounced task changes only while it is parked and has not run. It then takes
  *       the arguments and the options of the newest call together.
+ *   <li><b>I4</b> Equal arguments are duplicates only within one {@link CallerContext}. A call
+ *       takes the row of its arguments, or a row of its own while another caller holds that. The
+ *       first row's lock covers both.
  * </ol>
  */
 public final class UniqueKeys {
 
   private static final UUID KEYS = UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64");
-  private static final JsonMapper CANONICAL =
-      JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
   private static final String UNADMITTED =
       "attempts = 0 and dispatch is null and finished_at is null and " + TaskRows.PARKED;
@@ -73,22 +72,35 @@ public final class UniqueKeys {
 
   private record Holder(UUID id, @Nullable Instant until) {}
 
+  /**
+   * The rows that a call may hold (I4).
+   *
+   * @param context null for a named key, which all callers share
+   */
+  private record Key(UUID shared, @Nullable String context) {
+    UUID own() {
+      return context == null ? shared : hash("context", shared.toString(), context);
+    }
+  }
+
   public UniqueKeys(Database database, TaskReads reads) {
     this.database = database;
     this.reads = reads;
   }
 
   public Sifted sift(List<NewRow> rows) {
-    Map<UUID, List<NewRow>> byKey = new TreeMap<>(); // sorted, which prevents deadlocks
+    Map<Key, List<NewRow>> byKey = new TreeMap<>(Comparator.comparing(Key::own));
     for (NewRow row : rows) {
       if (row.task().part() == null && row.task().options().flow().mayBeDuplicate()) {
-        byKey.computeIfAbsent(hash(row), first -> new ArrayList<>()).add(row);
+        byKey.computeIfAbsent(key(row), first -> new ArrayList<>()).add(row);
       }
     }
     if (byKey.isEmpty()) {
       return new Sifted(rows, Map.of(), List.of());
     }
-    Map<UUID, Holder> holders = lock(byKey.keySet());
+    Map<UUID, Holder> holders = lock(byKey.keySet().stream().map(Key::shared).toList());
+    holders.putAll(
+        read(byKey.keySet().stream().filter(key -> key.context != null).map(Key::own).toList()));
     Map<UUID, StoredTask> tasks = new HashMap<>();
     reads
         .findAll(holders.values().stream().map(Holder::id).toList())
@@ -101,13 +113,18 @@ public final class UniqueKeys {
     byKey.forEach(
         (key, calls) -> {
           NewRow newest = calls.get(calls.size() - 1);
-          Holder known = Objects.requireNonNull(holders.get(key));
-          Holder holder =
-              tasks.containsKey(known.id) ? known : headerlessHolder(newest, tasks).orElse(known);
-          StoredTask task = tasks.get(holder.id);
+          StoredTask task = holding(holders.get(key.shared), tasks, newest);
+          boolean isFree = task == null && !taken.containsKey(key.shared);
+          if (key.context != null
+              && (task == null || !key.context.equals(CallerContext.of(task.options())))) {
+            task = holding(holders.get(key.own()), tasks, newest);
+          }
           StoredTask first = calls.get(0).task();
-          boolean isHeld = task != null && isHeld(task, holder, newest);
-          StoredTask target = task != null && isHeld ? task : first;
+          boolean isHeld = task != null;
+          StoredTask target = task != null ? task : first;
+          if (isFree || !isHeld) {
+            taken.put(isFree ? key.shared : key.own(), holder(target.id(), target));
+          }
           UUID winner = target.id();
           NewRow staying =
               first.options().flow().debounce() != null ? newest : isHeld ? null : calls.get(0);
@@ -119,22 +136,20 @@ public final class UniqueKeys {
             kept.remove(call.task().id());
             duplicates.put(call.task().id(), winner);
           }
-          if (!isHeld) {
-            taken.put(key, holder(winner, first));
-            if (first.options().flow().debounce() != null) {
-              kept.computeIfPresent(
-                  winner,
-                  (id, row) ->
-                      new NewRow(
-                          joined(row.task(), newest),
-                          newest.args(),
-                          newest.kwargs(),
-                          row.publishAt(),
-                          row.accepted(),
-                          row.idempotency()));
-            }
+          if (!isHeld && first.options().flow().debounce() != null) {
+            kept.computeIfPresent(
+                winner,
+                (id, row) ->
+                    new NewRow(
+                        joined(row.task(), newest),
+                        newest.args(),
+                        newest.kwargs(),
+                        row.publishAt(),
+                        row.accepted(),
+                        row.idempotency()));
           }
         });
+    insert(taken.keySet().stream().filter(hash -> !holders.containsKey(hash)).toList());
     take(taken);
     return new Sifted(List.copyOf(kept.values()), duplicates, orphans);
   }
@@ -155,50 +170,18 @@ public final class UniqueKeys {
         .toList();
   }
 
-  /**
-   * Finds an equal call whose key leaves its headers out, and adds its task to the others. No
-   * migration can do this: during a rollout, an instance of 048412c6 goes on taking such keys.
-   */
-  private Optional<Holder> headerlessHolder(NewRow call, Map<UUID, StoredTask> tasks) {
-    String context = context(call.task());
-    if (context.isEmpty() || hasNamedKey(call.task().options().flow())) {
-      return Optional.empty();
-    }
-    Optional<Holder> holder =
-        database
-            .sql("select * from task_key where hash = ?")
-            .param(ofArguments(call))
-            .query((row, index) -> holder(row))
-            .optional();
-    StoredTask task = holder.flatMap(one -> reads.find(one.id)).orElse(null);
-    if (task == null || !context(task).equals(context)) {
-      return Optional.empty();
-    }
-    tasks.put(task.id(), task);
-    return holder;
-  }
-
-  private static Holder holder(ResultSet row) throws SQLException {
-    return new Holder(TaskRows.uuid(row, "task_id"), TaskRows.timestamp(row, "held_until"));
-  }
-
-  /** The same for two unique or debounced calls if one may be the duplicate of the other. */
-  public static UUID hash(NewRow row) {
+  private static Key key(NewRow row) {
     StoredTask task = row.task();
-    if (hasNamedKey(task.options().flow())) {
-      return ofNamedKey(task.task(), row.args(), task.queue(), task.options().flow());
-    }
-    String context = context(task);
-    return context.isEmpty()
-        ? ofArguments(row)
-        : hash("headers", ofArguments(row).toString(), context);
+    return hasNamedKey(task.options().flow())
+        ? new Key(ofNamedKey(task.task(), row.args(), task.queue(), task.options().flow()), null)
+        : new Key(ofArguments(row), CallerContext.of(task.options()));
   }
 
-  /** A header or the call's key may name a tenant, who must not get another's result. */
-  private static String context(StoredTask task) {
-    String headers = task.options().headers();
-    String key = task.options().flow().key();
-    return (headers == null ? "" : canonical(headers)) + (key.isEmpty() ? "" : "\n" + key);
+  /** Returns the task of a row if it holds that row against a call; else null. */
+  private @Nullable StoredTask holding(
+      @Nullable Holder holder, Map<UUID, StoredTask> tasks, NewRow call) {
+    StoredTask task = holder == null ? null : tasks.get(holder.id);
+    return holder != null && task != null && isHeld(task, holder, call) ? task : null;
   }
 
   /** Returns whether the caller has named a unique key or a debounce key. */
@@ -249,12 +232,7 @@ public final class UniqueKeys {
 
   /** The same for two calls of a task with equal arguments. */
   public static UUID ofArguments(String task, Content arguments) {
-    return hash("arguments", task, canonical(ExactJson.write(arguments.asMeant(task))));
-  }
-
-  private static String canonical(String json) {
-    return CANONICAL.writeValueAsString(
-        CANONICAL.reader().with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS).readTree(json));
+    return hash("arguments", task, ExactJson.canonical(arguments.asMeant(task)));
   }
 
   /** Neither a kind nor a task's name has a line break. */
@@ -268,21 +246,39 @@ public final class UniqueKeys {
     return new Holder(id, within == null ? null : task.submittedAt().plus(within));
   }
 
-  /** A new row names no task: its own hash stands in. */
-  private Map<UUID, Holder> lock(Set<UUID> keys) {
-    database.batch(
-        "insert into task_key (hash, task_id) values (?, ?) on conflict do nothing",
-        List.copyOf(keys),
-        (to, key) -> to.id(key).id(key));
-    Map<UUID, Holder> holders =
-        database
-            .sql("select * from task_key where hash = any(:keys) order by hash for update")
-            .param("keys", SqlValues.ids(keys))
-            .query(TaskRows.mapBy("hash", UUID.class, (row, index) -> holder(row)));
-    if (holders.size() < keys.size()) {
+  private Map<UUID, Holder> lock(List<UUID> hashes) {
+    List<UUID> sorted = hashes.stream().distinct().sorted().toList(); // which prevents deadlocks
+    insert(sorted);
+    Map<UUID, Holder> holders = read(sorted);
+    if (holders.size() < sorted.size()) {
       throw Database.lostRace("a key was deleted with its task meanwhile");
     }
     return holders;
+  }
+
+  /** A new row names no task: its own hash stands in. */
+  private void insert(List<UUID> hashes) {
+    database.batch(
+        "insert into task_key (hash, task_id) values (?, ?) on conflict do nothing",
+        hashes,
+        (to, hash) -> to.id(hash).id(hash));
+  }
+
+  /** Locks the rows that exist. */
+  private Map<UUID, Holder> read(List<UUID> hashes) {
+    if (hashes.isEmpty()) {
+      return Map.of();
+    }
+    return database
+        .sql("select * from task_key where hash = any(:keys) order by hash for update")
+        .param("keys", SqlValues.ids(hashes))
+        .query(
+            TaskRows.mapBy(
+                "hash",
+                UUID.class,
+                (row, index) ->
+                    new Holder(
+                        TaskRows.uuid(row, "task_id"), TaskRows.timestamp(row, "held_until"))));
   }
 
   private void take(Map<UUID, Holder> taken) {
@@ -358,7 +354,7 @@ public final class UniqueKeys {
       return null;
     }
     UUID key = hash("group", part.task(), String.valueOf(unique.key()));
-    Holder holder = Objects.requireNonNull(lock(Set.of(key)).get(key));
+    Holder holder = Objects.requireNonNull(lock(List.of(key)).get(key));
     boolean isHeld =
         holder.until != null
             ? holder.until.isAfter(part.submittedAt())

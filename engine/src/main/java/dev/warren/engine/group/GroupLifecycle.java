@@ -24,7 +24,6 @@ import dev.warren.engine.task.TaskRows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -193,23 +192,32 @@ public final class GroupLifecycle {
         .orElseThrow(() -> new IllegalArgumentException(NOT_OPEN));
   }
 
-  /** The group that has a key. Throws {@link NotAcceptedException} if that has other items. */
+  /**
+   * Returns the group that has a key.
+   *
+   * @throws NotAcceptedException if that group is of another call, or has other items
+   */
   public Optional<UUID> holder(Idempotency key) {
-    Optional<Map.Entry<UUID, String>> found =
-        database
-            .standalone("select task_id, fingerprint from idempotency where request_key = ?")
-            .param(key.key())
-            .query(
-                (row, index) ->
-                    Map.entry(TaskRows.uuid(row, "task_id"), TaskRows.text(row, "fingerprint")))
-            .optional();
-    if (found.isPresent() && key.isOfOtherMap(found.get().getValue())) {
-      throw new NotAcceptedException(
-          NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
-          "its idempotency key is that of map %s, which has other items or arguments; give these a key of their own, or get that map with findMap"
-              .formatted(found.get().getKey()));
-    }
-    return found.map(Map.Entry::getKey);
+    return database
+        .standalone("select task_id, fingerprint, context from idempotency where request_key = ?")
+        .param(key.key())
+        .query(
+            (row, index) -> {
+              UUID map = TaskRows.uuid(row, "task_id");
+              if (key.hasOtherContext(row.getString("context"))) {
+                throw new NotAcceptedException(
+                    NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
+                    "its idempotency key is that of a map with other arguments, other headers or another key. All callers share these keys, so put the tenant into it; and give a repeat the same context as the first call");
+              }
+              if (key.hasOtherItems(TaskRows.text(row, "fingerprint"))) {
+                throw new NotAcceptedException(
+                    NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
+                    "its idempotency key is that of map %s, which has other items; give these a key of their own, or get that map with findMap"
+                        .formatted(map));
+              }
+              return map;
+            })
+        .optional();
   }
 
   /** Adds parts to an open group. */

@@ -9,6 +9,7 @@ import dev.warren.engine.retention.Retention;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.Flow;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.TaskRows;
@@ -19,6 +20,7 @@ import dev.warren.wire.TaskStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,14 +55,20 @@ public final class IntakeRows {
     public UUID id() {
       return row.task().id();
     }
+
+    Idempotency key() {
+      return Idempotency.ofCall(id(), row.task().options());
+    }
   }
 
   /**
    * A task whose id the store had before, with its arguments unless they are removed; or a call
    * that leads to another task, because it is a duplicate. A task that has continued as another
    * call has an empty name here.
+   *
+   * @param context of the first call with the id, see {@link Idempotency#context}
    */
-  public record Known(String task, @Nullable Content content) {}
+  public record Known(String task, @Nullable Content content, @Nullable String context) {}
 
   public IntakeRows(
       Database database, TaskInserts inserts, ResultUpdates results, Retention retention) {
@@ -97,11 +105,12 @@ public final class IntakeRows {
       duplicates = inserts.insert(rows(added, false));
       inserts.insertUnsifted(rows(added, true));
       identity.addAliases(duplicates);
+      inserts.insertKeys(keys(added, duplicates));
     } catch (DuplicateKeyException e) {
       throw Database.lostRace("another engine has stored one of the tasks meanwhile");
     }
     Recipients.add(database, added, duplicates);
-    noteDuplicates(added, duplicates, known);
+    noteDuplicates(added, duplicates, Map.of(), known);
     List<TaskUpdate> refusals =
         added.stream().filter(one -> one.refusal != null).map(one -> refusal(one, now)).toList();
     if (!refusals.isEmpty()) {
@@ -119,20 +128,25 @@ public final class IntakeRows {
   }
 
   private static void noteDuplicates(
-      List<Arrival> arrivals, Map<UUID, UUID> duplicates, Map<UUID, Known> known) {
+      List<Arrival> arrivals,
+      Map<UUID, UUID> duplicates,
+      Map<UUID, String> contexts,
+      Map<UUID, Known> known) {
     for (Arrival one : arrivals) {
       if (duplicates.containsKey(one.id())) {
-        known.put(one.id(), new Known(one.row.task().task(), null));
+        known.put(one.id(), new Known(one.row.task().task(), null, contexts.get(one.id())));
       }
     }
   }
 
   private Map<UUID, Known> known(List<Arrival> arrivals) {
     Map<UUID, Known> known = new HashMap<>();
+    Map<UUID, String> contexts = contexts(arrivals);
     noteDuplicates(
         arrivals,
         identity.aliases(
             arrivals.stream().filter(IntakeRows::mayBeKnown).map(Arrival::id).toList()),
+        contexts,
         known);
     List<UUID> refused = new ArrayList<>();
     database
@@ -155,7 +169,8 @@ public final class IntakeRows {
                     id,
                     new Known(
                         hasContinued ? "" : TaskRows.text(row, "task"),
-                        args == null ? null : new Content(args, TaskRows.text(row, "kwargs"))));
+                        args == null ? null : new Content(args, TaskRows.text(row, "kwargs")),
+                        contexts.get(id)));
               }
             });
     if (!refused.isEmpty() && lockRefused(refused) < refused.size()) {
@@ -163,6 +178,37 @@ public final class IntakeRows {
     }
     retention.remove(refused);
     return known;
+  }
+
+  /** Returns the contexts of the first calls with these ids. */
+  private Map<UUID, String> contexts(List<Arrival> arrivals) {
+    Map<String, UUID> ids = new HashMap<>();
+    keys(arrivals, Map.of()).forEach((key, id) -> ids.put(key.key(), id));
+    Map<UUID, String> contexts = new HashMap<>();
+    if (!ids.isEmpty()) {
+      database
+          .sql("select request_key, context from idempotency where request_key = any(:keys)")
+          .param("keys", SqlValues.texts(List.copyOf(ids.keySet())))
+          .query(
+              row -> {
+                contexts.put(ids.get(row.getString("request_key")), row.getString("context"));
+              });
+    }
+    return contexts;
+  }
+
+  /**
+   * Returns the keys of the calls whose ids another caller may choose too, with their tasks. The
+   * row of a task cannot tell whose call an id was: it may stand for many.
+   */
+  private static Map<Idempotency, UUID> keys(List<Arrival> arrivals, Map<UUID, UUID> duplicates) {
+    Map<Idempotency, UUID> keys = new LinkedHashMap<>();
+    for (Arrival one : arrivals) {
+      if (one.refusal == null && one.id().version() != 7) {
+        keys.put(one.key(), duplicates.getOrDefault(one.id(), one.id()));
+      }
+    }
+    return keys;
   }
 
   private int lockRefused(List<UUID> ids) {

@@ -6,6 +6,7 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.intake.IntakeRows.Arrival;
+import dev.warren.engine.task.CallerContext;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.NewRow;
@@ -247,12 +248,9 @@ final class IntakeWriter {
 
     for (Arrival arrival : arrivals) {
       Offer offer = each.next();
-      NewRow row = arrival.row();
       IntakeRows.Known earlier = known.get(arrival.id());
-      if (earlier != null && !rules.isSame(row, earlier)) {
-        String why =
-            "its id, or its idempotency key, is that of another call, with another task or other arguments: "
-                + arrival.id();
+      String why = earlier == null ? null : rules.difference(arrival, earlier);
+      if (why != null) {
         others.add(underNewId(arrival, why, now));
         refused.put(offer, why);
       } else if (earlier == null && arrival.refusal() != null) {
@@ -274,7 +272,12 @@ final class IntakeWriter {
     NewRow row = arrival.row();
     StoredTask task =
         StoredTask.submitted(
-            Hash.uuid(arrival.id(), row.task().task() + row.args() + row.kwargs()),
+            Hash.uuid(
+                arrival.id(),
+                row.task().task()
+                    + row.args()
+                    + row.kwargs()
+                    + CallerContext.of(row.task().options())),
             row.task().task(),
             row.task().queue(),
             searchable(row.task().options()),

@@ -2,6 +2,7 @@ package dev.warren.engine.intake;
 
 import dev.warren.engine.api.GroupsApi;
 import dev.warren.engine.group.GroupItems;
+import dev.warren.engine.task.CallerContext;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.wire.MapVerb;
@@ -83,7 +84,8 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
                 Idempotency.ofMap(
                     key,
                     request.path("fingerprint").asString(""),
-                    request.path("arguments").asString("")));
+                    request.path("arguments").asString("")
+                        + CallerContext.of(request.path("options"))));
   }
 
   /** Sums up the parts only at the end, where a group that is gone has no parts either. */

@@ -221,8 +221,18 @@ final class OfferRules implements StepMachine.CallRules {
     return Json.isName(name) && name.length() <= LONGEST_NAME ? name : UNREADABLE;
   }
 
-  /** Whether a call is the one that the store has under its id, as far as that can be told. */
-  boolean isSame(NewRow row, IntakeRows.Known known) {
+  /** Returns why a call is not the one that the store has under its id; null if it may be. */
+  @Nullable String difference(Arrival call, IntakeRows.Known known) {
+    if (!isSame(call.row(), known)) {
+      return "its id, or its idempotency key, is that of another call, with another task or other arguments: "
+          + call.id();
+    }
+    return call.key().hasOtherContext(known.context())
+        ? "its id, or its idempotency key, is that of a call with other headers or another key. All callers share these keys, so put the tenant into it; and give a repeat the same context as the first call"
+        : null;
+  }
+
+  private static boolean isSame(NewRow row, IntakeRows.Known known) {
     Content content = known.content();
     return (known.task().isEmpty() || known.task().equals(row.task().task()))
         && (content == null

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -62,15 +63,27 @@ public abstract class UniquenessContract extends FlowFixture {
     assertThat(submit(call("t", "[1]", options.formatted("b")))).isNotEqualTo(first);
   }
 
+  /** The engines of 048412c6 know only that row, also while they run beside this one. */
   @Test
-  void aKeyThatAnOldInstanceTakesWithoutHeadersHoldsForEqualHeaders() {
+  void theFirstCallerHoldsTheRowOfItsArgumentsAndOthersKeepTheirsAfterItsEnd() {
     String options = "'unique':true,'headers':{'tenant':'%s'}";
-    UUID first = submit(call("t", "[1]", options.formatted("a")));
-    new JdbcTemplate(source)
-        .update("update task_key set hash = ?", UniqueKeys.hash(call("t", "[1]", "'unique':true")));
+    NewRow call = call("t", "[1]", options.formatted("a"));
+    UUID first = submit(call);
+    UUID second = submit(call("t", "[1]", options.formatted("b")));
+    Supplier<UUID> holder =
+        () ->
+            new JdbcTemplate(source)
+                .queryForObject(
+                    "select task_id from task_key where hash = ?",
+                    UUID.class,
+                    UniqueKeys.ofArguments("t", call.content()));
+    assertThat(holder.get()).isEqualTo(first);
 
-    assertThat(submit(call("t", "[1]", options.formatted("b")))).isNotEqualTo(first);
-    assertThat(submit(call("t", "[1]", options.formatted("a")))).isEqualTo(first);
+    succeed(List.of(first));
+
+    assertThat(submit(call("t", "[1]", options.formatted("b")))).isEqualTo(second);
+    assertThat(holder.get()).isEqualTo(second);
+    assertThat(submit(call("t", "[1]", "'unique':true"))).isNotIn(first, second);
   }
 
   /** On a busy machine, so many transactions on one row may time out, which callers are told. */

@@ -140,8 +140,7 @@ class OutboxTest {
 
   @ParameterizedTest
   @EnumSource
-  void callsThatMayShareAKeyLeaveInOrderAcrossTheirSeries(UserDatabase database)
-      throws Exception {
+  void callsThatMayShareAKeyLeaveInOrderAcrossTheirSeries(UserDatabase database) throws Exception {
     List<UUID> sent = new CopyOnWriteArrayList<>();
     List<UUID> written = new ArrayList<>();
     StoredTasks intake =

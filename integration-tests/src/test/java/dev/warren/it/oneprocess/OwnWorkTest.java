@@ -19,8 +19,10 @@ import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,29 @@ class OwnWorkTest {
   }
 
   @Test
+  void anIdempotencyKeyIsRefusedInAnotherContextButNotInAnotherTrace() {
+    StoredTasks tasks = one.start(Reports.class).tasks();
+    TaskCall<String> later = REPORT.with("all", 1).countdown(Duration.ofDays(1));
+    tasks.enqueue(later.unique("held").header("tenant", "initech"));
+
+    Map.<TaskCall<String>, Function<TaskCall<String>, Object>>of(
+            later.idempotencyKey("call"), tasks::enqueue,
+            later.unique("held").idempotencyKey("duplicate"), tasks::enqueue,
+            REPORT.with("all").idempotencyKey("map"), call -> tasks.map(call, List.of(1)).id())
+        .forEach(
+            (call, door) -> {
+              TaskCall<String> acme = call.header("tenant", "acme");
+              Object first = door.apply(acme.header("tracestate", "a=1"));
+
+              assertThat(door.apply(acme.header("tracestate", "a=2"))).isEqualTo(first);
+              for (var other : List.of(call, call.header("tenant", "globex"), acme.key("eu"))) {
+                assertThatThrownBy(() -> door.apply(other))
+                    .hasMessageContainingAll("other headers", "put the tenant into it");
+              }
+            });
+  }
+
+  @Test
   void theKeyOfAMapIsRefusedWithOtherArguments() {
     StoredTasks tasks = one.start(Reports.class).tasks();
     List<Integer> months = List.of(1, 2);
@@ -69,7 +94,7 @@ class OwnWorkTest {
     for (Iterable<Integer> items :
         List.<Iterable<Integer>>of(months, () -> months.stream().iterator())) {
       assertThatThrownBy(() -> tasks.map(REPORT.with("globex").idempotencyKey("year"), items))
-          .hasMessageContaining("other items or arguments");
+          .hasMessageContaining("other arguments");
     }
   }
 
