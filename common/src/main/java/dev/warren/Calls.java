@@ -38,6 +38,39 @@ import tools.jackson.databind.type.TypeFactory;
  *
  * A lambda runs once, in its caller, on a proxy that only records the call.
  *
+ * <p>In a chain or a chord, the lambda gets a stand-in for the earlier result, which must be the
+ * first argument:
+ *
+ * <pre>{@code
+ * Chain.of(MAILS.call(mails -> mails.confirm(7)))
+ *     .then(ARCHIVE, (archive, receipt) -> archive.file(receipt, "2030"));
+ * Chord.of(Group.of(pageCounts), BOOKS, (books, counts) -> books.sum(counts));
+ * }</pre>
+ *
+ * <h2>On a bean's class</h2>
+ *
+ * <ul>
+ *   <li>The class's methods with {@code @Task} or {@code @Durable} work too, but not those with
+ *       {@code @Batch}. Neither the class nor a task may be final.
+ *   <li>If a method returns a future, end the lambda with {@code join()}, which does not wait
+ *       there: {@code prices -> prices.quote(7).join()}.
+ *   <li>The call has the {@code queue}, {@code key} and {@code inOrder} of {@code @Stored}. A map,
+ *       and a link that takes an earlier result, lack the last two. A {@code queue} with a
+ *       placeholder is refused.
+ * </ul>
+ *
+ * <h2>In Kotlin</h2>
+ *
+ * <ul>
+ *   <li>A default value of the interface is filled in by the caller, and by the worker if a message
+ *       lacks the argument.
+ *   <li>A function that returns {@code Unit} works with {@code call} and with {@code run}. Its
+ *       result is null.
+ *   <li>The stand-in in a chain or a chord is a blank object. Pass it on, and do not read it.
+ *   <li>A function with a value class in its signature needs a {@code @TaskName}, because Kotlin
+ *       changes its name. If it returns one, use {@code run} or a {@code TaskRef}.
+ * </ul>
+ *
  * @param <T> the interface or the class
  */
 public final class Calls<T> {

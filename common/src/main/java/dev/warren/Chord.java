@@ -25,6 +25,17 @@ import tools.jackson.databind.type.TypeFactory;
  * <p>The callback runs on a Warren worker; the tasks may also run on Celery workers. All results
  * together must fit into one message. Immutable.
  *
+ * <ul>
+ *   <li>A worker checks a chord's callback every 3 s at the latest, so the callback may begin that
+ *       much later than the last task ended. If the broker loses one of them, the chord ends only
+ *       at its own limit ({@code Chord.waitAtMost}, a day by default).
+ *   <li>If a chord's callback runs for longer than the broker's {@code consumer_timeout}, it loses
+ *       its hold on the results. If a crash has left a second message for the callback, that
+ *       message could then run the callback again, at the same time.
+ *   <li>A stored chord waits without a limit, unless you set {@code waitAtMost}. It then fails with
+ *       {@code ChordError}, and cancels the members that still run.
+ * </ul>
+ *
  * @param <R> the type of the callback's result
  */
 public final class Chord<R> {

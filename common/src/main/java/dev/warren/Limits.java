@@ -7,6 +7,28 @@ import java.util.Optional;
  * Reads and changes the limits of stored tasks while these flow. A change is no part of the
  * caller's transaction. Thread-safe. All methods block for an engine, and throw as {@link
  * StoredTasks#search} does; over the broker they need the permission {@code limits}.
+ *
+ * <ul>
+ *   <li>A task gets the permits of all its limits together, or none.
+ *   <li>A change to a limit outlasts a restart, until the limit's settings change.
+ *   <li>A key's own numbers replace those of {@code per-key}. The total still holds.
+ *   <li>An application with an embedded engine logs an error at its start if one of its tasks
+ *       declares an unknown limit.
+ *   <li>The handle of a direct call that is handed to the engine takes the task for lost after 7
+ *       days without a result. The task fails with {@code LimitNotHeld} if it cannot be handed
+ *       over: in a chunk from a Celery client, with a chain or a callback behind it, as a
+ *       replacement, or without an engine.
+ *   <li>The engine asks a Celery worker for its slots after its first heartbeat. Until then, and
+ *       with {@code --without-heartbeat}, it admits only about four tasks that it has not seen
+ *       start.
+ *   <li>The load of a queue counts only the tasks that their limits would admit.
+ *   <li>Tasks with the same limits form a set. The sets of a queue take turns, and within each set
+ *       its keys do.
+ *   <li>A task that a worker puts off, for its {@code rateLimit} for instance, holds back no other
+ *       key.
+ *   <li>A call that the engine refuses, for a missing limit for instance, stops a strictly ordered
+ *       key as a failure does.
+ * </ul>
  */
 public interface Limits {
 

@@ -16,6 +16,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This is no encryption: whoever reads the broker or the database can read the value. Add a
  * {@link PayloadCodec} for that.
+ *
+ * <ul>
+ *   <li>Warren replaces a secret of four characters or more in a task's exception and captured log,
+ *       on any thread. That covers the secrets in its arguments, and the latest 1,000 secret texts
+ *       in the values of its steps, children and signals.
+ *   <li>A call may leave a secret unmarked, as a REST caller does. The engine hides it once it has
+ *       heard from a worker that has the task. With {@code warren.producer.observe=off}, it hears
+ *       from none.
+ *   <li>If a secret parameter is the task's key, a call that marks the secret must name a key
+ *       itself. Any other call gets a digest of the secret as its key, and so does a {@code key} of
+ *       {@code @Stored} that reads a secret. A short secret can be guessed from its digest.
+ *   <li>An edited retry keeps each secret whose {@code [secret]} you leave in its place.
+ *   <li>Java and Celery callers get the secrets in a result; REST and the console do not.
+ * </ul>
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

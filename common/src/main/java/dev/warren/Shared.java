@@ -19,6 +19,24 @@ import org.jspecify.annotations.NullMarked;
  * declare a {@code Shared} instead. All tasks of a process get the same object, and must not change
  * it.
  *
+ * <ul>
+ *   <li>A shared value is always a blob, and passes the codecs. {@code close()} deletes it at once,
+ *       unless this process has passed it to a stored call. Otherwise it stays for {@code
+ *       warren.payloads.blobs.keep} (7 days), and as long as a stored task or a schedule has it.
+ *   <li>In one process without a blob store, it is a temporary file that ends with the JVM. So a
+ *       stored call with such a value is refused.
+ *   <li>A worker process keeps the 32 values that it has used last, up to an eighth of its heap as
+ *       JSON.
+ *   <li>In a batch, a {@code List} has the calls' arguments. Take a shared list as a {@code
+ *       Shared<List<…>>}.
+ *   <li>A worker fetches the value before the task begins, also for a {@code Shared} parameter.
+ *       While the blob store is away, the task waits in its queue. A worker tries again every 5 s,
+ *       which can occupy its slots for some seconds.
+ *   <li>A task whose value is gone becomes a dead letter. If it declares a {@code Shared}
+ *       parameter, {@code get()} throws instead.
+ *   <li>Celery's workers cannot read a reference.
+ * </ul>
+ *
  * @param <T> the value's type
  */
 @NullMarked

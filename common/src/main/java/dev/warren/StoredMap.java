@@ -12,6 +12,43 @@ import org.jspecify.annotations.NullMarked;
  * if none answers for the publish timeout, and {@link WarrenException.NoSuchTaskException} if the
  * store does not have the map.
  *
+ * <ul>
+ *   <li>{@code map} blocks until all items are stored, and none runs before. The store drops a map
+ *       whose caller sends nothing for an hour.
+ *   <li>It cannot join a transaction. Inside one, call {@code atOnce().map(…)}, or enqueue a task
+ *       that makes the map.
+ *   <li>Each item, or each chunk, counts towards {@code warren.producer.max-tasks}. The call cannot
+ *       have keyword arguments, {@code onFailure} or {@code debounce}.
+ *   <li>In a strict order, a failed item stops those behind it until you retry or skip its task.
+ *       The retry runs in its place, and its result becomes the item's. {@code retryFailed()}
+ *       leaves such an item out. A reader that has passed the item keeps its failure.
+ *   <li>An idempotency key holds as long as the store keeps its map. A later call with that key
+ *       must have the same arguments, and the same items if they are a {@code Collection}. Any
+ *       other {@code Iterable} is not read again, so pass {@code list::iterator} if the items may
+ *       have changed.
+ *   <li>The map of {@code retryFailed()} has its own id, and counts its items from 0. It needs a
+ *       map that has finished. Use it for items that became dead letters, too: a requeue runs the
+ *       item, but does not change the map.
+ *   <li>Readers ask the engine again and again, at most half a second apart. {@code StoredMap.end}
+ *       looks after a twentieth of the time that it has waited: from 0.2 to 30 s. In the test kit,
+ *       advance the clock for it.
+ *   <li>Whoever knows the id of a map may read, cancel and retry it.
+ *   <li>If a durable task stores a map under its step's idempotency key, the map is its own. A
+ *       cancel of that task cancels the map, and so does a failure while it waits for the map.
+ * </ul>
+ *
+ * <p>With chunks:
+ *
+ * <ul>
+ *   <li>A chunk has the size that you choose, up to 1,000 items. Use none under a limit, in order,
+ *       or for a durable task.
+ *   <li>While an item waits for its retry, the items behind it in its chunk wait too. {@code
+ *       attempt()} is the chunk's.
+ *   <li>A chunk keeps its finished items, also at a cancellation or a shutdown.
+ *   <li>A batched task runs in batches within the chunk. An item keeps its outcome behind a failed
+ *       one. After a batch's {@code RetryLater} or {@code Snooze}, its items run again together.
+ * </ul>
+ *
  * @param <R> the results' type
  */
 @NullMarked

@@ -14,6 +14,26 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * REINDEX.with(id).unique(Unique.of("doc-" + id).until(Unique.Until.STARTED))
  * }</pre>
+ *
+ * <ul>
+ *   <li>A task that is cancelled or has expired gives up its unique key at once, even if it still
+ *       runs. With {@code within}, it keeps the key.
+ *   <li>With {@code until(STARTED)}, the task waits in the store until a slot is nearly free, and
+ *       gives up its key as it goes to the broker. So a call that comes after its start is never
+ *       dropped.
+ *   <li>Debounced calls merge only if they have the same queue, key, order and limits. The newest
+ *       call also sets headers and expiry.
+ * </ul>
+ *
+ * <p>A duplicate of another kind becomes this:
+ *
+ * <ul>
+ *   <li>The tick of a schedule: a run with the outcome {@code duplicate}.
+ *   <li>A group, which needs a key: the existing group.
+ *   <li>A retry by hand: {@code 409 duplicate}; a bulk retry skips it.
+ * </ul>
+ *
+ * <p>The retention keeps a task until its {@code within} has ended.
  */
 public final class Unique {
 

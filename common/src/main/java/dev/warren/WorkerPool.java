@@ -15,6 +15,61 @@ import org.jspecify.annotations.Nullable;
  * <p>Arguments and results travel as JSON, which Jackson binds on both sides. A pool runs until
  * {@link #close} or {@link #terminate}. After that, every method that submits tasks throws {@link
  * WarrenException.PoolClosedException}.
+ *
+ * <h2>Maps</h2>
+ *
+ * <p>The items of a map travel in chunks, and run one after the other in one slot. Each behaves as
+ * if it were its own task.
+ *
+ * <ul>
+ *   <li>An item fails alone, and has its own {@code context.id()}, retries, snoozes and time limit.
+ *       In a pool, the error names the task and the item's index. In a chunk, an item may exceed
+ *       its time limit by 2 %.
+ *   <li>After an abnormal end, such as a killed child or a lost worker, the unfinished items go on
+ *       as chunks of one. The ordinary rules of tasks then find the one at fault. A killed child
+ *       repeats no finished item. A lost worker repeats those that it had not reported.
+ *   <li>Only a single value can be too large. A chunk that does not fit a message is split, and so
+ *       are its results.
+ *   <li>A Celery worker keeps its own rules: a failing item fails its chunk.
+ *   <li>Chunks begin with one item, and grow until they run for about 25 ms, or 5 ms on one
+ *       machine. They shrink towards the end, so that all slots finish together. A worker that
+ *       comes late gets work. A chunk size of the call is an upper limit.
+ *   <li>A slow item holds up the rest of its chunk for 0.1 s at most. Then those items go to other
+ *       slots.
+ *   <li>The items of a task that is batched, durable, limited or has {@code once} or a rate travel
+ *       as single calls.
+ *   <li>The caller sends the chunks as the map goes, so an unfinished map ends with its caller.
+ * </ul>
+ *
+ * <h2>Where it differs from Python</h2>
+ *
+ * <ul>
+ *   <li>{@code close()} is Python's, not {@code AutoCloseable}'s: it lets what was submitted
+ *       finish. So for try-with-resources, use {@code scope()}. {@code Warren} itself is a
+ *       resource.
+ *   <li>Callbacks run on one thread of their own, not on the thread that receives results. A
+ *       callback that blocks stalls other callbacks and their handles, but no result without
+ *       callbacks. If it has not returned after 10 s, those handles complete anyway. Later
+ *       callbacks are dropped until it returns, and that is logged.
+ *   <li>The stages of {@code toCompletableFuture()} may block. Other futures then complete on other
+ *       threads, so stages may run at the same time.
+ *   <li>{@code imap} reads its input 1,000 chunks ahead unless a buffer size is given, and less if
+ *       its values are large. Python reads all of it.
+ *   <li>{@code close()} with a stream whose input is still being read: a collection is sent to its
+ *       end, as in Python. Any other input may be endless and is read no further: the stream gives
+ *       what was submitted, and then {@code PoolClosedException}. Python 3.16 does the latter only
+ *       with a {@code buffersize}.
+ *   <li>If reading the input throws, and the input has a size, the map fails with a {@code
+ *       WarrenException} that has this exception as its cause. If the input has no size, the caller
+ *       gets the exception directly, as in Python.
+ *   <li>A shared queue outlives the pool. {@code terminate()} fails this pool's handles and asks
+ *       workers to skip its tasks; other pools of the same queue go on.
+ *   <li>A callback that throws is logged, and its handle completes. A failed item does not end an
+ *       {@code imap}. A chunk size below 1 is refused.
+ *   <li>A pool that owns its processes needs {@code warren-worker} on the class path. On RabbitMQ,
+ *       a process loads only the classes that you name, and {@code application.properties}. If your
+ *       Spring application is not itself a worker, set {@code warren.worker.enabled=false}.
+ * </ul>
  */
 public interface WorkerPool {
 

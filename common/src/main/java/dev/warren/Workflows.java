@@ -19,6 +19,14 @@ import tools.jackson.databind.type.TypeFactory;
  * the members beside it have ended. A retry of the workflow keeps the members that have succeeded.
  * All calls together must fit one message. The time limits, retries, priority and limits of the
  * workflow's call hold for each member that has none of its own. With limits, so does its key.
+ *
+ * <ul>
+ *   <li>The order holds for the workflow as a whole. So a member that is ordered by the same key
+ *       fails the workflow.
+ *   <li>Two workflows share a unique or debounce key only if their stages call the same tasks.
+ *   <li>A member's {@code countdown} counts from {@code enqueue}, not from its turn. For a pause
+ *       between steps, use a durable task.
+ * </ul>
  */
 public final class Workflows {
   /** The name of these tasks. */

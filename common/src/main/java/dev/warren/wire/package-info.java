@@ -1,6 +1,23 @@
 /**
  * Tasks and replies as messages, in Celery's message protocol v2 and its rpc result body, JSON
  * only. Independent of any broker client.
+ *
+ * <h2>Why it is built this way</h2>
+ *
+ * <ul>
+ *   <li>A codec encodes each value, not the message. Its {@code Envelope} is JSON in the value's
+ *       place. So a chain passes a result on, a chord collects results, and the store retries a
+ *       task, all without a key and without loading a blob.
+ *   <li>A value's class decides whether it has a type id ({@code TypeIds}). Subtypes inherit
+ *       {@code @JsonTypeInfo}, so that equals what the declared type says, and no way has to carry
+ *       declared types. {@code StyledValue} adds what only some readers need, such as zones.
+ *   <li>A secret travels inside a mark ({@code Secrets}), so a view can hide it without knowing the
+ *       task. For callers that do not mark, workers announce the places of secrets, and the store
+ *       keeps them ({@code KnownSecrets}). A step that waits for a signal has the places of the
+ *       signal's secrets.
+ *   <li>An engine's encryption is repeatable ({@code ArrivalCipher}), so a schedule or a message
+ *       that comes again is unchanged.
+ * </ul>
  */
 @NullMarked
 package dev.warren.wire;

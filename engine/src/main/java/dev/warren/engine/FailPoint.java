@@ -11,7 +11,38 @@ import org.jspecify.annotations.Nullable;
  * without hooks and flushes. A point is a field access, unless the process was started with {@code
  * -Dwarren.fail-at=S2_COMMITTED:50}, which kills it when it passes the point for the 50th time.
  *
- * <p>The numbers are those of the task's path in {@code docs/explanation/guarantees.md}.
+ * <p>The numbers are those of a task's path:
+ *
+ * <pre>{@code
+ * S1 request → S2 row committed → S3 published → S4 confirmed, 202
+ *  → S5 queue → S6 delivered → S7 runs
+ *  → S8 reply published → S9 confirmed → S10 task acknowledged
+ *  → S11 reply received → S12 result committed → S13 reply acknowledged → S14 caller notified
+ * }</pre>
+ *
+ * <p>If the engine is killed at a point, the caller sees this:
+ *
+ * <ul>
+ *   <li>S1, before the commit: a cut connection. The task: does not exist; the repeated request
+ *       creates it.
+ *   <li>S2, not published: a cut connection. The task: its lease ends after 4 s, and any engine's
+ *       relay publishes it; the repeated request returns its id.
+ *   <li>S3, S4: the broker has it, the row does not say so: a cut connection. The task: is
+ *       published once more by a relay, unless its reply has come by then. So it may run twice,
+ *       with one result.
+ *   <li>From the intake, before or after the commit: {@code enqueue} returns after 2 s. The task:
+ *       its message is redelivered, and the store has it once.
+ *   <li>S5 – S10: nothing. The task: runs; the reply waits in {@code warren.results}.
+ *   <li>S11, before the commit: nothing. The task: its reply was not acknowledged, and is
+ *       redelivered.
+ *   <li>S12, not acked: nothing. The task: its reply is redelivered and changes nothing, because
+ *       the state is final.
+ *   <li>S14: a cut connection. The task: is finished; the next request returns the result.
+ * </ul>
+ *
+ * <p>A worker in the engine's own application skips S8 and S9, and acknowledges its task after S12.
+ * If the application dies in between, the task is redelivered, and dropped once the store says that
+ * it has succeeded.
  */
 public enum FailPoint {
   /** Ticks of schedules are handled, and their tasks written, but not committed. */

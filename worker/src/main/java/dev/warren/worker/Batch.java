@@ -25,6 +25,37 @@ import java.lang.annotation.Target;
  * <p>If it throws, it is called again with each half of the calls, until the one that fails is
  * alone. So a batch that fails should leave no effect. {@link RetryLater}, {@link Snooze} and
  * {@link DoNotRetry} hold for all its calls, and {@link BatchContext#fail} for one.
+ *
+ * <ul>
+ *   <li>All calls of a batch have the same time limits. A list of another length as the result
+ *       fails them all.
+ *   <li>A time limit or a killed child halves the batch, as an exception does. If a thread ignores
+ *       the interrupt at its limit, all calls fail, because they would otherwise run twice at once.
+ *   <li>A call whose arguments do not fit fails alone, before the batch runs.
+ *   <li>A call that is cancelled before its batch begins never runs. Later it gets the batch's
+ *       outcome. The batch is interrupted once all its calls are cancelled.
+ *   <li>A time limit counts from the start of the batch, and includes the halves after an
+ *       exception.
+ *   <li>{@code limits}, {@code rateLimit} and {@code maxConcurrent} count calls. So a limit of 10
+ *       allows no batch of more than 10. A {@code maxConcurrent} below the size stops the start.
+ *   <li>Interceptors run once around the batch. They and its {@code TaskContext} see only the
+ *       headers that all its calls have, so a context such as the tenant is restored only if all
+ *       calls share it. {@code batch.calls()} has the headers of each.
+ *   <li>A batch cannot be durable or have {@code once}. Its calls cannot report progress, publish
+ *       values or be replaced. Logs are kept only for a call that runs alone.
+ *   <li>A call that has expired when its batch, or its half of one, gets a slot does not run, and
+ *       ends then.
+ *   <li>While a batched task is in use, its worker prefetches a batch for each slot and one more,
+ *       at most 1,000 tasks of each queue. They no longer count for the queue's bound or
+ *       priorities, and may be of other names. So give batched tasks a queue of their own. Each
+ *       waiting call has a thread.
+ *   <li>While retries or delayed calls of a batched task arrive, the worker prefetches as many of
+ *       those, too.
+ *   <li>A call on its last attempt runs alone. In a child process, so does any call that has lost a
+ *       worker.
+ *   <li>A worker that stops runs its open batches. The test kit batches the calls that are due, and
+ *       ignores {@code maxWait}.
+ * </ul>
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -1,6 +1,77 @@
 package dev.warren.worker;
 
-/** Where a task runs. */
+/**
+ * Where a task runs.
+ *
+ * <p>Settings below start with {@code warren.worker.}.
+ *
+ * <h2>Child processes</h2>
+ *
+ * <p>A child is the worker's own application with the same classes and settings, in another role
+ * ({@code warren.worker.role=child}). It has no web server, no runners ({@code CommandLineRunner})
+ * and no {@code @Scheduled} methods, and creates beans only when tasks need them. It skips Spring
+ * Boot's SQL init scripts and Hibernate's {@code ddl-auto}, unless {@code spring.datasource.url} is
+ * a database in memory. Without that setting, it skips only the scripts. It connects to the broker
+ * only to send tasks, when it creates a bean that has a client, such as {@code Warren} or the
+ * outbox. It gets its own tasks over a Unix domain socket that only the worker's user can open.
+ * Tasks can use a {@code MeterRegistry}, but a child has none of Spring Boot's meters for JVM,
+ * process and log. To push those from each child, declare binders such as {@code JvmMemoryMetrics}
+ * as beans.
+ *
+ * <p>A child inherits the configuration of the worker's application: environment variables,
+ * arguments, {@code SPRING_APPLICATION_JSON}, system properties, default properties and profiles.
+ * It does not inherit three kinds of variables:
+ *
+ * <ul>
+ *   <li>those of the broker and of a producer: {@code SPRING_RABBITMQ_*}, {@code
+ *       WARREN_PRODUCER_*}, also as arguments or system properties;
+ *   <li>those that only {@code spring.rabbitmq.*} refers to, such as {@code RABBIT_PASSWORD} in
+ *       {@code spring.rabbitmq.password=${RABBIT_PASSWORD}};
+ *   <li>options of the JVM: {@code JAVA_TOOL_OPTIONS}, {@code JDK_JAVA_OPTIONS}, {@code
+ *       _JAVA_OPTIONS}. Use {@code child.jvm-args}, where a {@code -D} option overrides an
+ *       inherited system property.
+ * </ul>
+ *
+ * <p>If a task needs a variable of the first two kinds, name it in {@code child.environment}.
+ *
+ * <p>The worker starts children when it has tasks for them, reuses them, and replaces those that
+ * end. If it cannot start a child, it logs the reason and requeues the tasks for other workers.
+ * After five failed attempts it is not ready.
+ *
+ * <p>The first children after an installation start without an archive of their classes; the worker
+ * creates it ten seconds later, in {@code child.cache}. It deletes entries there that were unused
+ * for 30 days.
+ *
+ * <p>Useful {@code child.jvm-args}:
+ *
+ * <ul>
+ *   <li>{@code -XX:TieredStopAtLevel=1}: a faster start and less memory, but slower tasks that
+ *       compute.
+ *   <li>{@code -Xmn32m}: less garbage collection with large arguments, for more memory.
+ * </ul>
+ *
+ * <h2>What harmful tasks do</h2>
+ *
+ * <ul>
+ *   <li>An exception, an {@code Error}, a stack overflow or too large a result fails only that
+ *       task, in a thread as in a child.
+ *   <li>A full heap, {@code Runtime.halt}, {@code System.exit} or a crash ends the child. The
+ *       caller gets {@code WorkerLostException} with the exit code after {@code max-lost-attempts}.
+ *       In a thread they end the worker, whose other tasks start again elsewhere; {@code
+ *       System.exit} lets those finish first.
+ *   <li>A full heap ends the JVM only with {@code -XX:+ExitOnOutOfMemoryError}, which children and
+ *       Warren's image set. Without it, any code that allocates may fail, also the worker's own.
+ *   <li>A child that is stopped counts as lost after {@code child.silence}. The tasks of a stopped
+ *       worker go to another after two missed heartbeats.
+ *   <li>A worker replaces as many stuck threads as it has slots. With more, it has fewer slots, and
+ *       is not ready.
+ *   <li>Threads that a task leaves behind stay until their JVM ends. Processes that it leaves in a
+ *       child are killed within a second. A worker logs only a part of a child's very large output.
+ *   <li>The dead letter of a lost child has its last output in {@code x-warren-output}. That may
+ *       contain other callers' data, so the caller gets it only with {@code
+ *       child.expose-output=true}.
+ * </ul>
+ */
 public enum Isolation {
   /** The worker's default, {@code warren.worker.isolation}. */
   DEFAULT,

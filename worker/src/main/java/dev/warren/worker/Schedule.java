@@ -19,7 +19,19 @@ import java.lang.annotation.Target;
  *
  * <p>Set either {@link #cron} or {@link #every}. A wrong attribute stops the start of the worker. A
  * change over the REST API wins over the code, unless {@link #override} is true. The newest build
- * of the code counts. A schedule whose annotation disappears keeps firing until you delete it.
+ * of the code counts. A schedule whose annotation is gone is paused once a newer build of its
+ * application runs, and goes on if the annotation returns.
+ *
+ * <ul>
+ *   <li>Without {@code queue}, the schedule submits to the engine's default queue if its workers
+ *       consume that. Otherwise it picks one of their queues, and stays with it while they consume
+ *       it or its tasks succeed there.
+ *   <li>If two stores share a virtual host, each takes the schedules of the workers that have its
+ *       {@code warren.intake}.
+ *   <li>A build's time is that of Spring Boot's {@code build-info}, else that of the jar. Builds
+ *       belong together by {@code spring.application.name}, or else by the application's package.
+ *   <li>The processes of a pool never declare schedules.
+ * </ul>
  */
 @Documented
 @Target(ElementType.METHOD)

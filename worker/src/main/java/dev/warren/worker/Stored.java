@@ -29,8 +29,79 @@ import java.lang.annotation.Target;
  * <p>Add {@link Task} for rules such as retries. The arguments travel as JSON. The method returns
  * nothing, or a {@code Future}, {@code CompletionStage} or {@code CompletableFuture}, which
  * completes with the task. It must not be private, static or final. A call through {@code this}
- * passes no proxy, and runs the method at once. For a task's id or options, use {@link
+ * passes no proxy, so the start fails if it finds one. For a task's id or options, use {@link
  * dev.warren.Calls} on the bean's class.
+ *
+ * <p>In a read-only transaction, or in none, the task is stored at once; that of a transactional
+ * listener, after the commit. An instance with {@code warren.worker.enabled=false} stores its
+ * calls, and other instances run them. Whoever may submit tasks can run the method by its name.
+ *
+ * <p>Cancelling the future does not cancel the task. {@code get} and {@code join} throw inside the
+ * transaction, and the future fails after a rollback. If the transaction's thread blocks on it
+ * through {@code allOf} for over a minute, it fails, and the transaction cannot commit.
+ *
+ * <h2>Listeners</h2>
+ *
+ * <p>A listener's task is named {@code Class.method.Event}. Spring matches the event's type and the
+ * {@code condition} when the event is published.
+ *
+ * <ul>
+ *   <li>{@code @TransactionalEventListener}: runs after the commit. As in Spring, it gets no event
+ *       from outside a transaction unless it has {@code fallbackExecution = true}. Warren logs a
+ *       warning for such an event.
+ *   <li>{@code @EventListener}: runs after the commit if the publisher has a transaction. Its
+ *       exception no longer reaches the publisher.
+ *   <li>Modulith's {@code @ApplicationModuleListener}: as a {@code @TransactionalEventListener}.
+ *       Modulith's registry no longer records its events, so complete its open publications before
+ *       you add {@code @Stored}.
+ *   <li>With {@code once = true}, the listener's {@code REQUIRES_NEW} is the transaction of {@code
+ *       once}.
+ *   <li>A listener for a supertype needs type information on it. Without that, an abstract type
+ *       stops the start, and a subclass of a concrete one makes the publisher throw.
+ * </ul>
+ *
+ * <h2>Schedules</h2>
+ *
+ * <ul>
+ *   <li>{@code cron}, {@code zone}: as in Spring, by default in the worker's time zone. A tick is
+ *       skipped while the last task is unfinished.
+ *   <li>{@code fixedRate}: in whole seconds. One tick waits while the last task is unfinished.
+ *   <li>{@code fixedDelay}: in whole seconds, from the end of the last task and its retries.
+ *   <li>{@code initialDelay}: counts from the first deployment of the schedule. A restart causes no
+ *       run, and moves none.
+ *   <li>{@code "-"}: pauses the schedule, for all instances.
+ *   <li>Several annotations: the cron expressions share one schedule, and each interval has its
+ *       own.
+ *   <li>{@code scheduler}: has no effect.
+ *   <li>The schedule's id is the task's name in lower case. Further schedules of the method end in
+ *       {@code .2}, {@code .3} and so on.
+ *   <li>After an outage, the last missed tick fires.
+ * </ul>
+ *
+ * <p>An alias also pauses the schedule of that former name.
+ *
+ * <h2>What stops the start, and the remedy</h2>
+ *
+ * <ul>
+ *   <li>A private, static or final method, or a final class: remove the modifier; in Kotlin, use
+ *       the Spring plugin.
+ *   <li>A bean that a post-processor needs, and that so gets no proxy: inject it there with
+ *       {@code @Lazy}.
+ *   <li>A bean with a scoped proxy: move the method to a singleton.
+ *   <li>Two tasks with one name, as with overloads or two beans of a class: give one a name, or
+ *       keep one bean.
+ *   <li>A result that is no future, or any result of a listener: return {@code void}, and publish
+ *       further events in the method.
+ *   <li>An argument that JSON cannot carry: an {@code Object}, a stream, an {@code
+ *       ApplicationEvent} with its source: pass a record or an id.
+ *   <li>A call through {@code this} in its own class: move the method to another bean, or inject
+ *       the bean into itself with {@code @Lazy}.
+ *   <li>A phase other than {@code AFTER_COMMIT}: leave that listener unmarked.
+ *   <li>A transactional listener without an outbox: add {@code warren-jdbc-spring-boot-starter}.
+ *   <li>{@code @Retryable} with {@code once}: use {@code maxRetries}.
+ *   <li>An interval with a fraction of a second, or only an {@code initialDelay}: leave that method
+ *       unmarked.
+ * </ul>
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -27,6 +27,56 @@ import java.lang.annotation.Target;
  *
  * <p>Each slot runs on its own thread, so a bean with tasks must be thread-safe. A task should end
  * soon after its thread is interrupted: this is how a worker that shuts down stops it.
+ *
+ * <p>A task's interrupt, thread name, priority, context class loader and MDC do not reach the next
+ * task; other thread-local values do. In Kotlin, a task may have default values, and value classes
+ * with {@code jackson-module-kotlin}. A {@code Result} is its value or its failure.
+ *
+ * <h2>Spring's AOP</h2>
+ *
+ * <p>A worker calls a task through its bean, so {@code @Transactional}, {@code @Cacheable} and your
+ * own aspects apply. A transaction ends before the result is sent. All of this holds in a thread
+ * and in a child alike.
+ *
+ * <ul>
+ *   <li>{@code @Async}: the worker runs the method in its slot, and reports its real outcome. The
+ *       application's own calls stay asynchronous.
+ *   <li>A bean behind a JDK proxy: the task runs with its advice, also if no interface has its
+ *       method.
+ *   <li>A {@code final} method of a proxied bean: it runs on the bean itself. If advice applies to
+ *       it, the start refuses it.
+ *   <li>{@code replaceWith} in a {@code @Transactional} or {@code @Retryable} task: the transaction
+ *       commits, nothing is repeated, and then the replacement is sent.
+ *   <li>{@code replaceWith} inside another transaction, such as a {@code TransactionTemplate}: that
+ *       transaction rolls back, so the task fails and is not replaced.
+ *   <li>A method of a generic class: its parameters have the bean's types, as {@code Long} in
+ *       {@code Orders extends ById<Long>}.
+ *   <li>A {@code Future}, {@code Mono}, {@code Flux} or {@code Flow} as its result: the start
+ *       refuses it. Wait for the value inside the task. Only a {@code @Stored} method may return a
+ *       future.
+ * </ul>
+ *
+ * <p>A {@code @Bean} method may declare an interface and return a class with tasks. If such a bean
+ * is lazy or a prototype, the worker finds it only if that class is in the application's packages.
+ * Otherwise declare the class as the return type.
+ *
+ * <h2>Slots</h2>
+ *
+ * <ul>
+ *   <li>A task with more {@code slots} than its worker has takes all of them. In a thread, {@code
+ *       context.slot()} is the lowest number of its slots. They need not be adjacent.
+ *   <li>Threads and child processes count apart. In a child, {@code context.slot()} is the child's
+ *       number, whatever {@code slots} is. A child keeps its number for life, and its replacement
+ *       takes it over. So an initializer can choose a GPU by it.
+ * </ul>
+ *
+ * <h2>Retries</h2>
+ *
+ * <p>A task waits for its retry on the broker, where only a running worker makes it due. A stored
+ * task waits in the store instead if it is durable, or if its call has {@code maxRetries}, a key, a
+ * limit, {@code debounce}, or {@code unique} with {@code Until.STARTED}. In a stored chunk, only
+ * the caller's {@code maxRetries} is sure to apply. After the last retry, the dead letter has the
+ * reason {@code retries-exhausted}, and the last five errors in the header {@code warren_errors}.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -1,6 +1,10 @@
 /**
  * Runs the real client, engine and worker on a broker in this process, one task at a time and by a
  * test's time. Start with {@link dev.warren.test.rig.Rig}.
+ *
+ * <p>The broker's {@code Turnstile} holds tasks back, and {@code SteppedEngine} gives the engine's
+ * loops a turn on request. {@code Drain} passes one task at a time, once no message is on its way.
+ * A JVM migrates one H2 store, and {@code ScratchDatabase} copies it.
  */
 @NullMarked
 package dev.warren.test.rig;
