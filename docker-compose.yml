@@ -6,7 +6,7 @@
 #
 # Everything is published on this machine's loopback only. Accounts, passwords and the API key are for
 # development; give others in the environment or in a file .env. What is least to give away for a
-# stack that others reach, and what each account may do: docs/how-to/operate.md.
+# stack that others reach, and what each account may do: docs/how-to/security.md.
 #
 #   WARREN_API_KEY_HASH          SHA-256 of the key that the REST API asks for, in hex; ./warren key makes
 #                                one. Default: of wrn_for-development-only-not-a-secret-000000000

@@ -1,4 +1,4 @@
-# docs/how-to/kubernetes.md explains these values. values.schema.json refuses wrong ones.
+# README.md explains these values. values.schema.json refuses wrong ones.
 
 broker:
   addresses: "" # required: host:port, or several with commas between them

@@ -1,4 +1,4 @@
-# Alerts for Warren. docs/how-to/monitor.md explains them; warren.rules.test.yml tests them:
+# Alerts for Warren. docs/how-to/operate.md explains them; warren.rules.test.yml tests them:
 #   promtool check rules warren.rules.yml && promtool test rules warren.rules.test.yml
 groups:
   - name: warren

@@ -1,7 +1,7 @@
 # Values for the broker and the database of operators.yaml, with two pools.
 broker:
   addresses: rabbitmq:5672
-  # The operator's administrator. docs/how-to/operate.md has accounts with fewer permissions.
+  # The operator's administrator. docs/how-to/security.md has accounts with fewer permissions.
   producerSecret: rabbitmq-default-user
   workerSecret: rabbitmq-default-user
 

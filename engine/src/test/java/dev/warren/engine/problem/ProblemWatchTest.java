@@ -381,7 +381,7 @@ class ProblemWatchTest {
 
   @Test
   void theManualHasEachCode() throws IOException {
-    assertThat(Files.readString(Path.of("../docs/reference/rest-monitoring.md")))
+    assertThat(Files.readString(Path.of("../docs/how-to/operate.md")))
         .contains(Stream.of(Cause.values()).map(cause -> "`" + cause.code() + "`").toList());
   }
 

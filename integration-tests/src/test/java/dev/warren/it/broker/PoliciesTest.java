@@ -164,7 +164,7 @@ class PoliciesTest {
     }
   }
 
-  /** The pattern of docs/how-to/managed-brokers.md. */
+  /** The pattern of docs/how-to/deploy.md. */
   @Test
   void aPolicyWithTheDocumentedPatternSparesDelayedTasks() throws Exception {
     server.ctl(

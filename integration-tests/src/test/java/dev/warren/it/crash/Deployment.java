@@ -23,7 +23,7 @@ final class Deployment implements Site, AutoCloseable {
 
   private static final int SLOTS = 2;
 
-  /** Queues that stay, by design: docs/reference/queues.md. */
+  /** Queues that stay, by design: docs/explanation/architecture.md. */
   private static final Pattern STAYS =
       Pattern.compile(
           "warren\\.(intake.*|results\\..*|revoked.*|paused.*|delay\\..*|replies\\..*)");

@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the programs of many seeds side by side. For each rule that they break, it shrinks one
- * program and reports it. docs/explanation/campaigns.md names the properties.
+ * program and reports it. integration-tests/README.md names the properties.
  */
 @Timeout(value = 6, unit = TimeUnit.HOURS)
 class ModelTest {

@@ -137,7 +137,7 @@ class MetricsTest {
               Set.of(
                   "deploy/grafana/warren.json",
                   "deploy/prometheus/warren.rules.yml",
-                  "docs/reference/metrics.md")) {
+                  "docs/how-to/operate.md")) {
             Set<String> used = names(Files.readString(ProjectFiles.module(file)));
             used.removeIf(name -> reported.stream().anyMatch(known -> known.startsWith(name)));
             assertThat(used).as("unknown names in " + file).isEmpty();

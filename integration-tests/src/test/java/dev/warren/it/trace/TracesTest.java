@@ -98,7 +98,7 @@ class TracesTest {
         .set("logging.structured.format.console", "logstash");
   }
 
-  /** A plain Java client. docs/how-to/monitor.md shows the same lines. */
+  /** A plain Java client. docs/how-to/operate.md shows the same lines. */
   private static void connect(String uri) {
     openTelemetry =
         OpenTelemetrySdk.builder()
@@ -305,11 +305,13 @@ class TracesTest {
   }
 
   @Test
-  void theReferenceListsAllAttributes() throws Exception {
-    String page = Files.readString(ProjectFiles.module("docs/reference/traces.md"));
+  void theJavadocListsAllAttributes() throws Exception {
+    String page =
+        Files.readString(
+            ProjectFiles.module("common/src/main/java/dev/warren/telemetry/package-info.java"));
 
     assertThat(Stream.of(TaskAttribute.values()).map(TaskAttribute::asString))
-        .allSatisfy(name -> assertThat(page).contains("`" + name + "`"));
+        .allSatisfy(name -> assertThat(page).contains(name + "}"));
   }
 
   @Test

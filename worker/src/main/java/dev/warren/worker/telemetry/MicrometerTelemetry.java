@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records meters with Micrometer. docs/reference/metrics.md lists them.
+ * Records meters with Micrometer. docs/how-to/operate.md lists them.
  *
  * <p>Finding a meter in a registry costs more than using it, so this class keeps them.
  */

@@ -28,7 +28,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * The API's document, {@code /api/v1/openapi}. It is generated from the controllers and their
  * annotations. {@link OpenApiOperations} adds names and scopes, {@link OpenApiProblems} the
- * problems, and {@link OpenApiSchemas} the schemas that annotations cannot express.
+ * problems, {@link OpenApiSchemas} the schemas that annotations cannot express, and {@link
+ * OpenApiDescriptions} the prose.
  */
 @Standalone
 @Configuration(proxyBeanMethods = false)
@@ -46,11 +47,7 @@ class OpenApiConfiguration {
   OpenAPI document() {
     String version = OpenApiConfiguration.class.getPackage().getImplementationVersion();
     return new OpenAPI()
-        .info(
-            new Info()
-                .title("Warren")
-                .description("A process pool and a bounded queue that span machines.")
-                .version(Objects.requireNonNullElse(version, "unknown")))
+        .info(new Info().title("Warren").version(Objects.requireNonNullElse(version, "unknown")))
         .components(
             new Components()
                 .addSecuritySchemes(
@@ -112,6 +109,7 @@ class OpenApiConfiguration {
     return document -> {
       OpenApiViews.complete(document.getComponents(), OpenApiViews.of(mappings));
       OpenApiSchemas.addTo(document.getComponents(), settings);
+      OpenApiDescriptions.addTo(document);
       document
           .getPaths()
           .forEach(

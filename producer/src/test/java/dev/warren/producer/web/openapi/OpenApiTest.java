@@ -236,12 +236,10 @@ class OpenApiTest {
 
   /** Its rows are {@code | status | `type`, `type` | when |}. */
   @Test
-  void theTableOfProblemsInTheDocsHasEachKindWithItsStatus() throws Exception {
-    String docs = Files.readString(Path.of("../docs/reference/rest.md"));
+  void theTableOfProblemsHasEachKindWithItsStatus() throws Exception {
+
     List<String> told = new ArrayList<>();
-    Matcher rows =
-        Pattern.compile("\n\\| (\\d{3}) \\| (`[^|]*`) \\|")
-            .matcher(docs.substring(docs.indexOf("\n## Problems")));
+    Matcher rows = Pattern.compile("\n\\| (\\d{3}) \\| (`[^|]*`) \\|").matcher(description());
     while (rows.find()) {
       for (String type : rows.group(2).split(", ")) {
         told.add(rows.group(1) + " urn:warren:problem:" + type.replace("`", ""));
@@ -426,11 +424,22 @@ class OpenApiTest {
   }
 
   @Test
+  void anOperationHasItsProse() throws Exception {
+    assertThat(document().path("paths").path("/api/v1/tasks").at("/post/description").asString())
+        .contains("Idempotency-Key")
+        .doesNotContain("## ");
+  }
+
+  private String description() throws Exception {
+    return document().at("/info/description").asString();
+  }
+
+  @Test
   void eachOperationHasAJavaCallOrAReason() throws Exception {
     Pattern code = Pattern.compile("`([^`]+)`");
     List<String> listed = new ArrayList<>();
-    for (String line : Files.readAllLines(Path.of("../docs/reference/java-and-rest.md"))) {
-      if (line.startsWith("| `")) {
+    for (String line : description().lines().toList()) {
+      if (line.matches("\\| `(GET|POST|PUT|DELETE|/).*")) {
         String[] cells = line.split("\\|", -1);
         code.matcher(cells[1]).results().forEach(found -> listed.add(found.group(1)));
         if (!cells[2].startsWith(" none: ")) {
