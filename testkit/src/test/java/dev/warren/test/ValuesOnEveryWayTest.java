@@ -11,6 +11,7 @@ import dev.warren.Group;
 import dev.warren.Signal;
 import dev.warren.StoredTasks;
 import dev.warren.TaskApi;
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStream;
@@ -20,11 +21,15 @@ import dev.warren.worker.Batch;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
+import java.nio.file.Path;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +94,11 @@ class ValuesOnEveryWayTest {
       context.undoWith("greet", GREET.with(LOSSY));
     }
 
+    @Task("zeros")
+    public double[] zeros(double zero) {
+      return new double[] {zero};
+    }
+
     @Task("value")
     public void value(TaskContext context) {
       context.publish(TaskValue.of("login", Login.class), LOSSY);
@@ -131,6 +141,34 @@ class ValuesOnEveryWayTest {
 
     ways.forEach((way, send) -> assertThatThrownBy(send, way).hasMessageContaining(LOSS));
     assertThat(tasks.result(id).get()).isEqualTo("ada");
+  }
+
+  @Test
+  void negativeZeroKeepsItsSign() throws InterruptedException {
+    TaskCall<double[]> call = TaskRef.of("zeros", double[].class).with(-0.0);
+
+    assertThat(List.of(pool.apply(call)[0], tasks.result(tasks.enqueue(call)).get()[0]))
+        .containsOnly(-0.0);
+  }
+
+  @Test
+  void aValueThatNoParameterCouldHoldIsRefusedWithItsRemedy() {
+    Map.of(
+            "pass a List", new TreeSet<>(String.CASE_INSENSITIVE_ORDER),
+            "toAbsolutePath", Path.of("a"),
+            "declare an Instant", Timestamp.valueOf("2030-01-01 00:00:00.000001"),
+            "as in a record", Map.of("id", new UUID(1, 2), "count", 1),
+            "rename a key", List.of(Map.of("__type__", "date", "__value__", "2030-01-01")))
+        .forEach(
+            (remedy, value) ->
+                assertThatThrownBy(() -> tasks.enqueue(GREET.with(value)), remedy)
+                    .hasMessageContaining(remedy));
+
+    tasks.enqueue(
+        GREET.with(
+            Path.of("a").toAbsolutePath(),
+            Map.of("id", new UUID(1, 2)),
+            Map.of("__type__", "cat", "__value__", 1)));
   }
 
   @Test

@@ -8,15 +8,18 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JacksonStdImpl;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.type.ArrayType;
 import tools.jackson.databind.util.ClassUtil;
 
 /**
@@ -35,8 +38,7 @@ public final class CommonSpellings extends SimpleModule {
           int.class,
           Integer.class,
           long.class,
-          Long.class,
-          BigInteger.class);
+          Long.class);
 
   @Override
   public void setupModule(SetupContext setup) {
@@ -61,7 +63,24 @@ public final class CommonSpellings extends SimpleModule {
     @Override
     public ValueDeserializer<?> modifyDeserializer(
         DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> reader) {
-      return WHOLE.contains(bean.getBeanClass()) && ClassUtil.isJacksonStdImpl(reader)
+      return bean.getBeanClass() == BigInteger.class // NumberReading has wrapped its reader
+              || (WHOLE.contains(bean.getBeanClass()) && ClassUtil.isJacksonStdImpl(reader))
+          ? new WholeNumber(reader)
+          : reader;
+    }
+
+    /** Jackson reads the elements of a primitive array without their deserializer. */
+    @Override
+    public ValueDeserializer<?> modifyArrayDeserializer(
+        DeserializationConfig config,
+        ArrayType type,
+        BeanDescription.Supplier bean,
+        ValueDeserializer<?> reader) {
+      JavaType element = type.getContentType();
+      return element.isPrimitive()
+              && WHOLE.contains(element.getRawClass())
+              && !element.hasRawClass(byte.class)
+              && ClassUtil.isJacksonStdImpl(reader)
           ? new WholeNumber(reader)
           : reader;
     }
@@ -80,14 +99,43 @@ public final class CommonSpellings extends SimpleModule {
 
     @Override
     public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
-      if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT) && !parser.isNaN()) {
-        BigDecimal number = parser.getDecimalValue();
+      return super.deserialize(
+          parser.hasToken(JsonToken.VALUE_NUMBER_INT) ? parser : new WithoutZeroFractions(parser),
+          context);
+    }
+  }
+
+  /** Shows {@code 12.0} as an integer. */
+  private static final class WithoutZeroFractions extends JsonParserDelegate {
+    WithoutZeroFractions(JsonParser parser) {
+      super(parser);
+    }
+
+    @Override
+    public JsonToken nextToken() {
+      delegate.nextToken();
+      return currentToken();
+    }
+
+    @Override
+    public JsonToken currentToken() {
+      if (delegate.hasToken(JsonToken.VALUE_NUMBER_FLOAT) && !isNaN()) {
+        BigDecimal number = getDecimalValue();
         if (JsonLimits.allow(number) && number.stripTrailingZeros().scale() <= 0) {
-          return context.readTreeAsValue(
-              context.getNodeFactory().numberNode(number.toBigInteger()), handledType());
+          return JsonToken.VALUE_NUMBER_INT;
         }
       }
-      return super.deserialize(parser, context);
+      return delegate.currentToken();
+    }
+
+    @Override
+    public int currentTokenId() {
+      return currentToken().id();
+    }
+
+    @Override
+    public boolean isExpectedNumberIntToken() {
+      return currentToken() == JsonToken.VALUE_NUMBER_INT;
     }
   }
 }

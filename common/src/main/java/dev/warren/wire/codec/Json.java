@@ -77,7 +77,7 @@ public final class Json {
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN and Infinity
             .build();
     this.mapper =
-        JsonMapper.builder(new BodyJsonFactory(settings))
+        Coercions.refuse(JsonMapper.builder(new BodyJsonFactory(settings)))
             .nodeFactory(JsonLimits.NODES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT) // 2.5 must not silently become 2
@@ -111,6 +111,7 @@ public final class Json {
             .addModule(
                 new SimpleModule("warren")
                     .addDeserializer(Shared.class, new SharedJson(null))
+                    .addDeserializer(JsonNode.class, new NegativeZero())
                     .setSerializerModifier(new CodeIsNoData())
                     .setDeserializerModifier(new NumberReading()))
             .build();

@@ -69,6 +69,11 @@ public final class TypedJson {
     }
   }
 
+  /** Returns whether a reader would take a part of a value for a typed value. */
+  static boolean changes(JsonNode value) {
+    return !plainCopy(value).equals(value);
+  }
+
   /** Returns whether a document may contain typed values. */
   static boolean isIn(byte[] text) {
     // The JVM searches a string with vector instructions, which outweighs the copy.

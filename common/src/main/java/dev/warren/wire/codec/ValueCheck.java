@@ -6,12 +6,15 @@ import java.lang.reflect.Field;
 import java.lang.reflect.TypeVariable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.BaseStream;
@@ -58,6 +61,9 @@ public final class ValueCheck {
 
   private static final Set<Class<?>> PLAIN_CONTAINERS =
       Set.of(List.class, Set.class, Collection.class, Iterable.class, Map.class, Optional.class);
+
+  private static final String TYPED =
+      "an object with the keys __type__ and __value__ would arrive as the value that Celery writes so; rename a key, or pass the object as text";
 
   private final JsonMapper mapper;
   private final ObjectWriter writer;
@@ -122,10 +128,8 @@ public final class ValueCheck {
     if (type == null || (PLAIN_CONTAINERS.contains(type.getRawClass()) && isJdk(own))) {
       Collection<?> parts = parts(value, type);
       if (parts != null) {
-        return firstLoss(
-            parts,
-            type == null ? null : type.containedTypeOrUnknown(value instanceof Map<?, ?> ? 1 : 0),
-            isSecret);
+        String loss = ofContainer(value, type);
+        return loss != null ? loss : firstLoss(parts, content(value, type), isSecret);
       }
     }
     String loss = roundTrip(value, type == null ? ownType(own) : type, type != null, isSecret);
@@ -164,6 +168,40 @@ public final class ValueCheck {
     return value instanceof Collection<?> all ? all : null;
   }
 
+  /** Returns what a container itself would lose, apart from its parts. */
+  private @Nullable String ofContainer(Object value, @Nullable JavaType type) {
+    if (value instanceof Map<?, ?> map
+        && map.size() == 2
+        && map.keySet().stream().anyMatch("__type__"::equals)
+        && TypedJson.changes(mapper.valueToTree(map))) {
+      return TYPED;
+    }
+    boolean hasComparator =
+        value instanceof SortedSet<?> set
+            ? set.comparator() != null
+            : value instanceof SortedMap<?, ?> map && map.comparator() != null;
+    return hasComparator && type == null
+        ? "a %s would arrive without its comparator; pass a List, a LinkedHashSet or a LinkedHashMap, which keep their order"
+            .formatted(value.getClass().getName())
+        : null;
+  }
+
+  /**
+   * Returns the type of a container's parts; null if the sender does not know it. The values of a
+   * map have no type but Object if only some of them are texts, numbers or booleans.
+   */
+  private @Nullable JavaType content(Object container, @Nullable JavaType type) {
+    if (type != null) {
+      return type.containedTypeOrUnknown(container instanceof Map<?, ?> ? 1 : 0);
+    }
+    return container instanceof Map<?, ?> map
+            && map.values().stream()
+                .anyMatch(
+                    one -> one instanceof String || one instanceof Number || one instanceof Boolean)
+        ? mapper.constructType(Object.class)
+        : null;
+  }
+
   private @Nullable String firstLoss(
       Collection<?> values, @Nullable JavaType declared, boolean isSecret) {
     for (Object value : values) {
@@ -177,6 +215,9 @@ public final class ValueCheck {
 
   /** Reads unknown type arguments as trees, so that their values are checked by their own class. */
   private @Nullable JavaType ownType(Class<?> own) {
+    if (Path.class.isAssignableFrom(own)) { // Jackson reads only the interface
+      return mapper.constructType(Path.class);
+    }
     TypeVariable<?>[] variables = own.getTypeParameters();
     if (Stream.of(variables).anyMatch(one -> one.getBounds()[0] != Object.class)) {
       return null;
@@ -194,6 +235,9 @@ public final class ValueCheck {
       return null;
     }
     try {
+      if (TypedJson.isIn(json) && TypedJson.changes(mapper.readTree(json))) {
+        return TYPED;
+      }
       Object copy = reader.forType(type).readValue(json);
       return new ValueComparison(this, mapper).difference(value, copy, type);
     } catch (RuntimeException e) { // a type's own code may throw anything

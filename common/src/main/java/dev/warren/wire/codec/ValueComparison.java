@@ -8,6 +8,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.net.URL;
+import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -153,7 +154,16 @@ final class ValueComparison {
 
   private @Nullable String inScalars(Object sent, Object copy, JavaType type) {
     if (sent instanceof Date one && copy instanceof Date other) {
-      return valueIf(isSameDate(one, other));
+      return isSameDate(one, other)
+          ? null
+          : changed(
+              "would arrive as another time, cut to milliseconds",
+              "declare an Instant or a LocalDateTime");
+    }
+    if (sent instanceof Path && copy instanceof Path && !sent.equals(copy)) {
+      return changed(
+          "would arrive as another, absolute path",
+          "pass it as a String, or call toAbsolutePath()");
     }
     if (sent instanceof Calendar one && copy instanceof Calendar other) {
       return valueIf(one.compareTo(other) == 0);
