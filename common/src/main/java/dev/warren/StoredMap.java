@@ -23,9 +23,9 @@ import org.jspecify.annotations.NullMarked;
  *       The retry runs in its place, and its result becomes the item's. {@code retryFailed()}
  *       leaves such an item out. A reader that has passed the item keeps its failure.
  *   <li>An idempotency key holds as long as the store keeps its map. A later call with that key
- *       must have the same arguments, and the same items if they are a {@code Collection}. Any
- *       other {@code Iterable} is not read again, so pass {@code list::iterator} if the items may
- *       have changed.
+ *       must have the same arguments, key and headers, and the same items if they are a {@code
+ *       Collection}. Any other {@code Iterable} is not read again, so pass {@code list::iterator}
+ *       if the items may have changed.
  *   <li>The map of {@code retryFailed()} has its own id, and counts its items from 0. It needs a
  *       map that has finished. Use it for items that became dead letters, too: a requeue runs the
  *       item, but does not change the map.
