@@ -1,7 +1,6 @@
 package dev.warren.wire;
 
 import dev.warren.wire.codec.Json;
-import dev.warren.wire.codec.Timestamps;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -104,7 +103,7 @@ final class SuccessBody {
     }
     String text = text();
     try {
-      return text == null ? null : Timestamps.parse(text);
+      return text == null ? null : ReplyTimes.parse(text);
     } catch (DateTimeParseException e) {
       return null; // like ReplyFormat
     }
