@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -224,7 +225,7 @@ final class AwaitedResults {
     answer.path("unknown").forEach(id -> of(id.asString("")).forEach(Handle::isUnknown));
   }
 
-  private final class Handle<R> extends FutureResult<R> {
+  private final class Handle<R> extends FutureResult<R> implements GuardedHandle {
 
     private final TaskId<R> task;
     private final BooleanSupplier isOnItsWay;
@@ -235,6 +236,7 @@ final class AwaitedResults {
     private volatile @Nullable TaskStatus<R> latest;
     private volatile boolean isDecoding;
     private volatile @Nullable CompletableFuture<String> queue; // written by a worker's upkeep
+    private final List<Runnable> guards = new CopyOnWriteArrayList<>();
 
     @Override
     protected Set<String> awaitedQueues() {
@@ -335,7 +337,13 @@ final class AwaitedResults {
     }
 
     @Override
+    public void beforeCancel(Runnable guard) {
+      guards.add(guard);
+    }
+
+    @Override
     public boolean cancel() {
+      guards.forEach(Runnable::run);
       boolean isFirst = fail(new TaskRevokedException(id(), "cancelled by its caller"));
       if (isFirst) {
         CompletableFuture<JsonNode> cancelled = line.future();

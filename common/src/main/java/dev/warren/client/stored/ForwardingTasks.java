@@ -62,9 +62,12 @@ public abstract class ForwardingTasks implements StoredTasks {
     }
   }
 
-  /** Returns a handle whose cancel is refused in a transaction. */
+  /** Lets the cancel of a new handle be refused in a transaction. */
   protected final <R> AsyncResult<R> guarded(AsyncResult<R> handle) {
-    return new GuardedChanges.OfResult<>(handle, this::requireNoTransaction);
+    if (handle instanceof GuardedHandle stored) {
+      stored.beforeCancel(() -> requireNoTransaction("cancel"));
+    }
+    return handle;
   }
 
   private <R> StoredMap<R> guarded(StoredMap<R> map) {

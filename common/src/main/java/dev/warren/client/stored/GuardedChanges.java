@@ -1,19 +1,14 @@
 package dev.warren.client.stored;
 
-import dev.warren.AsyncResult;
 import dev.warren.Limit;
 import dev.warren.Limits;
-import dev.warren.Progress;
 import dev.warren.ResultStream;
 import dev.warren.StoredMap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Views that ask a guard before each change of the store, and pass it the call's name. */
 @NullMarked
@@ -92,64 +87,6 @@ final class GuardedChanges {
     @Override
     public String toString() {
       return map.toString();
-    }
-  }
-
-  record OfResult<R>(AsyncResult<R> result, Consumer<String> guard) implements AsyncResult<R> {
-    @Override
-    public String id() {
-      return result.id();
-    }
-
-    @Override
-    public @Nullable R get() throws InterruptedException {
-      return result.get();
-    }
-
-    @Override
-    public @Nullable R get(Duration timeout) throws InterruptedException, TimeoutException {
-      return result.get(timeout);
-    }
-
-    @Override
-    public boolean await(Duration timeout) throws InterruptedException {
-      return result.await(timeout);
-    }
-
-    @Override
-    public boolean isReady() {
-      return result.isReady();
-    }
-
-    @Override
-    public boolean isSuccessful() {
-      return result.isSuccessful();
-    }
-
-    @Override
-    public Progress progress() {
-      return result.progress();
-    }
-
-    @Override
-    public boolean cancel() {
-      guard.accept("cancel");
-      return result.cancel();
-    }
-
-    @Override
-    public CompletableFuture<Void> acceptance() {
-      return result.acceptance();
-    }
-
-    @Override
-    public CompletableFuture<R> toCompletableFuture() {
-      return result.toCompletableFuture();
-    }
-
-    @Override
-    public String toString() {
-      return result.toString();
     }
   }
 }

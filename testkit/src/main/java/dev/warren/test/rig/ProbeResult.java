@@ -2,6 +2,7 @@ package dev.warren.test.rig;
 
 import dev.warren.AsyncResult;
 import dev.warren.Progress;
+import dev.warren.client.stored.GuardedHandle;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -10,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A handle that runs what is due when somebody waits for it, because nothing else would. */
-final class ProbeResult<R> implements AsyncResult<R> {
+final class ProbeResult<R> implements AsyncResult<R>, GuardedHandle {
   private final AsyncResult<R> handle;
   private final Drain drain;
   private final BooleanSupplier needsNoTask;
@@ -94,6 +95,13 @@ final class ProbeResult<R> implements AsyncResult<R> {
   @Override
   public Progress progress() {
     return handle.progress();
+  }
+
+  @Override
+  public void beforeCancel(Runnable guard) {
+    if (handle instanceof GuardedHandle stored) {
+      stored.beforeCancel(guard);
+    }
   }
 
   @Override
