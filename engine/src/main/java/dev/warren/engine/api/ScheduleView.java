@@ -79,7 +79,9 @@ final class ScheduleView {
     view.put("status", schedule.status().name()).put("note", schedule.note());
     view.put("health", health.level().name()).put("problem", health.problem());
     ScheduleWarnings.of(schedule.id(), fields, now).forEach(view.putArray("warnings")::add);
-    view.put("nextTick", text(progress.nextTick())).put("nextAt", text(progress.nextAt()));
+    boolean isPaused = schedule.status() == StoredSchedule.Status.PAUSED;
+    view.put("nextTick", isPaused ? null : text(progress.nextTick()));
+    view.put("nextAt", isPaused ? null : text(progress.nextAt()));
     view.put("lastTick", text(progress.lastTick())).put("fired", progress.fired());
     view.set(
         "lastRun",

@@ -43,14 +43,16 @@ final class ScheduleChanges {
 
   private static final String WAITING =
       "select * from schedule where buffered > 0 and status = 'ACTIVE' and not exists (select 1"
-          + " from task where schedule_id = schedule.id and finished_at is null)"
-          + " limit :limit for update skip locked";
+          + " from task where schedule_id = schedule.id and "
+          + ScheduleSituations.UNFINISHED
+          + ") limit :limit for update skip locked";
 
   private static final String BACKFILLED =
       "select * from schedule where id in (select distinct schedule_id from schedule_run"
           + " where outcome = 'BUFFERED' and kind = 'BACKFILL') and not exists (select 1"
-          + " from task where schedule_id = schedule.id and finished_at is null)"
-          + " limit :limit for update skip locked";
+          + " from task where schedule_id = schedule.id and "
+          + ScheduleSituations.UNFINISHED
+          + ") limit :limit for update skip locked";
 
   private final Database database;
   private final TaskInserts inserts;

@@ -4,6 +4,7 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.schedule.ScheduleStore.LockedSchedule;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.TaskError;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,14 +16,24 @@ import java.util.Set;
 /** Reads what a decision about locked schedules depends on. */
 record ScheduleSituations(Database database) {
 
+  /**
+   * A task that holds up its schedule. One that waits under a former name, which no worker knows,
+   * does not: the name has been corrected.
+   */
+  static final String UNFINISHED =
+      "finished_at is null and (task.task = schedule.task or coalesce(task.error_type, '') <> '"
+          + TaskError.NOT_REGISTERED
+          + "')";
+
   /** Adds what a decision about schedules depends on. */
   List<LockedSchedule> of(List<StoredSchedule> schedules) {
     Collection<String> ids = schedules.stream().map(StoredSchedule::id).toList();
     Set<String> running =
         database
             .sql(
-                "select distinct schedule_id from task where schedule_id = any(:ids)"
-                    + " and finished_at is null")
+                "select id from schedule where id = any(:ids) and exists (select 1 from task where schedule_id = schedule.id and "
+                    + UNFINISHED
+                    + ")")
             .param("ids", SqlValues.texts(ids))
             .query(String.class)
             .set();

@@ -176,7 +176,8 @@ public final class ScheduleStore {
   public Map<String, Standing> standings(Collection<String> ids) {
     Map<String, TaskOfSchedule> last = oneOfEach(ids, LAST_ENDED);
     Map<String, TaskOfSchedule> waiting =
-        oneOfEach(ids, "finished_at is null and started_at is null order by submitted_at");
+        oneOfEach(
+            ids, ScheduleSituations.UNFINISHED + " and started_at is null order by submitted_at");
     Map<String, Standing> standings = new HashMap<>();
     ids.forEach(id -> standings.put(id, new Standing(last.get(id), waiting.get(id))));
     return standings;
@@ -186,9 +187,9 @@ public final class ScheduleStore {
     List<UUID> tasks =
         database
             .standalone(
-                "select (select id from task where schedule_id = s.id and "
+                "select (select id from task where schedule_id = schedule.id and "
                     + first
-                    + " limit 1) from schedule s where s.id = any(:ids)")
+                    + " limit 1) from schedule where schedule.id = any(:ids)")
             .param("ids", SqlValues.texts(ids))
             .query(UUID.class)
             .list()

@@ -214,6 +214,22 @@ public abstract class SchedulesContract {
     assertThat(health()).isEqualTo(new ScheduleHealth(Level.OK, null));
   }
 
+  @Test
+  void aTaskOfAMistypedNameHoldsUpNoTickOnceTheNameIsCorrected() {
+    one.put("hourly", "{" + HOURLY + ",'task':'typo'}");
+    clock.tick(HOUR);
+    one.poll();
+    one.tasks.apply(List.of(Updates.unknown(one.tasksOf("typo").get(0).id())), clock.instant());
+    clock.tick(Duration.ofMinutes(2));
+    assertThat(health().level()).isEqualTo(Level.STALLED);
+
+    one.put("hourly", "{" + HOURLY + ",'task':'t'}");
+    assertThat(health().level()).isEqualTo(Level.OK);
+    clock.tick(Duration.ofMinutes(58));
+    one.poll();
+    assertThat(one.tasksOf("t")).hasSize(1);
+  }
+
   private ScheduleHealth health() {
     return ScheduleHealth.of(one.store.standings(List.of("hourly")).get("hourly"), clock.instant());
   }

@@ -24,6 +24,12 @@ public final class Updates {
     return update(id, TaskStatus.RETRY, null, error, attempt);
   }
 
+  /** The task waits for a worker that knows its name. */
+  public static TaskUpdate unknown(UUID id) {
+    return update(
+        id, TaskStatus.RETRY, null, new TaskError(TaskError.NOT_REGISTERED, "unknown", null), 1);
+  }
+
   public static TaskUpdate success(UUID id, String result) {
     return success(id, result, 1);
   }
