@@ -53,7 +53,7 @@ export function view(page, { group, results, from, parts, failed }) {
       <div><p class="crumb"><a href="#/groups">Groups</a></p><h1>${group.task}</h1></div>
       ${chip(group.state)}
       <div class="actions">${group.finishedAt || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, group)}>Cancel</button>`}
-        ${group.finishedAt && group.failed && page.may("submit", "read-args")
+        ${group.finishedAt && group.failed && page.may("submit")
           ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runFailedAgain(group)}>Run failed items again</button>` : nothing}</div>
     </div>
     <section class="card"><div class="body grid">

@@ -22,7 +22,7 @@ public enum MapVerb {
   COPY,
   /**
    * Lets a map of so many {@code items} run. Its {@code id}, or that of the map with its {@code
-   * key}.
+   * key}. With a {@code source}, the failures of that map count as run again.
    */
   SEAL,
   /** The members of {@link dev.warren.StoredMap.Status}. */

@@ -168,7 +168,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
 
   private String retryFailed(String source) {
     UUID id = TaskIds.at(System.currentTimeMillis(), 7);
-    Map<String, Object> key = Map.of("key", MapVerb.keyOfRetry(source));
+    Map<String, Object> key = Map.of("key", MapVerb.keyOfRetry(source), "source", source);
     String earlier = mapOfKey(id, key);
     if (earlier != null) {
       return earlier;

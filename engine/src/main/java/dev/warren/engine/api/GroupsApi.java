@@ -14,13 +14,18 @@ import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
+import dev.warren.wire.MapVerb;
 import dev.warren.wire.OptionRules;
+import dev.warren.wire.RefusalException;
+import dev.warren.wire.RefusalException.Refusal;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.Max;
@@ -165,6 +170,56 @@ public record GroupsApi(
     GroupItems.Page<JsonNode> failed = found.page();
     add(id, group, first, failed.items());
     return new Copied(first + failed.items().size(), failed.isLast() ? -1 : failed.next());
+  }
+
+  /**
+   * The group that runs the failed items of another again.
+   *
+   * @param isEarlier whether an earlier request has made it
+   */
+  public record Retry(TaskGroup group, boolean isEarlier) {}
+
+  /** Runs the items of a finished group again that have no result. A group is retried once. */
+  public Retry retryFailed(TaskGroup source) {
+    if (!source.isFinished()) {
+      throw new RefusalException(
+          Refusal.NOT_TERMINAL, "the group has not finished; await or cancel it first");
+    }
+    Idempotency key = Idempotency.ofMap(MapVerb.keyOfRetry(source.id().toString()));
+    UUID id = StoreIds.next(clock.millis());
+    UUID retry = holder(key).orElseGet(() -> seal(id, copyAllFailed(source, id), key));
+    markRetried(source.id(), retry);
+    return new Retry(find(retry).orElseThrow(), !retry.equals(id));
+  }
+
+  private int copyAllFailed(TaskGroup source, UUID id) {
+    Copied copied = new Copied(0, 0);
+    try {
+      while (copied.next() >= 0) {
+        copied = copyFailed(source, copied.next(), id, copied.items());
+      }
+    } catch (IllegalArgumentException e) {
+      lifecycle.drop(id);
+      if (e.getCause() instanceof NotAcceptedException full) {
+        throw full;
+      }
+      throw new RefusalException(Refusal.ARGUMENTS_REMOVED, String.valueOf(e.getMessage()));
+    }
+    if (copied.items() == 0) {
+      lifecycle.drop(id);
+      throw new RefusalException(
+          Refusal.ALREADY_RETRIED, "each item has succeeded, has run again, or is erased");
+    }
+    return copied.items();
+  }
+
+  /** Records that a group runs the failed items of another, whose failures are then not open. */
+  public void markRetried(UUID source, UUID retry) {
+    // The failure of a strict item stops its key until that item is retried or skipped.
+    if (store.parts(source, 0, 1).stream()
+        .noneMatch(part -> part.options().flow().order() == Flow.Order.STRICT)) {
+      lifecycle.markRetried(source, retry);
+    }
   }
 
   /** Lets a map run. Returns its id, or that of an earlier map with the key. */

@@ -96,7 +96,7 @@ public record GroupItems(QueryStore store) {
         }
         if (part.state() != TaskState.SUCCEEDED
             && !ItemOutcomes.areErased(part)
-            && !hasRetry(part)) {
+            && !store.isRetried(part.id())) {
           size += addFailed(part, page);
           last = part;
         }
@@ -107,10 +107,6 @@ public record GroupItems(QueryStore store) {
       }
     }
     return new Failed(new Page<>(page, next, false), last);
-  }
-
-  private boolean hasRetry(StoredTask part) {
-    return part.isFailedStrictItem() && store.isRetried(part.id());
   }
 
   /** Returns the characters of the part's arguments. */

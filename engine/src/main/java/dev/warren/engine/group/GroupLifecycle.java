@@ -294,6 +294,21 @@ public final class GroupLifecycle {
     return next;
   }
 
+  /**
+   * Marks the parts of a group that have not succeeded as run again, by the first part of another.
+   */
+  public void markRetried(UUID source, UUID retry) {
+    database
+        .standalone(
+"""
+update task set retried_as = (select id from task where group_id = :retry and first_item = 0)
+where group_id = :source and state <> 'SUCCEEDED' and retried_as is null
+""")
+        .param("retry", retry)
+        .param("source", source)
+        .update();
+  }
+
   /** Removes an open group. Pruning removes what remains. */
   public void drop(UUID group) {
     int dropped =

@@ -43,8 +43,7 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
                   source ->
                       groups.copyFailed(
                           source, index(request, "from"), id, index(request, "first")));
-      case SEAL ->
-          Optional.of(named(groups.seal(id, index(request, "items"), key(request).orElse(null))));
+      case SEAL -> Optional.of(named(seal(id, request)));
       case STATUS -> groups.find(id).map(TaskGroup::status);
       case RESULTS -> results(id, index(request, "from"));
       case CANCEL ->
@@ -65,6 +64,14 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
         .put("chunkSize", request.path("chunkSize").asInt(0));
     return groups.addPage(
         id, call, trace, index(request, "first"), request.path("items").valueStream().toList());
+  }
+
+  private UUID seal(UUID id, JsonNode request) {
+    UUID map = groups.seal(id, index(request, "items"), key(request).orElse(null));
+    if (request.has("source")) {
+      groups.markRetried(ClientRequests.id(request.path("source")), map);
+    }
+    return map;
   }
 
   private static Map<String, String> named(UUID id) {

@@ -121,9 +121,9 @@ class ConsoleTest extends ConsoleSafeguards {
     browser.click("Run failed items again");
     browser.click("Run them again");
     browser.awaitText("They have run again already");
-    browser.click("Run them again");
+    browser.click("another group");
     browser.awaitText("of 2 items");
-    assertThat(browser.page()).isNotEqualTo(second);
+    assertThat(browser.page()).isEqualTo(second);
   }
 
   @Test

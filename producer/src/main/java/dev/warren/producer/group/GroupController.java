@@ -6,6 +6,7 @@ import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
+import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.CancelsWork;
 import dev.warren.producer.web.LongPolls;
 import dev.warren.producer.web.Parameters;
@@ -14,6 +15,7 @@ import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -111,6 +113,20 @@ public final class GroupController {
     return changed > 0 || !after.isFinished()
         ? answer(HttpStatus.ACCEPTED, after)
         : cancelledBefore(after);
+  }
+
+  /** 202: a new group has the items that have no result. Each group is retried once. */
+  @PostMapping("/{id}/retry")
+  @Operation(summary = "Run the failed items of a finished group again, as a new group")
+  @ApiResponse(
+      responseCode = "202",
+      description = "The new group. With Idempotent-Replayed: true, an earlier request has made it",
+      useReturnTypeSchema = true)
+  ResponseEntity<GroupView> retry(@PathVariable String id, HttpServletRequest request) {
+    TaskGroup source = groups.find(Parameters.id(id));
+    GroupsApi.Retry retry = readLimiter.call(() -> api.retryFailed(source));
+    return GroupSubmitController.accepted(BasePath.of(request), retry.group(), retry.isEarlier())
+        .body(GroupView.of(retry.group()));
   }
 
   private static ResponseEntity<GroupView> cancelledBefore(TaskGroup group) {

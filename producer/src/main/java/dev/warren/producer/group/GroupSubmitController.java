@@ -4,6 +4,7 @@ import dev.warren.engine.GroupProperties;
 import dev.warren.engine.api.GroupsApi.GroupHeadBody;
 import dev.warren.engine.group.GroupUpload;
 import dev.warren.engine.task.Idempotency;
+import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.Problem;
@@ -106,16 +107,18 @@ final class GroupSubmitController {
   }
 
   private static ResponseEntity<GroupView> accepted(String context, GroupUpload.Taken taken) {
-    ResponseEntity.BodyBuilder answer =
-        ResponseEntity.accepted()
-            .location(URI.create(context + GroupController.PATH + "/" + taken.group().id()));
+    ResponseEntity.BodyBuilder answer = accepted(context, taken.group(), taken.repeated());
     if (taken.follower() != null) {
       answer.header(
           "Link", "<%s/api/v1/tasks/%s>; rel=\"related\"".formatted(context, taken.follower()));
     }
-    if (taken.repeated()) {
-      answer.header(IdempotencyKey.REPLAYED, "true");
-    }
     return answer.body(GroupView.of(taken.group()));
+  }
+
+  static ResponseEntity.BodyBuilder accepted(String context, TaskGroup group, boolean isRepeated) {
+    ResponseEntity.BodyBuilder answer =
+        ResponseEntity.accepted()
+            .location(URI.create(context + GroupController.PATH + "/" + group.id()));
+    return isRepeated ? answer.header(IdempotencyKey.REPLAYED, "true") : answer;
   }
 }

@@ -63,6 +63,7 @@ public final class AccessRules {
           new Rule(HttpMethod.POST, API + "/signals", Scope.SUBMIT),
           new Rule(HttpMethod.POST, API + "/signals/start", Scope.SUBMIT),
           new Rule(HttpMethod.POST, API + "/groups", Scope.SUBMIT),
+          new Rule(HttpMethod.POST, API + "/groups/*/retry", Scope.SUBMIT),
           new Rule(HttpMethod.POST, API + "/tasks/*/cancel", Scope.CANCEL),
           new Rule(HttpMethod.POST, API + "/groups/*/cancel", Scope.CANCEL),
           new Rule(HttpMethod.DELETE, API + "/tasks/*", Scope.CANCEL),

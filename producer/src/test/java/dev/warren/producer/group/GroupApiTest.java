@@ -298,6 +298,26 @@ class GroupApiTest {
   }
 
   @Test
+  void theFailedItemsRunAgainOnceAndAreNoOpenFailuresThen() throws Exception {
+    UUID group = taken(3, 2);
+    var retry =
+        http.request(GROUPS + "/" + group + "/retry").POST(HttpRequest.BodyPublishers.noBody());
+    String open = "/api/v1/tasks?q=state:failed+-is:retried&group=" + group;
+    succeed(group, 0, "1", "2");
+    assertThat(http.send(retry).status()).isEqualTo(409);
+    fail(group, 2, "broken");
+    assertThat(http.get(open).json().path("tasks")).hasSize(1);
+
+    JsonNode first = http.send(retry).json();
+    Answer second = http.send(retry);
+
+    assertThat(first.path("items").asInt()).isEqualTo(1);
+    assertThat(second.json().path("id")).isEqualTo(first.path("id"));
+    assertThat(second.header("Idempotent-Replayed")).isEqualTo("true");
+    assertThat(http.get(open).json().path("tasks")).isEmpty();
+  }
+
+  @Test
   void aWaitEndsWhenTheGroupHasFinished() throws Exception {
     UUID group = taken(2, 2);
     Future<Answer> waiting = callers.submit(() -> http.get(GROUPS + "/" + group + "?wait=30s"));
