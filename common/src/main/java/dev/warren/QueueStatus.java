@@ -3,7 +3,7 @@ package dev.warren;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a task queue, as reported by the broker.
+ * A snapshot of a task queue.
  *
  * @param name the queue's name
  * @param size how many tasks wait; tasks held by a worker do not count, as in Python's {@code

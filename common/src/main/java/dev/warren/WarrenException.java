@@ -65,14 +65,14 @@ public class WarrenException extends RuntimeException {
     }
   }
 
-  /** The queue does not exist on the broker. The task or item was not accepted. */
+  /** The queue does not exist. The task or item was not accepted. */
   public static final class NoSuchQueueException extends WarrenException {
     private static final long serialVersionUID = 1L;
 
     /** Creates an exception for a named queue. */
     public NoSuchQueueException(String queue) {
       super(
-          "queue '%s' does not exist on the broker: nothing was added; a worker or a client that knows it declares it"
+          "queue '%s' does not exist: nothing was added; a worker or a client that knows it declares it, and the queue of a pool ends with the pool"
               .formatted(queue));
     }
   }

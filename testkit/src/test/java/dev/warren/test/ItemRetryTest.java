@@ -13,6 +13,7 @@ import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,6 +38,11 @@ class ItemRetryTest {
       }
       ledger.add(account + entry);
       return account + entry;
+    }
+
+    @Task("own_id")
+    public String ownId(int entry, TaskContext context) {
+      return context.id();
     }
   }
 
@@ -116,5 +122,14 @@ class ItemRetryTest {
   void anItemThatTheRetryOfItsMapHasTakenIsNotRetried() {
     stoppedAtTwo(1, 2).retryFailed();
     assertThatThrownBy(() -> tasks.retry(failed())).hasMessageContaining("skip this task");
+  }
+
+  @Test
+  void eachItemOfAChunkHasItsOwnIdForItsEffects() {
+    StoredMap<String> map =
+        tasks.map(TaskRef.of("own_id", String.class).with(), List.of(1, 2, 3, 4, 5), 3);
+    probe.drain();
+
+    assertThat(map.results().stream()).hasSize(5).doesNotHaveDuplicates();
   }
 }

@@ -63,7 +63,7 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
     return its != null && !hasEnded() && its.isSending();
   }
 
-  /** Records that all unfinished items are in their queue, and need this client no more. */
+  @Override
   public void allAccepted() {
     accepted();
   }

@@ -27,8 +27,6 @@ public final class StreamResults<R> implements ItemResults {
   /** The input is woken for so large a part of the buffer, and not for each item. */
   private static final int PARTS = 16;
 
-  private static final long MAX_BYTES = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
-
   private record Failure(WarrenException cause) {}
 
   private final String queue;
@@ -43,7 +41,8 @@ public final class StreamResults<R> implements ItemResults {
   private long read;
   private volatile long taken;
   private volatile long fitting; // 0 until an item is weighed
-  private long weight;
+  private long argumentBytes;
+  private long resultBytes;
 
   private boolean isInputOver;
   private boolean isAborted;
@@ -94,8 +93,19 @@ public final class StreamResults<R> implements ItemResults {
   }
 
   @Override
-  public synchronized void weigh(long bytes) {
-    weight = Math.max(bytes, weight - weight / PARTS);
+  public synchronized void weighArgument(long bytes) {
+    argumentBytes = Math.max(bytes, argumentBytes - argumentBytes / PARTS);
+    fit();
+  }
+
+  @Override
+  public synchronized void weighResult(long bytes) {
+    resultBytes = Math.max(bytes, resultBytes - resultBytes / PARTS);
+    fit();
+  }
+
+  private void fit() {
+    long weight = Math.max(argumentBytes, resultBytes);
     long before = fitting;
     fitting = capacity == Long.MAX_VALUE ? capacity : Math.max(2, MAX_BYTES / (weight + 1));
     if (before < capacity && fitting > before) {

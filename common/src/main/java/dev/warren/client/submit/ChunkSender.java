@@ -11,9 +11,11 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.RetryBudget;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.PackedValues;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,6 +28,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -39,6 +42,8 @@ import tools.jackson.databind.JsonNode;
  *   <li>C2: One thread at a time reads the input and sends. It leaves when the window is full, so a
  *       waiting map holds no thread.
  *   <li>C3: A chunk that cannot be encoded is halved, so that only the item at fault fails.
+ *   <li>C4: On one machine, a stream has no more chunks on their way than the slots need. Each may
+ *       bring a result of any size, which the stream must keep.
  * </ul>
  */
 public final class ChunkSender implements MapResult.Sender {
@@ -50,20 +55,19 @@ public final class ChunkSender implements MapResult.Sender {
   /** While a queue is full, each message on its way to it is published again and again. */
   private static final int MAX_UNACCEPTED = 64;
 
-  private static final long MAX_BYTES_ON_THEIR_WAY =
-      Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
-
   private final PoolTasks tasks;
   private final TaskRef<?> task;
   private final boolean star;
   private final ItemResults results;
   private final Map<String, @Nullable Object> headers;
   private final Runnable pump;
+  private final UUID firstId;
 
   // guarded by this
   private final ChunkSizing sizing;
   private final Queue<Piece> waiting = new PriorityQueue<>(Comparator.comparingLong(Piece::first));
   private final Set<SentChunk> sent = new HashSet<>();
+  private List<@Nullable Object> added = new ArrayList<>(); // they wait behind the pieces
   private long waitingItems;
   private long nextIndex;
   private long unread;
@@ -89,6 +93,7 @@ public final class ChunkSender implements MapResult.Sender {
     this.task = task;
     this.star = star;
     this.results = results;
+    this.firstId = UUID.fromString(tasks.newId());
     this.headers = tasks.client().interceptors().headers(task);
     this.pump = tasks.client().telemetry().wrap(this::pump);
     this.sizing =
@@ -124,12 +129,17 @@ public final class ChunkSender implements MapResult.Sender {
     wake();
   }
 
-  /** Sends the next items of a stream in the background. */
+  /** Sends the next items of a stream in the background. Those that wait anyway travel together. */
   synchronized void add(List<@Nullable Object> items) {
-    waiting.add(new Piece(nextIndex, UUID.fromString(tasks.newId()), items, false, null));
-    nextIndex += items.size();
+    added.addAll(items);
     waitingItems += items.size();
     wake();
+  }
+
+  /** Gives the next items their indexes. Call it with the lock held. */
+  private void number(List<@Nullable Object> items) {
+    waiting.add(new Piece(nextIndex, TaskIds.ofItem(firstId, nextIndex), items, false, null));
+    nextIndex += items.size();
   }
 
   /** Goes on if the results have room again. */
@@ -148,6 +158,7 @@ public final class ChunkSender implements MapResult.Sender {
     synchronized (this) {
       cancelled = why;
       waiting.clear();
+      added.clear();
       handles = sent.stream().<PendingResult<?>>map(SentChunk::handle).toList();
     }
     List<String> ids = PendingResult.failAll(handles, handle -> why);
@@ -165,9 +176,9 @@ public final class ChunkSender implements MapResult.Sender {
   private boolean hasRoom() {
     Piece next = waiting.peek();
     return sent.size() < sizing.window()
-        && (next == null || results.hasRoomFor(next.first()))
+        && results.hasRoomFor(next == null ? nextIndex : next.first())
         && unaccepted < MAX_UNACCEPTED
-        && bytesOnTheirWay < MAX_BYTES_ON_THEIR_WAY;
+        && bytesOnTheirWay < ItemResults.MAX_BYTES;
   }
 
   /** Starts the pump if it has work, and else the watch for a stall. Call it with the lock held. */
@@ -184,12 +195,15 @@ public final class ChunkSender implements MapResult.Sender {
     }
   }
 
-  private synchronized void watch(long endsBefore) {
-    isWatching = false;
-    if (ends == endsBefore) {
-      sizing.stalled();
+  private void watch(long endsBefore) {
+    boolean hasBacklog = results.isStream() && tasks.hasBacklog(); // C4
+    synchronized (this) {
+      isWatching = false;
+      if (ends == endsBefore) {
+        sizing.stalled(hasBacklog);
+      }
+      wake();
     }
-    wake();
   }
 
   private void pump() {
@@ -216,6 +230,10 @@ public final class ChunkSender implements MapResult.Sender {
           return null;
         }
         size = sizing.size(waitingItems + unread);
+        if (waiting.isEmpty() && !added.isEmpty()) {
+          number(added);
+          added = new ArrayList<>();
+        }
         if (!waiting.isEmpty()) {
           return cut(size);
         }
@@ -247,18 +265,21 @@ public final class ChunkSender implements MapResult.Sender {
         items[i] = next.next();
       }
     } catch (Throwable e) {
-      long lost;
+      WarrenException failure = new WarrenException("the input of the map failed: " + e, e);
+      long from;
+      long to;
       synchronized (this) {
-        lost = unread;
+        from = nextIndex;
+        to = from + unread;
         unread = 0;
       }
-      ((MapResult<?>) results)
-          .neverSent(lost, new WarrenException("the input of the map failed: " + e, e));
+      LongStream.range(from, to).forEach(index -> results.failed(index, failure));
       return;
     }
     synchronized (this) {
       unread -= count;
-      add(Arrays.asList(items));
+      waitingItems += count;
+      number(Arrays.asList(items));
       if (unread == 0) {
         unreadItems = null; // the handle must not keep the input
       }
@@ -268,7 +289,7 @@ public final class ChunkSender implements MapResult.Sender {
   private void send(Piece piece) throws InterruptedException {
     tasks.requireSending();
     EncodedCall message = tasks.encode(message(piece), null);
-    results.weigh(message.bytes() / piece.size());
+    results.weighArgument(message.bytes() / piece.size());
     SentChunk chunk = new SentChunk(this, tasks, task, piece, message);
     WarrenException why;
     synchronized (this) {
@@ -351,16 +372,16 @@ public final class ChunkSender implements MapResult.Sender {
 
   /** Notes that a Celery worker has answered. It fails a whole chunk for one item. */
   synchronized void metCelery() {
-    if (!(results instanceof MapResult<?>)) {
+    if (results.isStream()) {
       sizing.keepApartUnlessGiven();
     }
   }
 
   /** Tells a stream the size of its results. A map keeps them all anyway. */
   void weigh(List<JsonNode> values) {
-    if (!values.isEmpty() && !(results instanceof MapResult<?>)) {
+    if (!values.isEmpty() && results.isStream()) {
       long bytes = values instanceof PackedValues packed ? packed.bytes() : weight(values);
-      results.weigh(bytes / values.size());
+      results.weighResult(bytes / values.size());
     }
   }
 
@@ -424,8 +445,6 @@ public final class ChunkSender implements MapResult.Sender {
         return;
       }
     }
-    if (results instanceof MapResult<?> map) {
-      map.allAccepted();
-    }
+    results.allAccepted();
   }
 }

@@ -21,6 +21,7 @@ final class ChunkSizing {
   private static final int MIN_WINDOW = 4;
   private static final int MAX_WINDOW = 1_000;
   private static final int MAX_GROWTH = 8;
+  private static final int MAX_DOUBLINGS_OF_PATIENCE = 5;
 
   private final long targetNanos;
   private final boolean isGiven;
@@ -30,6 +31,8 @@ final class ChunkSizing {
   private int byArguments = Integer.MAX_VALUE;
   private int byResults = Integer.MAX_VALUE;
   private int window = MIN_WINDOW;
+  private int stallsWithBacklog;
+  private long shortestWay = Long.MAX_VALUE; // in nanoseconds
 
   private ChunkSizing(Duration target, @Nullable Integer given, boolean isFixed) {
     this.targetNanos = target.toNanos();
@@ -69,7 +72,7 @@ final class ChunkSizing {
 
   /** Returns for how long a full window may be silent before it grows. */
   Duration patience() {
-    return Duration.ofNanos(4 * targetNanos);
+    return Duration.ofNanos(4 * targetNanos << stallsWithBacklog);
   }
 
   /** Lets all later chunks have one item. */
@@ -87,9 +90,16 @@ final class ChunkSizing {
     byArguments = (int) Math.min(Integer.MAX_VALUE, 1L + (long) TARGET_BYTES * items / (bytes + 1));
   }
 
-  /** Records that no chunk of a full window has ended within the patience. */
-  void stalled() {
-    window = Math.max(window, Math.min(MAX_WINDOW, 2 * window));
+  /**
+   * Records that no chunk of a full window has ended within the patience.
+   *
+   * @param hasBacklog whether tasks are known to wait for a slot, so that more would only wait too
+   */
+  void stalled(boolean hasBacklog) {
+    stallsWithBacklog = hasBacklog ? Math.min(MAX_DOUBLINGS_OF_PATIENCE, stallsWithBacklog + 1) : 0;
+    if (!hasBacklog) {
+      window = Math.max(window, Math.min(MAX_WINDOW, 2 * window));
+    }
   }
 
   /**
@@ -111,9 +121,11 @@ final class ChunkSizing {
     } else if (ran >= byResults) {
       byResults += 1 + byResults / MAX_GROWTH;
     }
-    if (waitNanos > 4 * targetNanos) {
+    shortestWay = Math.max(0, Math.min(shortestWay, waitNanos));
+    long forASlot = waitNanos - shortestWay;
+    if (forASlot > 4 * targetNanos) {
       window = Math.max(MIN_WINDOW, window - 1 - window / MAX_GROWTH);
-    } else if (waitNanos < Math.max(runNanos, targetNanos / MAX_GROWTH) / 2) {
+    } else if (forASlot < Math.max(runNanos, targetNanos / MAX_GROWTH) / 2) {
       window = Math.min(MAX_WINDOW, window + 1);
     }
   }

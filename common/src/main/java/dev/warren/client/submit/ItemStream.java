@@ -144,8 +144,18 @@ public final class ItemStream<R> implements ResultStream<R>, ItemResults {
   }
 
   @Override
-  public void weigh(long bytes) {
-    results.weigh(bytes);
+  public boolean isStream() {
+    return true;
+  }
+
+  @Override
+  public void weighArgument(long bytes) {
+    results.weighArgument(bytes);
+  }
+
+  @Override
+  public void weighResult(long bytes) {
+    results.weighResult(bytes);
   }
 
   @Override

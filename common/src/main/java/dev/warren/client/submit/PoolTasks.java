@@ -87,6 +87,15 @@ public final class PoolTasks {
     return port != null;
   }
 
+  /** Returns whether tasks are known to wait in the pool's queue. A broker is not asked. */
+  boolean hasBacklog() {
+    try {
+      return port != null && port.status(queue).size() > 0;
+    } catch (WarrenException gone) {
+      return true;
+    }
+  }
+
   /** Returns the id for a new task. */
   public String newId() {
     return port == null ? TaskIds.next() : TaskIds.nextLocal();

@@ -62,15 +62,14 @@ class PoolFaultsTest {
         Warren warren = Warren.connect(broker.uri())) {
       AsyncResult<List<String>> map =
           warren.pool(queue).mapAsync(WORK, heldSecondOfFour(work, 3), 4, Callbacks.none());
-      killInTheMiddle(victim, work);
+      List<String> begunByVictim = killInTheMiddle(victim, work);
 
       try (EmbeddedWorker survivor = worker.startEmbedded()) {
         work.release();
 
         assertThat(map.get(Deadline.HEALED)).isEqualTo(Work.keys(0, 12));
-        assertThat(work.journal().begunBy(survivor.pid())).containsAll(Work.keys(1, 12));
-
-        onlyTheInterruptedItemHasBegunTwice(work);
+        assertThat(work.journal().begunBy(survivor.pid())).containsAll(List.of("1", "5", "9"));
+        onlyTheVictimsItemsHaveBegunTwice(work, begunByVictim);
       }
     }
   }
@@ -82,7 +81,7 @@ class PoolFaultsTest {
         Warren warren = Warren.connect(broker.uri());
         ResultStream<String> stream =
             warren.pool(queue).imap(WORK, heldSecondOfFour(work, 3), StreamOptions.chunkSize(4))) {
-      killInTheMiddle(victim, work);
+      List<String> begunByVictim = killInTheMiddle(victim, work);
 
       try (EmbeddedWorker survivor = worker.startEmbedded()) {
         work.release();
@@ -90,7 +89,7 @@ class PoolFaultsTest {
         List<String> values = new ArrayList<>();
         stream.forEachRemaining(values::add);
         assertThat(values).isEqualTo(Work.keys(0, 12));
-        onlyTheInterruptedItemHasBegunTwice(work);
+        onlyTheVictimsItemsHaveBegunTwice(work, begunByVictim);
         assertThat(survivor.isAlive()).isTrue();
       }
     }
@@ -102,21 +101,23 @@ class PoolFaultsTest {
         .toList();
   }
 
-  private static void killInTheMiddle(WorkerProcess victim, Work work) {
+  /** A slow first item ends its chunk's run, so the victim may be held in any of the chunks. */
+  private static List<String> killInTheMiddle(WorkerProcess victim, Work work) {
     Deadline.await(
-        "the victim is in the middle of a chunk",
+        "the victim is held in an item",
         Deadline.TASK,
-        () -> work.journal().begun().equals(List.of("0", "1")));
+        () -> work.journal().begun().stream().anyMatch(key -> Integer.parseInt(key) % 4 == 1));
     victim.kill9();
+    return work.journal().begun();
   }
 
-  /** The item before it repeats too, unless the victim has reported it in time. */
-  private static void onlyTheInterruptedItemHasBegunTwice(Work work) {
-    List<String> expected = new ArrayList<>(Work.keys(1, 12));
-    expected.add("1");
-    assertThat(work.journal().begun())
-        .filteredOn(key -> !key.equals("0"))
-        .containsExactlyInAnyOrderElementsOf(expected);
+  /** An item before the interrupted one repeats too, unless the victim has reported it in time. */
+  private static void onlyTheVictimsItemsHaveBegunTwice(Work work, List<String> begunByVictim) {
+    List<String> begun = work.journal().begun();
+    assertThat(begun.subList(begunByVictim.size(), begun.size()))
+        .doesNotHaveDuplicates()
+        .contains(begunByVictim.get(begunByVictim.size() - 1));
+    assertThat(begun).containsAll(Work.keys(0, 12));
   }
 
   // --- the broker restarts -----------------------------------------------------------------------

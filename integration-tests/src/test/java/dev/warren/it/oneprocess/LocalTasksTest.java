@@ -77,7 +77,8 @@ class LocalTasksTest {
     }
 
     @Task("grow")
-    public byte[] grow(int number) {
+    public byte[] grow(int number) throws InterruptedException {
+      Thread.sleep(number == 0 ? 300 : 0); // a silence must not let the stream send the rest
       ran.add(number);
       return new byte[32 << 20];
     }
