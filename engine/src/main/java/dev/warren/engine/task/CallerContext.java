@@ -7,7 +7,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tells callers apart, so that nobody gets another's work. Any header, and the call's key, may name
- * a tenant. Only the headers of a trace do not count: they differ in each repeat of a call.
+ * a tenant. Only the headers of a trace do not count: they differ in each repeat of a call. Its
+ * baggage counts, because it often has the tenant.
  */
 @NullMarked
 public final class CallerContext {
@@ -16,7 +17,7 @@ public final class CallerContext {
   private static final Pattern TRACING =
       Pattern.compile(
           "(?i)traceparent|tracestate|b3|x-b3-.*|uber-trace-id|ot-tracer-.*|x-amzn-trace-id"
-              + "|x-cloud-trace-context|x-datadog-.*|sentry-trace|baggage"
+              + "|x-cloud-trace-context|x-datadog-.*|sentry-trace"
               + "|context-mdc-(trace|span)_?id");
 
   private CallerContext() {}
