@@ -183,8 +183,11 @@ public interface StoredTasks {
   /** As {@link #cancelAll}: deletes the finished tasks of a query that names their state. */
   BulkResult deleteAll(TaskQuery query);
 
-  /** As {@link #cancelAll}: lets the held tasks of a query go on. */
+  /** As {@link #cancelAll}: lets the held tasks of a query go on, unless they need a choice. */
   BulkResult resumeAll(TaskQuery query);
+
+  /** As above, with one choice for all. It skips the tasks that lack the chosen step. */
+  BulkResult resumeAll(TaskQuery query, RepairChoice choice);
 
   /** Lets no more tasks of a queue begin, on any worker. Needs the permission "queues". */
   void pauseQueue(String queue, String reason);
@@ -304,8 +307,17 @@ public interface StoredTasks {
    *
    * @return false if the task is not held
    * @throws WarrenException.NoSuchTaskException if no task has this id
+   * @throws WarrenException.TaskRefusedException if it needs a {@link RepairChoice}. The message
+   *     says what each choice repeats and keeps
    */
   boolean resume(TaskId<?> id);
+
+  /**
+   * As above, with a choice.
+   *
+   * @throws WarrenException.TaskRefusedException if the task lacks the chosen step
+   */
+  boolean resume(TaskId<?> id, RepairChoice choice);
 
   /**
    * Ends a {@link TaskStatus#isHeld held} task as failed, with its error.

@@ -18,6 +18,8 @@ const REASONS = {
   "part-of-group": "parts of groups",
   "not-undone": "whose undo has not succeeded",
   "not-held": "no longer held",
+  "needs-choice": "that need a choice",
+  "no-such-step": "without that step",
   retried: "had run again",
   "arguments-removed": "without arguments",
 };

@@ -9,7 +9,9 @@ const ACTIONS = {
   retry: { label: "Run all again", verb: "Run", after: " again", text: "Each one becomes a new task with the same arguments. The old ones stay. Tasks that have already run again are left out.", scopes: ["operate", "submit"] },
   delete: { label: "Delete all", verb: "Delete", after: "", text: "Their arguments, results and errors are lost for good.", scopes: ["operate", "cancel"], danger: true },
   erase: { label: "Erase all", verb: "Erase", after: "", text: "This also removes their children, undo calls, retries, dead letters and blobs, and reports what it could not remove.", scopes: ["operate", "cancel"], danger: true },
-  resume: { label: "Resume all", verb: "Resume", after: "", text: "Each held task goes on behind its last recorded step.", scopes: ["operate"], isRepair: true },
+  resume: { label: "Resume all", verb: "Resume", after: "", text: "Each held task goes on behind its last recorded step. One that has begun steps after its failure stays held.", scopes: ["operate"], isRepair: true },
+  from: { label: "Resume all from a step", verb: "Resume", after: "", text: "In each held task, that step and all later ones run again.", scopes: ["operate"], isRepair: true, order: { action: "resume" }, fields: [{ name: "from", label: "Step" }] },
+  keep: { label: "Resume all and keep later steps", verb: "Resume", after: "", text: "Each held task repeats its failure. The steps that have followed it do not run again.", scopes: ["operate"], isRepair: true, order: { action: "resume", keep: true } },
   fail: { label: "Fail all", verb: "Fail", after: "", text: "Each held task fails, and its undo calls run.", scopes: ["operate", "cancel"], danger: true, isRepair: true },
   abandon: { label: "Fail all without undo", verb: "Fail", after: " without undo", text: "Each held task fails, and no undo call runs.", scopes: ["operate", "cancel"], danger: true, isRepair: true },
 };
@@ -32,8 +34,8 @@ export function search(query) {
 
 /** Counts first, and begins only when the user has seen the number. */
 export async function start(action, filter) {
-  const { label, verb, after, text, danger } = ACTIONS[action];
-  const order = { action, filter };
+  const { label, verb, after, text, danger, fields } = ACTIONS[action];
+  const order = { action, filter, ...ACTIONS[action].order };
   let found;
   if (!(await attempt(null, async () => { found = await post("bulk", { ...order, dryRun: true }); }))) return;
   const { value, exact } = found.matches;
@@ -46,7 +48,8 @@ export async function start(action, filter) {
       ${value > 100 ? `This takes ${exact ? "about" : "more than"} ${duration(value / 100)}; you can stop it.` : nothing}`,
     confirm: `${verb} them${after}`,
     danger,
-    action: () => post("bulk", { ...order, token: found.token }),
+    fields,
+    action: (values) => post("bulk", { ...order, ...values, token: found.token }),
   });
   if (operation) location.hash = "#/bulk";
 }

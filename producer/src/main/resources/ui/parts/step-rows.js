@@ -5,9 +5,9 @@ import { tone, waitOf, word } from "./format.js";
  * @typedef {{type: string, message: string}} Fault
  * @typedef {{id: string, task?: string, state?: string, attempts?: number, waitingFor?: {reason: string}, error?: Fault}} Child
  * @typedef {{name: string, kind: string, state: string, value?: unknown, error?: Fault, child?: Child,
- *   failedTries?: {count: number, since: string, error: Fault}, startedAt: string, endedAt?: string}} Step
+ *   failedTries?: {count: number, since: string, error: Fault}, startedAt: string, endedAt?: string, tryNumber?: number}} Step
  * @typedef {{id: string, task: string, state: string, finishedAt?: string, error?: Fault, stages?: string[],
- *   waitingFor?: {reason: string, signals?: Record<string, object>, signal?: string}}} Task
+ *   waitingFor?: {reason: string, signals?: Record<string, object>, signal?: string, choice?: {failed: string, laterSteps: string[]}}}} Task
  *
  * @typedef {object} Row
  * @property {string} name of its step, or of its first one
@@ -25,7 +25,6 @@ import { tone, waitOf, word } from "./format.js";
 
 export const UNDO = "warren.undo";
 const FEWEST_FOLDED = 6;
-const LATER_TRY = / \(try (?!1\))\d+\)$/;
 const INDEX = /\[(\d+)\]$/;
 const UNNAMED = /^\d+(\[\d+\])?$/;
 const URGENCY = ["bad", "warn", "busy", "", "good"];
@@ -69,7 +68,7 @@ function row(task, step) {
   return {
     name, kind, tone, word, step, last, label: labelOf(step), to: end ? Date.parse(end) : Math.max(last, Date.now()),
     from: failedTries ? Math.min(last, Date.parse(failedTries.since)) : last,
-    tries: failedTries ? failedTries.count + Number(state === "SUCCEEDED") : child?.attempts ?? 1,
+    tries: failedTries ? failedTries.count + Number(state === "SUCCEEDED") : (child?.attempts ?? 1) + (step.tryNumber ?? 1) - 1,
   };
 }
 
@@ -97,21 +96,12 @@ function folded(all) {
  * @returns {Row[]}
  */
 export function rowsOf(task, steps) {
-  /** @type {Map<string, Row>} */
-  const latest = new Map();
-  for (const step of steps) {
-    // A child's next try replaces its last. Only code says (try 1).
-    const first = step.name.replace(LATER_TRY, "");
-    const name = step.kind === "child" && !latest.has(`${first} (try 1)`) ? first : step.name;
-    const [before, one] = [latest.get(name), row(task, { ...step, name })];
-    if (!before) latest.set(name, one);
-    else if (step.child) latest.set(name, { ...one, from: before.from, tries: before.tries + one.tries });
-  }
+  const rows = steps.map((step) => row(task, step));
   /** @type {Map<string, Row[]>} */
   const alike = new Map();
   const key = (/** @type {Row} */ one) => `${one.kind} ${stem(one)}`;
-  for (const one of latest.values()) alike.get(key(one))?.push(one) ?? alike.set(key(one), [one]);
-  return [...latest.values()].flatMap((one) => {
+  for (const one of rows) alike.get(key(one))?.push(one) ?? alike.set(key(one), [one]);
+  return rows.flatMap((one) => {
     const all = alike.get(key(one)) ?? [];
     return all.length < FEWEST_FOLDED ? [one] : one === all[0] ? [folded(all)] : [];
   });

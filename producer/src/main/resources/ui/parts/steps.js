@@ -12,6 +12,7 @@ import { retry } from "./turns.js";
  * @typedef {import("./step-rows.js").Row} Row
  * @typedef {import("./step-rows.js").Task} Task
  * @typedef {{steps: Step[], undone?: Step[], warnings?: string[], signals?: {name: string, setAside?: string}[], retryKeeps?: string[]}} Steps
+ * @typedef {{failed: string, laterSteps: string[]}} Choice
  * @typedef {{may: (scope: string) => boolean, refresh: () => void}} Page
  */
 
@@ -68,6 +69,37 @@ export function willRepeat(answer) {
 }
 
 /**
+ * @param {Task} task
+ * @param {Choice} choice
+ * @param {Steps | null} answer
+ */
+function resumeFrom(task, { failed, laterSteps }, answer) {
+  const names = (answer?.steps ?? []).filter((step) => step.kind !== "undo").map((step) => step.name);
+  const hint = `Before ${failed}, the newest first: ${listed(names.slice(0, Math.max(0, names.indexOf(failed))).reverse()) || "none"}`;
+  return {
+    title: "Resume from a step?",
+    text: `That step and all later ones run again, with ${listed([failed, ...laterSteps])}. Their undo calls are dropped. Take the step that was reversed, such as a lock.`,
+    fields: [{ name: "from", label: "Step", hint }],
+    confirm: "Resume it",
+    action: (/** @type {{from: string}} */ { from }) => {
+      if (!from) throw new Error("Name a step.");
+      return post(["tasks", task.id, "resume"], undefined, { parameters: { from } });
+    },
+  };
+}
+
+/**
+ * @param {Task} task
+ * @param {Choice} choice
+ */
+const resumeKeeping = (task, { failed, laterSteps }) => ({
+  title: "Resume and keep the later steps?",
+  text: `${failed} runs again. These steps have followed its failure, and do not run again: ${listed(laterSteps)}.`,
+  confirm: "Resume it",
+  action: () => post(["tasks", task.id, "resume"], undefined, { parameters: { keep: true } }),
+});
+
+/**
  * The buttons of a held task.
  * @param {Page} page
  * @param {Task} task
@@ -77,6 +109,10 @@ export function repairButtons(page, task, answer) {
   if (task.waitingFor?.reason !== "repair" || !page.may("operate")) return nothing;
   const undone = willUndo(answer);
   const resume = () => attempt("It goes on", () => post(["tasks", task.id, "resume"])).then(page.refresh);
+  const { choice } = task.waitingFor;
+  const choose = (/** @type {Parameters<typeof ask>[0]} */ question) => ask(question).then((done) => done && page.refresh());
+  const choices = choice && html`<button @click=${() => choose(resumeFrom(task, choice, answer))}>Resume from a step</button>
+    <button @click=${() => choose(resumeKeeping(task, choice))}>Resume and keep later steps</button>`;
   const fail = (/** @type {boolean} */ undo) => ask({
     title: "Fail this task?",
     text: undo && undone ? undone : "Its steps stay as they are: no undo call runs.",
@@ -86,7 +122,7 @@ export function repairButtons(page, task, answer) {
   }).then((done) => done && page.refresh());
   return html`${page.may("cancel") ? html`<button @click=${() => fail(true)}>Fail</button>
     ${undone ? html`<button @click=${() => fail(false)}>Fail without undo</button>` : nothing}` : nothing}
-    <button class="primary" @click=${resume}>Resume</button>`;
+    ${choices ?? html`<button class="primary" @click=${resume}>Resume</button>`}`;
 }
 
 /** @param {Steps} answer */

@@ -32,6 +32,7 @@ public final class RefusalException extends WarrenException {
     PART_OF_GROUP,
     ARGUMENTS_REMOVED,
     ALREADY_RETRIED,
+    NEEDS_CHOICE,
     ALREADY_TERMINAL,
     TOO_MANY_SIGNALS,
     TASK_NOT_FOUND,

@@ -40,7 +40,7 @@ class CodeSizeTest {
           Map.entry("OptionsBody", 17),
           Map.entry("ReplyMessage", 9),
           Map.entry("Step", 17),
-          Map.entry("StepAnswer.Grant", 9),
+          Map.entry("StepRecord", 10),
           Map.entry("StepRequest", 9),
           Map.entry("StepRequest.RunClaim", 9),
           Map.entry("StoredTask", 18),
@@ -49,8 +49,6 @@ class CodeSizeTest {
           Map.entry("TaskMessage#new", 21),
           Map.entry("TaskOptions", 12),
           Map.entry("TaskOptions#new", 12),
-          Map.entry("TaskStory", 9),
-          Map.entry("TaskStory#new", 9),
           Map.entry("TaskUpdate", 10),
           Map.entry("TaskView", 17),
           Map.entry("TaskView.OptionsView", 9));

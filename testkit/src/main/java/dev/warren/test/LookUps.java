@@ -50,7 +50,7 @@ record LookUps(Rig rig) {
         step.name(),
         step.kind().name(),
         error == null ? null : text(error.type(), error.message()),
-        step.childTask() == null ? null : TaskId.of(step.childTask().toString()),
+        step.child() == null ? null : TaskId.of(step.child().toString()),
         step.startedAt(),
         step.endedAt());
   }

@@ -4,6 +4,7 @@ import dev.warren.PayloadCodec;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskQuery;
 import dev.warren.TaskStatus;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
@@ -232,11 +233,11 @@ public final class WarrenProbe implements AutoCloseable {
   }
 
   /**
-   * Lets all held tasks go on, as the deployment of another build does, and runs all that is due
-   * then. Not in the mode BROKER.
+   * Lets all held tasks go on that need no choice, as the deployment of another build does, and
+   * runs all that is due then. Not in the mode BROKER.
    */
   public WarrenProbe resumeHeld() {
-    lookUps().search("held:true").forEach(warren.stored()::resume);
+    var unused = warren.stored().resumeAll(TaskQuery.all().held());
     return drain();
   }
 

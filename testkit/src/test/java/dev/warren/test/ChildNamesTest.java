@@ -18,7 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Code that numbers its children and steps as Warren numbers the later tries of a child. */
+/**
+ * Code that numbers its children and steps as earlier releases have numbered the later tries of a
+ * child.
+ */
 class ChildNamesTest extends UndoFixture {
   @ParameterizedTest
   @CsvSource({"'', 2, 2 3", "'', 3, 3", "1, 2, 2 3", "2, 3, 3", "2, 2, 2 3", "2, 1, 1 2 3"})
@@ -62,26 +65,6 @@ class ChildNamesTest extends UndoFixture {
 
     assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
     assertThat(String.join(" ", ledger)).isEqualTo(effects);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"poll (try 1) (try 2), 1 2 3", "poll (try 1), 1 2 3", "poll (try 3), 3"})
-  void aRetryThatHasOnlyTheLaterTryOfTheFirstStillTellsThemApart(String from, String repeated) {
-    broken = List.of("1");
-    TaskId<Object> id = start(this::pollsThrice);
-    broken = List.of("3");
-    tasks.resume(id);
-    probe.drain();
-    tasks.fail(id, true);
-    broken = List.of();
-    id = tasks.retry(id);
-    probe.drain();
-    ledger.clear();
-
-    acceptRetryFrom(stored(id), from);
-    probe.drain();
-
-    assertThat(String.join(" ", ledger)).isEqualTo(repeated);
   }
 
   @Test
@@ -267,7 +250,7 @@ class ChildNamesTest extends UndoFixture {
   }
 
   @Test
-  void aStepWithTheNameOfAChildsLatestTryIsHeldWithThatReason() {
+  void noNameCollidesWithALaterTry() {
     broken = List.of("1");
     TaskId<Object> id =
         start(
@@ -280,8 +263,8 @@ class ChildNamesTest extends UndoFixture {
     tasks.resume(id);
     probe.advance(Duration.ofSeconds(1));
 
-    assertThat(stored(id).error().message())
-        .contains("A later try of child 'poll' is named 'poll (try 2)'");
+    assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
+    assertThat(ledger).containsExactly("1", "1", "2");
   }
 
   @Test
@@ -301,7 +284,7 @@ class ChildNamesTest extends UndoFixture {
     id = tasks.retry(id);
     probe.drain();
 
-    assertThat(tasks.steps(id)).map(step -> step.name()).containsExactly("card (try 2)", "end");
+    assertThat(tasks.steps(id)).map(step -> step.name()).containsExactly("card", "end");
     assertThat(ledger).containsExactly("card", "card", "end", "end");
   }
 

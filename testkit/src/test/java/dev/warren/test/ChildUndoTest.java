@@ -3,9 +3,7 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.Signal;
 import dev.warren.TaskId;
-import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Race;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
@@ -61,34 +59,6 @@ class ChildUndoTest extends UndoFixture {
   }
 
   @Test
-  void aTaskThatIsCancelledInAWaitForBothChildrenWarnsOfTheFinishedOne() {
-    TaskId<Object> id = start(c -> c.awaitAll(startChildren(c)));
-    probe.advance(Duration.ofMinutes(1));
-
-    tasks.cancel(id);
-
-    assertThat(warnings(id)).singleElement().asString().contains("'charge'").doesNotContain("ship");
-  }
-
-  @Test
-  void aWarningNamesOnlyTheChildrenThatTheTaskHasNotGoneOnFrom() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              Subtask<Object> seat = c.start("seat", BOOK.with("seat"));
-              List<Subtask<Object>> others = startChildren(c);
-              seat.get();
-              c.undoWith("release", BOOK.with("release"));
-              c.awaitAll(others);
-            });
-    probe.advance(Duration.ofMinutes(1));
-
-    tasks.cancel(id);
-
-    assertThat(warnings(id)).singleElement().asString().contains("'charge'").doesNotContain("seat");
-  }
-
-  @Test
   void aReplayThatFailsBetweenTwoUndoCallsWarns() {
     TaskId<Object> id =
         start(
@@ -101,57 +71,10 @@ class ChildUndoTest extends UndoFixture {
             });
     probe.advance(Duration.ofMinutes(1));
 
-    assertThat(warnings(id)).singleElement().asString().contains("'refund'");
-  }
-
-  @Test
-  void aTaskThatFailsBeforeItReadsItsChildrenWarnsOfThem() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              c.awaitAll(startChildren(c));
-              throw new DoNotRetry("sold out");
-            });
-    probe.advance(Duration.ofDays(2));
-
-    assertThat(warnings(id)).singleElement().asString().contains("'charge', 'ship'");
-  }
-
-  @Test
-  void aChoiceAmongOtherChildrenKeepsTheWarningOfAChildThatWasRead() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              List<Subtask<Object>> children = startChildren(c);
-              children.get(0).get();
-              c.awaitAny("next", children.subList(1, 2));
-              c.undoWith("refund", BOOK.with("refund"));
-            });
-    probe.advance(Duration.ofMinutes(1));
-
-    tasks.cancel(id);
-
-    assertThat(warnings(id)).singleElement().asString().contains("'charge'");
-  }
-
-  @Test
-  void aQueuedTaskThatHasGoneOnFromAllItsChildrenIsCancelledWithoutAWorker() {
-    Signal<Boolean> paid = Signal.of("paid", Boolean.class);
-    TaskId<Object> id =
-        start(
-            c -> {
-              c.apply("seat", BOOK.with("seat"));
-              c.undoWith("release", BOOK.with("release"));
-              c.awaitSignal("payment", paid);
-            });
-    tasks.signal(id, paid, true);
-    int before = runs.get();
-
-    tasks.cancel(id);
-    probe.drain();
-
-    assertThat(runs).hasValue(before);
-    assertThat(ledger).containsExactly("seat", "release");
+    assertThat(warnings(id))
+        .singleElement()
+        .asString()
+        .contains("an undoWith there is not recorded");
   }
 
   @Test

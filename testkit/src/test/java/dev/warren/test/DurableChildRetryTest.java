@@ -35,7 +35,7 @@ class DurableChildRetryTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"alone", "in a chain", "with a handler"})
+  @ValueSource(strings = {"alone", "in a chain"})
   void aRetryKeepsTheStepsOfTheChild(String shape) {
     TaskId<Object> id = start(c -> call(c, shape));
 
@@ -43,6 +43,7 @@ class DurableChildRetryTest extends UndoFixture {
       tasks.cancel(child);
       settle();
       tasks.cancel(id);
+      settle();
       broken = failing;
       id = tasks.retry(id);
       settle();
@@ -52,7 +53,7 @@ class DurableChildRetryTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"alone", "in a chain", "with a handler"})
+  @ValueSource(strings = {"alone", "in a chain"})
   void aResumeKeepsTheStepsOfTheChild(String shape) {
     TaskId<Object> id = start(c -> call(c, shape));
     tasks.cancel(child);
@@ -99,14 +100,7 @@ class DurableChildRetryTest extends UndoFixture {
 
   private static void call(TaskContext c, String shape) {
     TaskCall<Object> inner = INNER.with();
-    try {
-      c.apply("inner", shape.equals("in a chain") ? Workflows.call(Chain.of(inner)) : inner);
-    } catch (RuntimeException e) {
-      if (shape.equals("with a handler")) {
-        c.step("alert", () -> {});
-      }
-      throw e;
-    }
+    c.apply("inner", shape.equals("in a chain") ? Workflows.call(Chain.of(inner)) : inner);
   }
 
   private void repair() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Chain;
 import dev.warren.Group;
+import dev.warren.RepairChoice;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskFailedException;
@@ -161,7 +162,7 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @Test
-  void theOwnExceptionOfATaskWarnsOfAnEarlierFallbackWhichARetryFromAStepKeeps() {
+  void theOwnExceptionOfATaskStandsOnlyForTheFailureThatNoStepHasFollowed() {
     broken = List.of("card");
     TaskId<Object> id =
         start(
@@ -174,133 +175,10 @@ class DurableRetryTest extends UndoFixture {
               work(c, Work.CAUGHT_CHILD);
             });
 
-    assertThat(warnings(id)).singleElement().asString().contains("after the failure of 'card'");
-
     isMended = true;
     broken = List.of();
-    assertThat(stored(retryFrom(stored(id), "work")).state()).isEqualTo(TaskState.SUCCEEDED);
+    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
     assertThat(ledger).containsExactly("card", "fallback", "work");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "nothing, ship, ship mail",
-    "nothing, fallback, fallback ship mail",
-    "nothing, card (try 2), card",
-    "a failed resume, ship, ship mail",
-    "a failed resume, card (try 2), card",
-    "a successful resume, ship, ''",
-    "a retry from mail, ship, ship mail"
-  })
-  void aRetryFromAStepKeepsTheFailureThatWasTheCauseOfALaterException(
-      String earlierRepair, String step, String effects) {
-    broken = List.of("card");
-    TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                List.of("fallback", "ship", "mail").forEach(name -> book(c, name));
-                if (!isMended) {
-                  throw new IllegalArgumentException("no receipt", e);
-                }
-              }
-            });
-    if (earlierRepair.endsWith("resume")) {
-      broken = earlierRepair.contains("failed") ? broken : List.of();
-      tasks.resume(id);
-    }
-    giveUp(id);
-    if (earlierRepair.endsWith("mail")) {
-      id = retryFrom(stored(id), "mail");
-      giveUp(id);
-    }
-    isMended = true;
-    broken = List.of();
-    ledger.clear();
-
-    assertThat(stored(retryFrom(stored(id), step)).state()).isEqualTo(TaskState.SUCCEEDED);
-
-    assertThat(String.join(" ", ledger)).isEqualTo(effects);
-  }
-
-  /** The repair records 'work' and 'receipt' behind 'ship', which the code reaches after them. */
-  @ParameterizedTest
-  @CsvSource({
-    "CHILD, retry, ship, ship mail",
-    "CHILD, resume, ship, ship mail",
-    "GROUP, retry, ship, ship mail",
-    "BROKEN_STEP, retry, ship, ship mail",
-    "BROKEN_STEP, resume, ship, ship mail",
-    "CHILD, retry, receipt, receipt ship mail",
-    "CHILD, retry, work, work receipt ship mail",
-    "BROKEN_STEP, resume, work, work receipt ship mail"
-  })
-  void aRetryFromAStepGoesByTheOrderOfTheCode(
-      Work work, String earlierRepair, String step, String effects) {
-    TaskId<Object> id = start(c -> shipsInAnyCase(c, work));
-    probe.advance(Duration.ofDays(1)); // a step uses up its tries
-    isMended = true;
-    if (earlierRepair.equals("resume")) {
-      tasks.resume(id);
-      probe.advance(Duration.ofMinutes(1));
-    } else {
-      giveUp(id);
-      id = retry(id);
-    }
-    assertThat(ledger).containsSubsequence("fallback", "ship", "work", "receipt", "mail");
-    ledger.clear();
-
-    assertThat(stored(retryFrom(stored(id), step)).state()).isEqualTo(TaskState.SUCCEEDED);
-
-    assertThat(String.join(" ", ledger)).isEqualTo(effects);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"CHILD", "GROUP"})
-  void aChildThatHasFailedAgainInARetryStillWarnsAndStaysBehindItsFallback(Work work) {
-    TaskId<Object> id = start(c -> shipsInAnyCase(c, work));
-    giveUp(id);
-    TaskId<Object> again = tasks.retry(id);
-    probe.advance(Duration.ofMinutes(1));
-    assertThat(warnings(again)).singleElement().asString().contains("after the failure of 'work");
-    giveUp(again);
-    isMended = true;
-    ledger.clear();
-
-    retryFrom(stored(again), "ship");
-
-    assertThat(ledger).containsExactly("ship");
-  }
-
-  @Test
-  void aRetryThatHasNeverRunKnowsTheOrderOfItsKeptSteps() {
-    TaskId<Object> id = start(c -> shipsInAnyCase(c, Work.DECLINED_STEP));
-    TaskId<Object> unrun = acceptRetryFrom(stored(retry(id)), "mail");
-    tasks.cancel(unrun);
-    probe.drain();
-    ledger.clear();
-
-    retryFrom(stored(unrun), "ship");
-
-    assertThat(ledger).containsExactly("ship", "mail");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"work, work ship mail", "fallback, ship mail", "mail, mail"})
-  void aFallbackThatARepairHasNotReachedIsListedBehindItsWork(String step, String repeated) {
-    TaskId<Object> id = start(c -> shipsInAnyCase(c, Work.DECLINED_STEP));
-    TaskId<Object> repaired = retry(id);
-    assertThat(probe.steps(repaired))
-        .extracting(StepStatus::name)
-        .containsExactly("work", "receipt", "fallback", "ship", "mail");
-    ledger.clear();
-
-    retryFrom(stored(repaired), step);
-
-    ledger.remove("receipt");
-    assertThat(String.join(" ", ledger)).isEqualTo(repeated);
   }
 
   @Test
@@ -330,84 +208,9 @@ class DurableRetryTest extends UndoFixture {
     assertThat(ledger).containsExactly("ship", "refund");
   }
 
-  @Test
-  void stepsThatTheCodeNamesLikeTriesKeepTheirOrderInARetry() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              RuntimeException failure = null;
-              try {
-                work(c, Work.DECLINED_STEP);
-              } catch (DoNotRetry e) {
-                failure = e;
-              }
-              List.of("poll (try 2)", "pause", "poll (try 3)").forEach(name -> book(c, name));
-              if (failure != null) {
-                throw failure;
-              }
-            });
-
-    assertThat(probe.steps(retry(id)))
-        .extracting(StepStatus::name)
-        .containsExactly("work", "poll (try 2)", "pause", "poll (try 3)");
-  }
-
-  @Test
-  void aFallbackThatNoRunReachesAnyMoreIsNoHandlerOfALaterFailure() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              worksOrFallsBack(c);
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                c.step(
-                    "notify",
-                    Retry.times(1),
-                    () -> {
-                      throw new IllegalStateException("a bug");
-                    });
-              }
-            });
-    broken = List.of("card");
-    resume(id);
-    giveUp(id);
-    broken = List.of();
-    ledger.clear();
-
-    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
-
-    assertThat(ledger).containsExactly("card");
-  }
-
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aNeedlessFallbackStaysLastWithoutAnEntryForEachLaterStep(boolean isDropped) {
-    TaskId<Object> id =
-        start(
-            c -> {
-              if (isDropped) {
-                c.dropped("fallback");
-              }
-              worksOrFallsBack(c);
-              for (int i = 1; i <= 2; i++) {
-                book(c, "part " + i);
-                c.sleep("pause " + i, Duration.ofSeconds(1));
-              }
-            });
-
-    resume(id);
-
-    assertThat(probe.steps(id))
-        .extracting(StepStatus::name)
-        .containsExactly("work", "part 1", "pause 1", "part 2", "pause 2", "fallback");
-    assertThat(stored(id).steps().durable().story().order()).isEqualTo("2-2<999999");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"false, 1, refund", "false, 2, refund", "true, 1, ''"})
-  void theUndoOfANeedlessFallbackRunsOnceDespiteRetriesFromAStep(
-      boolean isUndone, int retries, String left) {
+  @ValueSource(ints = {1, 2})
+  void theUndoOfANeedlessFallbackRunsOnceDespiteRetriesFromAStep(int retries) {
     broken = List.of("ship");
     TaskId<Object> id =
         start(
@@ -422,7 +225,7 @@ class DurableRetryTest extends UndoFixture {
             });
     resume(id);
     for (int i = 0; i < retries; i++) {
-      tasks.fail(id, isUndone);
+      tasks.fail(id, false);
       probe.drain();
       id = retryFrom(stored(id), "ship");
     }
@@ -430,36 +233,7 @@ class DurableRetryTest extends UndoFixture {
 
     giveUp(id);
 
-    assertThat(String.join(" ", ledger)).isEqualTo(left);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true, ''", "false, refund"})
-  void anUndoAheadOfANeedlessFallbackRunsOnceDespiteARetryFromThatFallback(
-      boolean isUndone, String left) {
-    TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.step("work", Retry.times(1), () -> workOrThrow(new IllegalStateException()));
-              } catch (IllegalStateException e) {
-                c.undoWith("refund", BOOK.with("refund"));
-                book(c, "fallback");
-                throw e;
-              }
-              throw new IllegalStateException("a bug");
-            });
-    resume(id);
-    probe.advance(Duration.ofDays(1)); // the task uses up its retries
-    tasks.fail(id, isUndone);
-    probe.drain();
-    ledger.clear();
-
-    id = retryFrom(stored(id), "fallback");
-    probe.advance(Duration.ofDays(1));
-    giveUp(id);
-
-    assertThat(String.join(" ", ledger)).isEqualTo(left);
+    assertThat(ledger).containsExactly("refund");
   }
 
   @ParameterizedTest
@@ -559,37 +333,6 @@ class DurableRetryTest extends UndoFixture {
     assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
   }
 
-  @ParameterizedTest
-  @CsvSource({"card, true", "card (try 2), true", "card, false"})
-  void aRetryFromAnyNameOfAChildRepeatsIt(String name, boolean hasFirstTry) {
-    broken = List.of("card");
-    TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                book(c, "fallback");
-                throw e;
-              }
-            });
-    if (!hasFirstTry) {
-      resume(id);
-      giveUp(id);
-    }
-    broken = List.of();
-    if (hasFirstTry) {
-      resume(id);
-    } else {
-      id = retry(id);
-    }
-    ledger.clear();
-
-    retryFrom(stored(id), name);
-
-    assertThat(ledger).containsExactly("card");
-  }
-
   @Test
   void theUndoIsNoStepThatARetryBeginsAtOrWarnsOf() {
     TaskId<Object> id =
@@ -617,24 +360,8 @@ class DurableRetryTest extends UndoFixture {
 
   private void resume(TaskId<Object> id) {
     isMended = true;
-    tasks.resume(id);
+    tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.advance(Duration.ofMinutes(1));
-  }
-
-  private void shipsInAnyCase(TaskContext c, Work work) {
-    RuntimeException failure = null;
-    try {
-      work(c, work);
-      book(c, "receipt");
-    } catch (RuntimeException e) {
-      failure = e;
-      book(c, "fallback");
-    }
-    book(c, "ship");
-    if (failure != null) {
-      throw failure;
-    }
-    book(c, "mail");
   }
 
   @Test
@@ -693,27 +420,6 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @Test
-  void aTaskThatFailsWithAChildsRefusalWarnsOfThatChildsFallback() {
-    innerCode =
-        c -> {
-          throw new DoNotRetry("declined");
-        };
-    TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("card", INNER.with());
-              } catch (TaskFailedException e) {
-                book(c, "fallback");
-                throw e;
-              }
-            });
-
-    assertThat(stored(id).state()).isEqualTo(TaskState.FAILED);
-    assertThat(warnings(id)).singleElement().asString().contains("after the failure of 'card'");
-  }
-
-  @Test
   void allFailedMembersOfAGroupStayBehindItsFallbackAfterACancel() {
     broken = List.of("a", "b");
     TaskId<Object> id =
@@ -733,28 +439,7 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aChildRunsAgainIfItsHandlerHasAwaitedAnotherAndThenThrown(boolean keepsCause) {
-    TaskId<Object> id =
-        start(
-            FAILING,
-            c -> {
-              try {
-                work(c, Work.CHILD);
-              } catch (TaskFailedException e) {
-                c.apply("alert", BOOK.with("alert"));
-                throw keepsCause ? e : new DoNotRetry("declined");
-              }
-            });
-    assertThat(warnings(id).toString().contains("a plain retry runs again")).isEqualTo(!keepsCause);
-
-    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
-
-    assertThat(ledger).containsExactly("alert", "work");
-  }
-
-  @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "CAUGHT_CHILD", mode = EnumSource.Mode.EXCLUDE)
   void failedWorkDoesNotRunBehindItsFinallyBlockButFromAnEarlierStep(Work work) {
     TaskId<Object> id = start(c -> locked(c, () -> work(c, work)));
     giveUp(id);
@@ -764,16 +449,16 @@ class DurableRetryTest extends UndoFixture {
 
     assertThat(ledger).containsExactly("lock", "unlock");
     assertThat(stored(again).isHeld()).isTrue();
-    assertThat(stored(again).error().message()).contains("would run after its clean-up 'unlock'");
+    assertThat(stored(again).error().message()).contains("has begun 'unlock' after");
 
-    giveUp(again);
-    retryFrom(stored(again), "lock");
+    tasks.resume(again, RepairChoice.from("lock"));
+    probe.advance(Duration.ofMinutes(1));
     assertThat(ledger).containsSubsequence("lock", "unlock", "lock", "work", "unlock");
   }
 
   @ParameterizedTest
-  @EnumSource
-  void failedWorkRunsAgainBehindACatchBlockThatHasRethrown(Work work) {
+  @EnumSource(names = "CAUGHT_CHILD", mode = EnumSource.Mode.EXCLUDE)
+  void failedWorkRunsAgainBehindACatchBlockThatIsKept(Work work) {
     TaskId<Object> id =
         start(
             c -> {
@@ -786,36 +471,11 @@ class DurableRetryTest extends UndoFixture {
             });
     giveUp(id);
 
-    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
+    TaskId<Object> again = retry(id);
+    resume(again);
 
+    assertThat(stored(again).state()).isEqualTo(TaskState.SUCCEEDED);
     assertThat(ledger).containsSubsequence("alert", "work").doesNotHaveDuplicates();
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void aRetryFromAStepWarnsIfACleanUpMayHaveReversedAKeptStep(Work work) {
-    TaskId<Object> id = start(c -> locked(c, () -> work(c, work)));
-    giveUp(id);
-    isMended = true;
-
-    assertThat(warnings(retryFrom(stored(id), "work")))
-        .singleElement()
-        .asString()
-        .contains("keeps the steps up to", "up to 'unlock'")
-        .endsWith("retry from the reversed step");
-    assertThat(warnings(retryFrom(stored(id), "lock"))).isEmpty();
-  }
-
-  @Test
-  void aRetryFromAStepDoesNotWarnIfNothingHasFollowedTheFailure() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              book(c, "charge");
-              work(c, Work.DECLINED_STEP);
-            });
-
-    assertThat(warnings(retryFrom(stored(id), "work"))).isEmpty();
   }
 
   @Test

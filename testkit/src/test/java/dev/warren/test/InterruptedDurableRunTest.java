@@ -3,12 +3,10 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.Signal;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Retry;
-import dev.warren.worker.Steps;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a durable task ends if its run has not reached the code after a step. */
 class InterruptedDurableRunTest extends UndoFixture {
-  private static final Signal<Boolean> PAID = Signal.of("paid", Boolean.class);
 
   private TaskId<Object> start(int losses, ObjIntConsumer<TaskContext> afterCharge) {
     for (int i = 0; i < losses; i++) {
@@ -42,8 +39,8 @@ class InterruptedDurableRunTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"cancel, 1", "fail, 1", "fail without undo, 0"})
-  void aTaskThatWasHeldAfterAStepWarnsThatItsUndoMayBeMissing(String end, int count) {
+  @CsvSource({"cancel, 0", "fail, 1", "fail without undo, 0"})
+  void aTaskThatHasLostItsWorkersAfterAStepWarnsIfItIsUndoneWithoutAReplay(String end, int count) {
     TaskId<Object> id = start(3, (c, run) -> {});
     assertThat(stored(id).isHeld()).isTrue();
 
@@ -57,9 +54,8 @@ class InterruptedDurableRunTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, false, 0", "0, true, 1", "1, false, 1", "1, true, 2", "3, false, 2"})
-  void aCancelledTaskWarnsIfItsWorkerWasLostOrItsReplayHasFailed(
-      int losses, boolean replayThrows, int count) {
+  @CsvSource({"0, false, 0", "0, true, 1", "1, false, 0", "1, true, 1", "3, false, 1"})
+  void aCancelledTaskWarnsIfItsReplayHasFailed(int losses, boolean replayThrows, int count) {
     TaskId<Object> id =
         start(
             losses,
@@ -81,14 +77,6 @@ class InterruptedDurableRunTest extends UndoFixture {
   }
 
   @Test
-  void aTaskThatReturnsForItsCancelAfterAStepWarnsAndIsNotReplayed() {
-    TaskId<Object> id = start(0, (c, run) -> pollForCancel(c));
-
-    assertEnded(id, 1);
-    assertThat(runs).hasValue(1);
-  }
-
-  @Test
   void aCancelBetweenTwoUndoCallsOfOneStepRunsBoth() {
     TaskId<Object> id =
         start(
@@ -105,38 +93,6 @@ class InterruptedDurableRunTest extends UndoFixture {
 
     assertThat(ledger).containsExactly("apologize", "refund");
     assertEnded(id, 0);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"returns", "throws", "loses its worker"})
-  void aFinallyBlockThatHasRefundedIsNotFollowedByASecondRefund(String then) {
-    Steps.StepAction<RuntimeException> refund =
-        () -> {
-          ledger.add("refund");
-          if (then.equals("loses its worker")) {
-            probe.loseWorker();
-            throw new InternalError("no failure is recorded");
-          } else if (then.equals("throws")) {
-            throw new IllegalStateException("no answer");
-          }
-        };
-    TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge", () -> {});
-              try {
-                if (runs.get() == 1) {
-                  awaitCancel(c);
-                }
-                c.undoWith("refund", BOOK.with("refund"));
-                c.step("ship", () -> {});
-              } finally {
-                c.step("settle", refund);
-              }
-            });
-
-    assertThat(ledger).containsExactly("refund");
-    assertThat(warnings(id)).anyMatch(text -> text.contains("'refund', because step 'settle'"));
   }
 
   @Test
@@ -156,12 +112,12 @@ class InterruptedDurableRunTest extends UndoFixture {
             });
 
     assertThat(ledger).isEmpty();
-    assertThat(warnings(id)).singleElement().asString().contains("'unpack'");
+    assertEnded(id, 0);
   }
 
   @ParameterizedTest
   @CsvSource({"interrupted", "held", "backing off"})
-  void aTaskThatIsCancelledInAStepHasNeitherAReplayNorAWarning(String step) {
+  void aTaskThatIsCancelledInAStepIsReplayedOnceWithoutAWarning(String step) {
     TaskId<Object> id =
         start(
             c -> {
@@ -181,7 +137,7 @@ class InterruptedDurableRunTest extends UndoFixture {
 
     assertEnded(id, 0);
     assertThat(ledger).containsExactly("refund");
-    assertThat(runs).hasValue(1);
+    assertThat(runs).hasValue(2);
   }
 
   @Test
@@ -190,47 +146,6 @@ class InterruptedDurableRunTest extends UndoFixture {
     probe.drain();
 
     assertThat(stored(id).isHeld()).isTrue();
-  }
-
-  @Test
-  void aTaskThatIsCancelledInTheQueueAfterItsSignalWarns() {
-    TaskId<Object> id = start(c -> c.awaitSignal("charge", PAID));
-    tasks.signal(id, PAID, true);
-    tasks.cancel(id);
-
-    assertEnded(id, 1);
-    assertThat(runs).hasValue(1);
-  }
-
-  @Test
-  void aCancelBetweenAnUndoCallAndTheFirstStepNeedsNoReplay() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              c.undoWith("refund", BOOK.with("refund"));
-              awaitCancel(c);
-            });
-    probe.advance(Duration.ofMinutes(1));
-
-    assertThat(ledger).containsExactly("refund");
-    assertThat(runs).hasValue(1);
-    assertEnded(id, 0);
-  }
-
-  @Test
-  void aHeldTaskWarnsOfAStepInAThreadThatIsNotItsNewest() {
-    TaskId<Object> id =
-        start(
-            0,
-            (c, run) -> {
-              CompletableFuture.runAsync(() -> c.step("reserve", () -> {})).join();
-              c.now("then");
-              throw new NoSuchMethodError("a bug");
-            });
-    tasks.cancel(id);
-    probe.drain();
-
-    assertThat(warnings(id).toString()).contains("in other threads", "'reserve'");
   }
 
   @Test
@@ -246,29 +161,5 @@ class InterruptedDurableRunTest extends UndoFixture {
 
     assertEnded(failed, 0);
     assertEnded(waiting, 0);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"held and cancelled", "held and failed", "returns for its cancel"})
-  void aTaskThatEndsBetweenTwoUndoCallsWarns(String end) {
-    TaskId<Object> id =
-        start(
-            0,
-            (c, run) -> {
-              c.undoWith("refund", BOOK.with("refund"));
-              if (end.startsWith("held")) {
-                throw new NoSuchMethodError("before the next undoWith");
-              }
-              pollForCancel(c);
-            });
-    if (end.equals("held and cancelled")) {
-      tasks.cancel(id);
-    } else if (end.equals("held and failed")) {
-      tasks.fail(id, true);
-    }
-    probe.drain();
-
-    assertThat(ledger).containsExactly("refund");
-    assertThat(warnings(id)).singleElement().asString().contains("after step 'charge'");
   }
 }

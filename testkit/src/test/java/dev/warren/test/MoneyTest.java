@@ -311,64 +311,6 @@ class MoneyTest {
     }
   }
 
-  @Test
-  void aStepDoesNotRunBehindItsFinallyBlockUnlessTheCodeDropsThatBlock() {
-    Refunds refunds = new Refunds();
-    refundsFail = true;
-    Consumer<TaskContext> first = c -> guarded(c, () -> c.step("work", refunds::refund));
-    TaskId<Object> id = start(first);
-    probe.advance(Duration.ofMinutes(1));
-    refundsFail = false;
-
-    assertThat(probe.rehearse().toString()).contains("would stay broken");
-    probe.resumeHeld().advance(Duration.ofMinutes(1));
-    assertHeld(id, "step 'work' would run after its clean-up 'unlock'");
-    assertThat(ledger).containsExactly("lock", "unlock");
-
-    code = c -> c.dropped("unlock");
-    code = code.andThen(first);
-    probe.resumeHeld();
-    assertThat(ledger).containsExactly("lock", "unlock", "refund");
-  }
-
-  @Test
-  void aChildDoesNotRunBehindItsFinallyBlock() {
-    refundsFail = true;
-    TaskId<Object> id = start(c -> guarded(c, () -> c.apply("work", REFUND.with())));
-    refundsFail = false;
-
-    probe.resumeHeld().advance(Duration.ofMinutes(1));
-
-    assertHeld(id, "would run after its clean-up 'unlock'");
-    assertThat(ledger).containsExactly("lock", "unlock");
-  }
-
-  @Test
-  void stepsAndChildrenRunAgainBehindACatchBlockThatHasRethrown() {
-    Refunds refunds = new Refunds();
-    for (Consumer<TaskContext> work :
-        List.<Consumer<TaskContext>>of(
-            c -> c.step("work", refunds::refund), c -> c.apply("work", REFUND.with()))) {
-      refundsFail = true;
-      ledger.clear();
-      start(
-          c -> {
-            try {
-              work.accept(c);
-            } catch (RuntimeException e) {
-              c.step("alert", () -> ledger.add("alert"));
-              throw e;
-            }
-          });
-      probe.advance(Duration.ofMinutes(1));
-      refundsFail = false;
-
-      probe.resumeHeld().advance(Duration.ofMinutes(1));
-
-      assertThat(ledger).containsExactly("alert", "refund");
-    }
-  }
-
   private void instalments(TaskContext c, boolean sendsReceipts) {
     for (int month = 0; month < 4; month++) {
       String receipt = "receipt-" + month;

@@ -20,17 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A step in one thread is undone although another thread ends the run before its undoWith. */
+/** A step in one thread is undone although another thread ends the run. */
 class ParallelUndoTest extends UndoFixture {
   private final CompletableFuture<Thread> charging = new CompletableFuture<>();
 
   @AutoClose("shutdownNow")
   private final ExecutorService pool = Executors.newFixedThreadPool(1);
-
-  private void linger(int millis) throws InterruptedException {
-    charging.complete(Thread.currentThread());
-    Thread.sleep(millis);
-  }
 
   /** The step ends once the task's thread waits for it in the journal. */
   private Future<?> chargeBeside(TaskContext c) {
@@ -45,9 +40,8 @@ class ParallelUndoTest extends UndoFixture {
                   Thread.sleep(5);
                 }
                 ledger.add("charge");
+                c.undoWith("refund", BOOK.with("refund"));
               });
-          Thread.sleep(50); // lets the task's thread go first
-          c.undoWith("refund", BOOK.with("refund"));
           return null;
         });
   }
@@ -71,49 +65,6 @@ class ParallelUndoTest extends UndoFixture {
     assertThat(ledger).containsExactly("charge", "refund");
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {400, 30_000})
-  void aThreadThatIsBehindItsStepWhenTheTaskWaitsRecordsItsUndoOrTheTaskWarns(int gapMillis) {
-    TaskId<Object> id =
-        start(
-            c -> {
-              var unused =
-                  pool.submit(
-                      () -> {
-                        linger(c.step("charge", Integer.class, () -> gapMillis));
-                        c.undoWith("refund", BOOK.with("refund"));
-                        return null;
-                      });
-              charging.get(30, TimeUnit.SECONDS);
-              c.sleep("delivery", Duration.ofDays(1));
-            });
-    tasks.cancel(id);
-    probe.drain();
-
-    boolean isInTime = gapMillis < 2000;
-    assertThat(ledger.contains("refund")).isEqualTo(isInTime);
-    assertThat(warnings(id)).hasSize(isInTime ? 0 : 1).allMatch(text -> text.contains("'charge'"));
-  }
-
-  @Test
-  void aJobThatHasStartedAChildRecordsItsUndoWhileTheTaskFails() {
-    start(
-        c -> {
-          var unused =
-              pool.submit(
-                  () -> {
-                    c.start("charge", BOOK.with("charge"));
-                    linger(50);
-                    c.undoWith("refund", BOOK.with("refund"));
-                    return null;
-                  });
-          charging.get(30, TimeUnit.SECONDS);
-          throw new DoNotRetry("sold out");
-        });
-
-    assertThat(ledger).containsOnlyOnce("refund");
-  }
-
   @Test
   void jobsThatEachAwaitAChildDoNotWarnOfEachOther() {
     TaskId<Object> id =
@@ -134,32 +85,6 @@ class ParallelUndoTest extends UndoFixture {
 
     assertThat(ledger).containsExactlyInAnyOrder("hotel", "flight");
     assertThat(warnings(id)).isEmpty();
-  }
-
-  @Test
-  void anUndoReplayReachesAStepInAThreadAfterAnotherHasUnwound() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              boolean isReplay = runs.get() > 1;
-              Future<?> charge =
-                  pool.submit(
-                      () -> {
-                        Thread.sleep(50); // lets the task's thread go first
-                        c.step("charge", () -> ledger.add("charge"));
-                        if (isReplay) {
-                          c.undoWith("refund", BOOK.with("refund"));
-                        }
-                        return null;
-                      });
-              if (!isReplay) {
-                charge.get();
-              }
-              c.step("ship", () -> awaitCancel(c));
-            });
-
-    assertThat(ledger).containsExactly("charge", "refund");
-    assertThat(tasks.find(id).orElseThrow().failure()).hasMessageContaining("terminated");
   }
 
   @Test
@@ -211,25 +136,6 @@ class ParallelUndoTest extends UndoFixture {
   }
 
   @Test
-  void aTaskWarnsOfAThreadThatItHasLeftBehindAfterAStep() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              var unused =
-                  pool.submit(
-                      () -> {
-                        c.step("charge", () -> charging.complete(Thread.currentThread()));
-                        return new CompletableFuture<>().get(30, TimeUnit.SECONDS);
-                      });
-              charging.get(30, TimeUnit.SECONDS);
-              throw new DoNotRetry("sold out");
-            });
-
-    assertThat(warnings(id)).singleElement().asString().contains("'charge'");
-    assertThat(tasks.find(id).orElseThrow().failure()).hasMessageContaining("sold out");
-  }
-
-  @Test
   void aHandlerOfAnUnwoundStepRecordsNoUndoCallBehindAnotherJobsStep() {
     TaskId<Object> id =
         start(
@@ -248,5 +154,44 @@ class ParallelUndoTest extends UndoFixture {
     assertThat(ledger).containsExactly("charge");
     assertThat(runs).hasValue(2);
     assertThat(tasks.find(id).orElseThrow().failure()).hasMessageContaining("terminated");
+  }
+
+  @Test
+  void anUndoBehindAStepInAnotherThreadHoldsTheTaskButIsNotLost() {
+    TaskId<Object> id =
+        start(
+            c ->
+                pool.submit(
+                        () -> {
+                          c.step("charge", () -> {});
+                          c.undoWith("refund", BOOK.with("refund"));
+                        })
+                    .get());
+    assertThat(stored(id).error().message()).contains("c.step(name, () -> { …; c.undoWith(");
+
+    tasks.fail(id, true);
+    probe.drain();
+
+    assertThat(ledger).containsExactly("refund");
+  }
+
+  @Test
+  void aTaskIsReplayedIfAnotherThreadHasBegunItsWaitBeforeAnUndoWith() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              c.step("charge", () -> {});
+              Future<?> nap = pool.submit(() -> c.sleep("nap", Duration.ofDays(1)));
+              if (runs.get() == 1) {
+                nap.get();
+              }
+              c.undoWith("refund", BOOK.with("refund"));
+              nap.get();
+            });
+
+    tasks.cancel(id);
+    probe.drain();
+
+    assertThat(ledger).containsExactly("refund");
   }
 }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.Chain;
 import dev.warren.Chord;
 import dev.warren.Group;
+import dev.warren.RepairChoice;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskQuery;
 import dev.warren.Workflows;
 import dev.warren.engine.task.TaskState;
+import dev.warren.wire.step.LaterSteps;
 import dev.warren.worker.Race;
 import dev.warren.worker.Subtask;
 import dev.warren.worker.TaskContext;
@@ -17,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -90,7 +92,7 @@ class ResumeChildrenTest extends UndoFixture {
             "a",
             "b");
 
-    resume(id);
+    keepLaterSteps(id);
 
     assertSucceeded(id, "a", "b");
   }
@@ -241,10 +243,6 @@ class ResumeChildrenTest extends UndoFixture {
     resume(id);
 
     assertHeld(id);
-    assertThat(warnings(id))
-        .singleElement()
-        .asString()
-        .startsWith("step 'fallback' has run after the failure of 'a'");
   }
 
   @Test
@@ -268,44 +266,8 @@ class ResumeChildrenTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
-  void aroundAJoinOfChildrenOnlyAFinallyBlockHoldsTheTask(boolean hasFinally, boolean isRetry) {
-    TaskId<Object> id =
-        hold(
-            c -> {
-              try {
-                for (Subtask<Object> child : startAll(c, "ok", "a", "b")) {
-                  CompletableFuture.supplyAsync(child::get).join();
-                }
-              } catch (CompletionException e) {
-                c.step("alert", () -> ledger.add("alert"));
-                throw e;
-              } finally {
-                if (hasFinally) {
-                  c.step("unlock", () -> {});
-                }
-              }
-            },
-            "a",
-            "b");
-
-    if (isRetry) {
-      id = failAndRetry(id);
-    } else {
-      resume(id);
-    }
-
-    if (hasFinally) {
-      assertHeld(id);
-      assertThat(stored(id).error().message()).contains("after its clean-up 'unlock'");
-    } else {
-      assertSucceeded(id, "a", "b");
-    }
-  }
-
-  @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aHoldWarnsOfAStepThatHasRunAfterTheFailureOfAnotherThread(boolean isChild) {
+  void aTaskNeedsAChoiceIfItsThreadHasRunAStepAfterTheFailureOfAnotherThread(boolean isChild) {
     TaskId<Object> id =
         hold(
             c -> {
@@ -321,19 +283,16 @@ class ResumeChildrenTest extends UndoFixture {
             },
             "a");
 
-    assertThat(warnings(id))
-        .singleElement()
-        .asString()
-        .startsWith("step 'unlock' has run after the failure of 'a'");
+    assertThat(stored(id).undecided()).isEqualTo(new LaterSteps("a", List.of("unlock")));
   }
 
   @Test
-  void theNextTryOfAChildIsListedAsWaitingWithoutAWarning() {
+  void aFailedChildIsListedOnce() {
     TaskId<Object> id = hold(c -> getAll(c, "a"), "a");
 
     assertThat(tasks.steps(id))
         .map(step -> step.name() + " " + step.kind() + " " + step.state())
-        .containsExactly("a child FAILED", "a (try 2) child WAITING");
+        .containsExactly("a child FAILED");
     assertThat(warnings(id)).isEmpty();
   }
 
@@ -356,23 +315,18 @@ class ResumeChildrenTest extends UndoFixture {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void childrenThatWereStartedBeforeTheTryDoNotRunBehindItsFinallyBlock(int count) {
+  void childrenDoNotRunBehindAStepThatHasFollowedTheWaitForThem(int count) {
     TaskId<Object> id =
         hold(
             c -> {
               var children = c.start("a", Group.of(Collections.nCopies(count, BOOK.with("a"))));
-              try {
-                children.forEach(Subtask::get);
-              } finally {
-                c.step("unlock", () -> {});
-              }
+              c.awaitAll(children);
+              c.step("unlock", () -> {});
+              children.forEach(Subtask::get);
             },
             "a");
 
-    resume(id);
-
-    assertHeld(id);
-    assertThat(stored(id).error().message()).contains("after its clean-up 'unlock'");
+    assertThat(stored(id).undecided().steps()).containsExactly("unlock");
     assertHeld(failAndRetry(id));
   }
 
@@ -410,9 +364,13 @@ class ResumeChildrenTest extends UndoFixture {
               }
             },
             "a");
-    resume(id, "a");
+    tasks.resume(id, RepairChoice.keepLaterSteps());
+    probe.advance(DELAY);
+    TaskId<Object> retry = failAndRetry(id);
 
-    assertSucceeded(failAndRetry(id), "a");
+    keepLaterSteps(retry);
+
+    assertSucceeded(retry, "a");
   }
 
   @ParameterizedTest
@@ -465,6 +423,39 @@ class ResumeChildrenTest extends UndoFixture {
     start(code);
 
     assertThat(ledger).containsExactly("a");
+  }
+
+  @Test
+  void oneBulkOperationMakesAChoiceForAllTasksThatHaveItsStep() {
+    ThrowingConsumer<TaskContext> code =
+        c -> {
+          c.step("lock", () -> ledger.add("lock"));
+          try {
+            getAll(c, "a");
+          } finally {
+            c.step("unlock", () -> ledger.add("unlock"));
+          }
+        };
+    hold(code, "a");
+    hold(code, "a");
+    broken = List.of();
+    ledger.clear();
+    TaskQuery held = TaskQuery.all().held();
+
+    assertThat(tasks.resumeAll(held).skipped()).containsEntry("needs-choice", 2L);
+    assertThat(tasks.resumeAll(held, RepairChoice.from("lokc")).skipped())
+        .containsEntry("no-such-step", 2L);
+    assertThat(tasks.resumeAll(held, RepairChoice.from("lock")).changed()).isEqualTo(2);
+
+    probe.drain();
+    assertThat(ledger).containsExactlyInAnyOrder("lock", "a", "unlock", "lock", "a", "unlock");
+  }
+
+  private void keepLaterSteps(TaskId<Object> id) {
+    broken = List.of();
+    ledger.clear();
+    tasks.resume(id, RepairChoice.keepLaterSteps());
+    probe.advance(DELAY);
   }
 
   private TaskId<Object> failAndRetry(TaskId<Object> id) {

@@ -6,9 +6,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
-import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
-import dev.warren.worker.Rehearsal;
 import dev.warren.worker.Retry;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -58,58 +56,25 @@ class StepsInThreadsTest {
   }
 
   @Test
-  void anUndeclaredRenameHoldsTheTaskUntilItIsDeclared() {
-    TaskId<Object> id = start(c -> inThread(c, "charge").join());
-
-    deploy("2", c -> inThread(c, "pay").join());
-    assertThat(probe.rehearse().findings())
-        .extracting(Rehearsal.Finding::effect)
-        .containsExactly(Rehearsal.Effect.HELD);
-    probe.advance(NAP).resumeHeld();
-    assertThat(tasks.find(id).orElseThrow().isHeld()).isTrue();
+  void aStepInAThreadIsFoundByItsNameAlone() {
+    TaskId<Object> id =
+        start(c -> List.of("a", "b", "c").forEach(name -> inThread(c, name).join()));
 
     deploy(
-        "3",
+        "2",
         c -> {
-          c.renamed("charge", "pay");
-          inThread(c, "pay").join();
+          c.renamed("a", "first");
+          List.of("new", "c", "first").forEach(name -> inThread(c, name).join());
         });
-    probe.resumeHeld();
-    assertSucceeded(id);
-    assertThat(effects).containsExactly("charge");
-  }
-
-  @Test
-  void aRetryKnowsWhichBuildHasRecordedTheStepsThatItKeeps() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              inThread(c, "mirror-" + effects.size()).join();
-              c.now("found");
-              if (effects.size() == 1) {
-                throw new DoNotRetry("not yet");
-              }
-            });
-
-    TaskId<Object> retry = tasks.retry(id);
-    probe.advance(NAP);
-
-    assertSucceeded(retry);
-  }
-
-  @Test
-  void anUnchangedBuildMayReachOtherStepsInEachRun() {
-    // So does anyMatch on a parallel stream.
-    TaskId<Object> id = start(c -> inThread(c, "mirror-" + effects.size()).join());
-
     assertThat(probe.rehearse().findings()).isEmpty();
     probe.advance(NAP);
 
     assertSucceeded(id);
+    assertThat(effects).containsExactly("a", "b", "c", "new");
   }
 
   @Test
-  void anotherBuildRunsTheUnrecordedLoserOfARaceOnceTheReplayHasCaughtUp() {
+  void anotherBuildRunsTheUnrecordedLoserOfARace() {
     TaskId<Object> id =
         start(
             c -> {

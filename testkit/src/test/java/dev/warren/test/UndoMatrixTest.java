@@ -9,17 +9,15 @@ import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Retry;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Cuts a run off before an undoWith: after each kind of call, in each way, in each shape of code.
- */
+/** Cancels a task before an undoWith: after each kind of call, and in each way. */
 class UndoMatrixTest extends UndoFixture {
   private static final Signal<Boolean> PAID = Signal.of("paid", Boolean.class);
   private static final Signal<Boolean> UNSENT = Signal.of("unsent", Boolean.class);
@@ -51,86 +49,54 @@ class UndoMatrixTest extends UndoFixture {
     CANCEL_AND_LOST_WORKER,
     RETURNS_FOR_CANCEL,
     THROWS_FOR_CANCEL,
-    HELD_AND_CANCELLED,
-    HELD_AND_FAILED
-  }
-
-  enum Shape {
-    PLAIN,
-    STEP_IN_ANOTHER_THREAD,
-    STEPS_IN_FINALLY
+    HELD_AND_CANCELLED
   }
 
   static List<Arguments> cases() {
-    List<List<Call>> programs = new ArrayList<>();
-    for (Call call : Call.values()) {
-      programs.add(List.of(Call.STEP, call));
-    }
-    for (Call call : List.of(Call.FORKED_STEP, Call.SIGNAL, Call.STARTED_CHILD, Call.CHILD)) {
-      programs.add(List.of(call));
-    }
-    List<Arguments> cases = new ArrayList<>();
-    for (List<Call> calls : programs) {
-      for (End end : End.values()) {
-        for (Shape shape : Shape.values()) {
-          if (shape != Shape.STEP_IN_ANOTHER_THREAD || end.name().startsWith("CANCEL")) {
-            cases.add(arguments(calls, end, shape));
-          }
-        }
-      }
-    }
-    return cases;
+    return Stream.of(Call.values())
+        .flatMap(
+            call ->
+                Stream.of(End.values())
+                    // A bug right behind a failure lets that step run again, so the replay ends
+                    // there.
+                    .filter(
+                        end ->
+                            end != End.HELD_AND_CANCELLED || !call.name().endsWith("FAILED_STEP"))
+                    .map(end -> arguments(call, end)))
+        .toList();
   }
 
-  @ParameterizedTest(name = "{0} {1} {2}")
+  @ParameterizedTest(name = "{0} {1}")
   @MethodSource("cases")
-  void theUndoCallRunsOnceOrTheTaskWarns(List<Call> calls, End end, Shape shape) {
-    TaskId<Object> id = start(c -> order(c, calls, end, shape));
-    if (calls.contains(Call.SIGNAL)) {
+  void theReplayReachesTheUndoCallAndBeginsNoStep(Call call, End end) {
+    TaskId<Object> id = start(c -> order(c, call, end));
+    if (call == Call.SIGNAL) {
       tasks.signal(id, PAID, true);
     }
     probe.advance(Duration.ofMinutes(2));
     if (end == End.HELD_AND_CANCELLED) {
       tasks.cancel(id);
-    } else if (end == End.HELD_AND_FAILED) {
-      tasks.fail(id, true);
     }
     probe.drain();
 
     assertThat(hasReachedEnd).isTrue();
     assertThat(stored(id).state().isFinished()).isTrue();
-    assertThat(ledger).doesNotHaveDuplicates().doesNotContain("pack", "ship");
-    boolean isReplayed = end.name().startsWith("CANCEL");
-    if (isReplayed && (shape == Shape.PLAIN || ledger.contains("refund"))) {
-      assertThat(ledger).contains("refund");
-      assertThat(warnings(id))
-          .allMatch(text -> text.contains("from children") || text.contains("lost a worker"));
-    } else {
-      String named = isReplayed ? "'refund'" : shape == Shape.PLAIN ? "'call-" : "undo";
-      assertThat(ledger).doesNotContain("refund");
-      assertThat(warnings(id)).anyMatch(text -> text.contains(named));
-    }
+    assertThat(ledger).doesNotHaveDuplicates().contains("refund").doesNotContain("ship", "unlock");
+    assertThat(warnings(id)).isEmpty();
   }
 
-  private void order(TaskContext c, List<Call> calls, End end, Shape shape) throws Exception {
+  private void order(TaskContext c, Call call, End end) throws Exception {
+    call(c, Call.STEP, "first");
+    call(c, call, "second");
+    if (!hasReachedEnd.getAndSet(true)) {
+      cutOff(c, end);
+      return;
+    }
     try {
-      for (int i = 0; i < calls.size(); i++) {
-        call(c, calls.get(i), "call-" + i);
-      }
-      if (!hasReachedEnd.getAndSet(true)) {
-        cutOff(c, end);
-        return;
-      }
-      if (shape == Shape.STEP_IN_ANOTHER_THREAD) {
-        fork(() -> call(c, Call.STEP, "pack"));
-      }
       c.undoWith("refund", BOOK.with("refund"));
       call(c, Call.STEP, "ship");
     } finally {
-      if (shape == Shape.STEPS_IN_FINALLY) {
-        call(c, Call.STEP, "unlock");
-        call(c, Call.STEP, "close");
-      }
+      call(c, Call.STEP, "unlock");
     }
   }
 
@@ -167,7 +133,7 @@ class UndoMatrixTest extends UndoFixture {
         pollForCancel(c);
         decline();
       }
-      case HELD_AND_CANCELLED, HELD_AND_FAILED -> throw new NoSuchMethodError("a bug");
+      case HELD_AND_CANCELLED -> throw new NoSuchMethodError("a bug");
     }
   }
 

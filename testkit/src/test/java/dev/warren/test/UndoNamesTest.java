@@ -2,7 +2,7 @@ package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonValue;
+import dev.warren.RepairChoice;
 import dev.warren.TaskId;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.engine.db.Database;
@@ -12,7 +12,6 @@ import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +23,6 @@ class UndoNamesTest extends UndoFixture {
   @ParameterizedTest
   @CsvSource({
     "resume, refund %s, refund card; refund invoice",
-    "retry, refund %s, refund card; refund invoice",
     "resume retry, refund %s, refund card; refund invoice",
     "resume resume, refund %s, refund card; refund invoice",
     "resume, refund all, refund all"
@@ -45,7 +43,7 @@ class UndoNamesTest extends UndoFixture {
               c.undoWith(
                   "refund", BOOK.with(call.formatted(declined == null ? "card" : "invoice")));
               if (declined != null) {
-                throw repairs.startsWith("retry") ? new IllegalStateException("a bug") : declined;
+                throw declined;
               }
               c.sleep("pause", Duration.ofSeconds(1));
               hold(c);
@@ -54,7 +52,7 @@ class UndoNamesTest extends UndoFixture {
     broken = List.of();
     for (String repair : repairs.split(" ", -1)) {
       if (repair.equals("resume")) {
-        tasks.resume(id);
+        tasks.resume(id, RepairChoice.keepLaterSteps());
       } else {
         tasks.fail(id, false);
         id = tasks.retry(id);
@@ -83,7 +81,7 @@ class UndoNamesTest extends UndoFixture {
               hold(c);
             });
     broken = List.of();
-    tasks.resume(id);
+    tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(undo(id)).singleElement().asString().startsWith("recall in run");
@@ -187,105 +185,6 @@ class UndoNamesTest extends UndoFixture {
     assertThat(String.join("; ", undo(id))).isEqualTo(undone);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "true, free b, free b; free a",
-    "false, free b, free b; free a",
-    "true, free a, free a",
-    "false, free a, free a"
-  })
-  void anInnerUndoOfAnEarlierReleaseStaysWithItsStep(boolean isInner, String call, String undone) {
-    TaskId<Object> id =
-        start(
-            c -> {
-              books(c, "a", "free a");
-              c.sleep("upgrade", Duration.ofSeconds(1));
-              if (isInner) {
-                books(c, "b", call);
-              } else {
-                c.step("b", () -> {});
-                c.undoWith("free", BOOK.with(call));
-              }
-              c.sleep("rest", Duration.ofSeconds(1));
-              hold(c);
-            });
-    removeOwners();
-    probe.advance(Duration.ofMinutes(1));
-
-    assertThat(String.join("; ", undo(id))).isEqualTo(undone);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aStepThatAnEarlierReleaseHasTriedKeepsOneUndo(boolean isInner) {
-    TaskId<Object> id =
-        start(
-            c -> {
-              Runnable free = () -> c.undoWith("free", BOOK.with("free in run " + runs.get()));
-              try {
-                c.step(
-                    "a",
-                    Retry.times(1),
-                    () -> {
-                      if (isInner) {
-                        free.run();
-                      }
-                      if (runs.get() == 1) {
-                        throw new IllegalStateException("a bug");
-                      }
-                    });
-              } catch (IllegalStateException e) {
-                if (!isInner) {
-                  free.run();
-                }
-                throw e;
-              }
-              if (!isInner) {
-                free.run();
-              }
-              hold(c);
-            });
-    removeOwners();
-    probe.advance(Duration.ofMinutes(1));
-    tasks.resume(id);
-    probe.drain();
-
-    assertThat(undo(id)).containsExactly("free in run 1");
-  }
-
-  @Test
-  void aParallelStepThatAnEarlierReleaseHasTriedKeepsOneUndo() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              CompletableFuture<Void> called = new CompletableFuture<>();
-              CompletableFuture<Void> passed = new CompletableFuture<>();
-              Runnable failsOnce =
-                  () -> {
-                    if (runs.get() > 1) {
-                      passed.join();
-                    }
-                    c.undoWith("free", BOOK.with("free in run " + runs.get()));
-                    called.complete(null);
-                    passed.join();
-                    if (runs.get() == 1) {
-                      throw new IllegalStateException("a bug");
-                    }
-                  };
-              CompletableFuture<Void> job =
-                  CompletableFuture.runAsync(() -> c.step("b", Retry.times(1), failsOnce::run));
-              c.step("a", () -> called.join());
-              passed.complete(null);
-              job.join();
-              hold(c);
-            });
-    removeOwners();
-    tasks.resume(id);
-    probe.drain();
-
-    assertThat(undo(id)).containsExactly("free in run 1");
-  }
-
   @Test
   void aStepThatAnEarlierReleaseHasTriedDoesNotTakeTheUndoOfThePreviousOne() {
     TaskId<Object> id =
@@ -304,119 +203,10 @@ class UndoNamesTest extends UndoFixture {
               hold(c);
             });
     removeOwners();
-    tasks.resume(id);
+    tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.drain();
 
     assertThat(undo(id)).containsExactly("free b", "free a");
-  }
-
-  @Test
-  void aFailedFallbackOfAnEarlierReleaseKeepsItsUndoInARetryOnceItHasRunAgain() {
-    broken = List.of("card");
-    TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                pays(c, "card", "");
-              } catch (IllegalStateException e) {
-                c.step(
-                    "invoice",
-                    Retry.times(1),
-                    () -> {
-                      c.undoWith("void", BOOK.with("void in run " + runs.get()));
-                      throw new IllegalStateException("a bug");
-                    });
-              }
-              hold(c);
-            });
-    removeOwners();
-    tasks.resume(id);
-    probe.drain();
-    tasks.fail(id, false);
-    broken = List.of();
-    id = acceptRetryFrom(stored(id), "card");
-    probe.drain();
-
-    assertThat(undo(id)).containsExactlyInAnyOrder("refund card", "void in run 1");
-  }
-
-  /** An argument that runs an action while its call is written. */
-  record Interrupting(String text, Runnable action) {
-    @JsonValue
-    String written() {
-      action.run();
-      return text;
-    }
-  }
-
-  @Test
-  void aParallelStepThatOvertakesAnOuterCallKeepsItsUndo() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              AtomicBoolean isFirst = new AtomicBoolean(true);
-              Runnable overtakes =
-                  () -> {
-                    if (isFirst.getAndSet(false)) {
-                      CompletableFuture.runAsync(() -> books(c, "b", "free b")).join();
-                    }
-                  };
-              c.step("a", () -> {});
-              c.undoWith("free", BOOK.with(new Interrupting("free a", overtakes)));
-              c.sleep("pause", Duration.ofSeconds(1));
-              hold(c);
-            });
-    probe.advance(Duration.ofMinutes(1));
-
-    assertThat(undo(id)).containsExactlyInAnyOrder("free a", "free b");
-  }
-
-  @Test
-  void anOuterCallWaitsForAParallelStepThatHasJustTakenItsName() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              Thread outer = Thread.currentThread();
-              CompletableFuture<Void> isTaken = new CompletableFuture<>();
-              CompletableFuture<Void> hasReturned = new CompletableFuture<>();
-              Runnable lingers =
-                  () -> {
-                    isTaken.complete(null);
-                    while (outer.getState() != Thread.State.BLOCKED && !hasReturned.isDone()) {
-                      Thread.onSpinWait();
-                    }
-                  };
-              Runnable inner =
-                  () -> c.undoWith("free", BOOK.with(new Interrupting("free b", lingers)));
-              c.step("a", () -> {});
-              CompletableFuture<Void> b = CompletableFuture.runAsync(() -> c.step("b", inner::run));
-              CompletableFuture.anyOf(isTaken, b).join();
-              try {
-                c.undoWith("free", BOOK.with("free a"));
-              } finally {
-                hasReturned.complete(null);
-                b.join();
-              }
-              hold(c);
-            });
-
-    assertThat(undo(id)).containsExactlyInAnyOrder("free a", "free b");
-  }
-
-  @Test
-  void aRetryReplacesTheInnerUndoThatAnEarlierReleaseHasRecorded() {
-    TaskId<Object> id =
-        start(
-            c -> {
-              books(c, "a", "free in run " + runs.get());
-              hold(c);
-            });
-    removeOwners();
-    tasks.fail(id, false);
-    id = acceptRetryFrom(stored(id), "a");
-    probe.drain();
-
-    assertThat(undo(id)).containsExactly("free in run 2");
   }
 
   @Test
@@ -449,9 +239,7 @@ class UndoNamesTest extends UndoFixture {
 
   /** Earlier releases do not record the step of an undo call. */
   private void removeOwners() {
-    String sql = // and an engine's times of steps are off by their way to it
-        "update task_step set child_id = null, started_at = started_at - interval '0.2' second"
-            + " where kind = 'UNDO'";
+    String sql = "update task_step set undo_of = null";
     probe.lookUps().rig().ask(Database.class, store -> store.write(() -> store.sql(sql).update()));
   }
 
@@ -487,7 +275,7 @@ class UndoNamesTest extends UndoFixture {
               hold(c);
             });
     broken = List.of();
-    tasks.resume(id);
+    tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(undo(id)).containsExactly("free a", "free invoice");
@@ -510,7 +298,7 @@ class UndoNamesTest extends UndoFixture {
               hold(c);
             });
     broken = List.of();
-    tasks.resume(id);
+    tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(undo(id)).containsExactly("refund card", "refund invoice");

@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import kotlin.internal.LowPriorityInOverloadResolution;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
@@ -23,20 +25,35 @@ import tools.jackson.core.type.TypeReference;
  * <p>A wait unwinds the method with an {@link Error}, and frees the slot. Catching it is useless:
  * the run then neither succeeds nor begins another step.
  *
+ * <p>Only the task's own thread has an order. A step in another thread, or in a parallel stream, is
+ * found by its name alone, so an undeclared rename runs it again. A wait, and the end of a run, let
+ * running steps finish first; after a cancel, for 30 s at most.
+ *
+ * <p>The task's time limits apply to each run. Its retries and its lost workers count only since
+ * the last new step, and {@code expires} only until the first run.
+ *
  * <p>A task has at most 10,000 steps, of 256 KiB each and 16 MiB in all. Beyond that, and for a
  * repeated name, it is held, as it is if its code does not fit its recorded steps.
  */
 public interface Steps {
   /** The code of a step with a value. */
   @FunctionalInterface
-  interface StepBody<T extends @Nullable Object, E extends Exception> {
+  interface StepBody<T extends @Nullable Object, E extends Exception> extends Callable<T> {
+    @Override
     T call() throws E;
   }
 
   /** The code of a step without a value. */
   @FunctionalInterface
-  interface StepAction<E extends Exception> {
+  interface StepAction<E extends Exception> extends Action {
+    @Override
     void run() throws E;
+  }
+
+  /** As above, for {@link KotlinSteps}. */
+  @FunctionalInterface
+  interface Action {
+    void run() throws Exception;
   }
 
   /**
@@ -44,39 +61,46 @@ public interface Steps {
    * Blocks until the store has committed it. The code runs again if its worker dies before that;
    * see {@link #idempotencyKey}. It may call {@link #undoWith}, but no other step.
    *
-   * <p>If the code's exception leaves the task, a retry runs the step again. If the task catches it
-   * and goes on, later runs get an exception of the same class, with the same message, causes and
-   * plain fields.
+   * <p>If the code's exception leaves the task, also as a cause or a suppressed one, a resume or a
+   * retry runs the step again. So it does if the task throws another exception before its next
+   * step. If the task catches it and goes on, later runs get an exception of the same class, with
+   * the same message, causes and plain fields. A back-off of half a second or more frees the slot.
    */
+  @LowPriorityInOverloadResolution
   default <T extends @Nullable Object, E extends Exception> T step(
       String name, Class<T> type, StepBody<T, E> body) throws E {
     throw notDurable();
   }
 
   /** As above, for a generic type. */
+  @LowPriorityInOverloadResolution
   default <T extends @Nullable Object, E extends Exception> T step(
       String name, TypeReference<T> type, StepBody<T, E> body) throws E {
     throw notDurable();
   }
 
   /** As above, without a value. */
+  @LowPriorityInOverloadResolution
   default <E extends Exception> void step(String name, StepAction<E> action) throws E {
     step(name, Object.class, nothing(action));
   }
 
   /** As {@link #step(String, Class, StepBody)}, with its own tries. */
+  @LowPriorityInOverloadResolution
   default <T extends @Nullable Object, E extends Exception> T step(
       String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
     throw notDurable();
   }
 
   /** As above, for a generic type. */
+  @LowPriorityInOverloadResolution
   default <T extends @Nullable Object, E extends Exception> T step(
       String name, Retry retry, TypeReference<T> type, StepBody<T, E> body) throws E {
     throw notDurable();
   }
 
   /** As above, without a value. */
+  @LowPriorityInOverloadResolution
   default <E extends Exception> void step(String name, Retry retry, StepAction<E> action) throws E {
     step(name, retry, Object.class, nothing(action));
   }
@@ -93,12 +117,14 @@ public interface Steps {
    * As {@link #step}, in a transaction of the application's database that takes effect once, as
    * with {@link Task#once}. Needs the dependency {@code warren-jdbc-spring-boot-starter}.
    */
+  @LowPriorityInOverloadResolution
   default <T extends @Nullable Object, E extends Exception> T stepOnce(
       String name, Class<T> type, StepBody<T, E> body) throws E {
     throw notDurable();
   }
 
   /** As above, with its own tries. */
+  @LowPriorityInOverloadResolution
   default <T extends @Nullable Object, E extends Exception> T stepOnce(
       String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
     throw notDurable();
@@ -160,6 +186,20 @@ public interface Steps {
    * the other, the newest first, each as a stored task. One that fails does not stop the others.
    * They begin when no child and no {@link #stepOnce} can still commit, and inside this task's
    * ordered key.
+   *
+   * <p>In another thread, call it inside its step; elsewhere it holds the task. Inside a step, its
+   * first call counts for all tries, unless the step is a {@link #stepOnce}. Several steps may then
+   * use one name: the later calls are listed as {@code name of 'step'}. A call that equals an
+   * earlier one of its name runs once, unless a codec hides the arguments.
+   *
+   * <p>A cancelled task is replayed for at most 10 s, to reach this call; again if that has
+   * recorded one. If the replay fails, the task warns. If no worker has replayed it after 5
+   * minutes, a second cancel ends it without, and warns too.
+   *
+   * <p>If a call fails, {@code warren.undo} is held, and a plain retry of the task or of an
+   * ancestor is refused. Resume the undo, or retry its failed calls. To give it up, cancel it.
+   *
+   * @param call is neither unique nor debounced
    */
   default void undoWith(String name, TaskCall<?> call) {
     throw notDurable();
@@ -203,6 +243,14 @@ public interface Steps {
    * task's headers, and an id that follows from this task's id and the name. It is cancelled if
    * this task fails for good or is cancelled. A retry of this task's attempt does not start it
    * again.
+   *
+   * <p>If its failure leaves the method, a resume starts it again, with the failed members of its
+   * group. A durable child or a workflow then keeps its steps. If you have retried the child
+   * yourself, the parent takes that result. A {@code strictlyInOrder} key that the child has
+   * stopped admits its next try and the undo calls of its ancestors, but no other task.
+   *
+   * @param call is neither unique nor debounced. It gets this task's labels and trace. If it has
+   *     this task's ordered key, it is refused when the task waits for it
    */
   default <R> Subtask<R> start(String name, TaskCall<R> call) {
     throw notDurable();

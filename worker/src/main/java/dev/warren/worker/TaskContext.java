@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe: a task may pass the context to its own threads. After the task has ended,
  * progress reports have no effect.
  */
-public interface TaskContext extends Steps {
+public interface TaskContext extends KotlinSteps {
 
   /**
    * Returns the context of the task that runs on this thread. A method of a shared interface has no

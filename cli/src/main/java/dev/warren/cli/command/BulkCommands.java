@@ -99,8 +99,13 @@ public final class BulkCommands {
       return show(operation, "id");
     }
 
+    /** Returns the members of the request that only this action has, as JSON texts. */
+    Map<String, String> ownMembers() {
+      return Map.of();
+    }
+
     private Answer send(String field, String value) {
-      Map<String, String> request = new LinkedHashMap<>();
+      Map<String, String> request = new LinkedHashMap<>(ownMembers());
       request.put("action", JsonText.quoted(spec.name()));
       request.put("filter", JsonText.quoted(search));
       request.put("all", String.valueOf(all));
@@ -126,7 +131,14 @@ public final class BulkCommands {
   static final class Erase extends Start {}
 
   @Command(name = "resume", description = "Lets the held tasks that match go on.")
-  static final class Resume extends Start {}
+  static final class Resume extends Start {
+    @Mixin private ResumeChoice choice;
+
+    @Override
+    Map<String, String> ownMembers() {
+      return choice.members();
+    }
+  }
 
   @Command(name = "fail", description = "Fails the held tasks that match, and undoes them.")
   static final class Fail extends Start {}

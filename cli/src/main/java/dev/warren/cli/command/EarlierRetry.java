@@ -3,7 +3,6 @@ package dev.warren.cli.command;
 import dev.warren.cli.api.Api;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
-import dev.warren.wire.step.CaughtFailures;
 import dev.warren.wire.step.PlanFormat;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,13 +48,12 @@ final class EarlierRetry {
   }
 
   /** Returns all that an operator should know before a retry. */
-  static Optional<String> warnings(Api api, String task, boolean isFromStep) {
+  static Optional<String> warnings(Api api, String task) {
     return Stream.concat(undoWarnings(api, task), withParent(api, task).stream())
-        .filter(warning -> !(isFromStep && warning.contains(CaughtFailures.PLAIN_RETRY_WARNING)))
         .reduce((first, second) -> first + " " + second);
   }
 
-  /** Returns the warnings that an undo call of the task or of a descendant may be missing. */
+  /** Returns the warnings that the task or a descendant has not reached an undoWith. */
   private static Stream<String> undoWarnings(Api api, String task) {
     return TaskInspection.warnings(api, task)
         .map(warning -> "Warning: " + warning + ".")

@@ -341,7 +341,7 @@ public final class TaskCommands {
       return ids.each(
           this,
           task -> {
-            EarlierRetry.warnings(api(), task, from != null)
+            EarlierRetry.warnings(api(), task)
                 .filter(advice -> EarlierRetry.of(api(), task).isEmpty())
                 .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it all the same?"));
             Answer retry = retry(task + "/retry", body);
@@ -375,10 +375,22 @@ public final class TaskCommands {
   @Command(name = "resume", description = "Lets held tasks go on behind their last steps.")
   static final class Resume extends ApiCommand {
     @Mixin private GivenIds ids;
+    @Mixin private ResumeChoice choice;
 
     @Override
     public Integer call() {
-      return ids.each(this, task -> api().send("POST", task + "/resume"));
+      String query = choice.query();
+      return ids.each(this, task -> resume(task + "/resume" + query));
+    }
+
+    private Answer resume(String path) {
+      try {
+        return api().send("POST", path);
+      } catch (CliException e) {
+        throw e.isProblem("needs-choice")
+            ? new CliException(e.exitCode(), e.getMessage() + ". Add --from STEP or --keep")
+            : e;
+      }
     }
   }
 

@@ -41,7 +41,12 @@ final class TaskInspection {
         }
       }
       case "repair" -> {
-        steps.put("resume", "lets it go on, once the cause is mended");
+        JsonNode choice = task.at("/waitingFor/choice");
+        steps.put(
+            "resume",
+            choice.isMissingNode()
+                ? "lets it go on, once the cause is mended"
+                : "needs --from STEP or --keep: " + choice.path("detail").asString(""));
         steps.put("fail", "gives it up, and undoes its steps");
       }
       case "children" -> steps.put("children", "shows those that it waits for");

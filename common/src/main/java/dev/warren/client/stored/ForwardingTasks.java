@@ -4,6 +4,7 @@ import dev.warren.AsyncResult;
 import dev.warren.BulkResult;
 import dev.warren.Limits;
 import dev.warren.Page;
+import dev.warren.RepairChoice;
 import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredMap;
@@ -158,6 +159,13 @@ public abstract class ForwardingTasks implements StoredTasks {
   }
 
   @Override
+  public BulkResult resumeAll(TaskQuery query, RepairChoice choice) {
+    requireNoTransaction("resumeAll");
+    beforeQuery(true);
+    return changed(others().resumeAll(query, choice));
+  }
+
+  @Override
   public void pauseQueue(String queue, String reason) {
     requireNoTransaction("pauseQueue");
     others().pauseQueue(queue, reason);
@@ -234,6 +242,13 @@ public abstract class ForwardingTasks implements StoredTasks {
     requireNoTransaction("resume");
     requireStored(id);
     return changed(others().resume(id));
+  }
+
+  @Override
+  public boolean resume(TaskId<?> id, RepairChoice choice) {
+    requireNoTransaction("resume");
+    requireStored(id);
+    return changed(others().resume(id, choice));
   }
 
   @Override

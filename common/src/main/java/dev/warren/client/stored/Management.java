@@ -121,13 +121,19 @@ record Management(EngineLine line, WireFormat wire, StoredTasks tasks) {
 
   /** Repeats one request: the first begins the operation, and each answers with its progress. */
   BulkResult bulk(String action, TaskQuery query) {
+    return bulk(action, query, Map.of());
+  }
+
+  /** As above, with more members of the request. */
+  BulkResult bulk(String action, TaskQuery query, Map<String, String> more) {
     if (query.namesPage()) {
       throw new IllegalArgumentException(
           "this changes all tasks that match, not one page; leave out limit and after, or change the tasks of a search one by one");
     }
     SendGuard.announce("changes the tasks of a query");
     String id = TaskIds.at(System.currentTimeMillis(), 7).toString();
-    Map<String, String> request = Map.of("id", id, "bulk", action, "filter", query.toString());
+    Map<String, String> request = new HashMap<>(more);
+    request.putAll(Map.of("id", id, "bulk", action, "filter", query.toString()));
     try {
       JsonNode seen = ask(ClientAction.BULK, request);
       Deadline patience = Deadline.in(WITHOUT_PROGRESS);

@@ -5,6 +5,7 @@ import dev.warren.BulkResult;
 import dev.warren.Limits;
 import dev.warren.Page;
 import dev.warren.PartlyStoredException;
+import dev.warren.RepairChoice;
 import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredMap;
@@ -297,6 +298,16 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   }
 
   @Override
+  public BulkResult resumeAll(TaskQuery query, RepairChoice choice) {
+    return management.bulk("RESUME", query, members(choice));
+  }
+
+  private static Map<String, String> members(RepairChoice choice) {
+    String step = choice.step();
+    return step == null ? Map.of("keep", "true") : Map.of("from", step);
+  }
+
+  @Override
   public void pauseQueue(String queue, String reason) {
     management.change(ClientAction.PAUSE_QUEUE, Map.of("queue", queue, "reason", reason));
   }
@@ -391,6 +402,14 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   public boolean resume(TaskId<?> id) {
     SendGuard.announce("resumes a task");
     return ask(Operation.RESUME, Map.of("id", id.toString())).path("held").asBoolean(false);
+  }
+
+  @Override
+  public boolean resume(TaskId<?> id, RepairChoice choice) {
+    SendGuard.announce("resumes a task");
+    Map<String, String> request = new HashMap<>(members(choice));
+    request.put("id", id.toString());
+    return ask(Operation.RESUME, request).path("held").asBoolean(false);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.warren.wire.step;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -60,9 +59,8 @@ public record StepAnswer(
    * @param maxRetries how often its caller wants that
    * @param forgiven how many of the message's losses came before the last new step
    * @param scope stands for the task in what is derived from its id; null if the id itself does
-   * @param build of the latest run; null if it is unknown
-   * @param buildSince steps up to this time may be from other builds; null if none is
-   * @param repair null if it equals {@link Repair#NONE}
+   * @param keys null if all idempotency keys derive from the task's own scope
+   * @param repairs null if it equals {@link RepairState#NONE}
    */
   public record Grant(
       String queue,
@@ -71,20 +69,8 @@ public record StepAnswer(
       int maxRetries,
       int forgiven,
       @Nullable UUID scope,
-      @Nullable String build,
-      @Nullable Instant buildSince,
-      @Nullable Repair repair) {}
-
-  /**
-   * What resumes and retries have left for a run.
-   *
-   * @param lastStepAtResume the highest step number at the latest resume; 0 if there was none
-   * @param order the text of the {@link StepOrder}
-   * @param keys null if all idempotency keys derive from the task's own scope
-   */
-  public record Repair(int lastStepAtResume, String order, @Nullable StepKeys keys) {
-    public static final Repair NONE = new Repair(0, "", null);
-  }
+      @Nullable StepKeys keys,
+      @Nullable RepairState repairs) {}
 
   public static StepAnswer of(Verdict verdict) {
     return new StepAnswer(verdict, null, List.of(), false, null);

@@ -1,5 +1,6 @@
 package dev.warren.wire.step;
 
+import dev.warren.schedule.Hash;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param first the scope of the first task
  * @param renewed the scopes of the steps that are meant to have their effect again, by the {@link
- *     UndoOwner#hash} of their names
+ *     #hash} of their names
  */
 @NullMarked
 public record StepKeys(UUID first, Map<Long, UUID> renewed) {
@@ -36,9 +37,14 @@ public record StepKeys(UUID first, Map<Long, UUID> renewed) {
   /** Returns the scope of a step, given its name and then its former names. */
   public UUID scopeOf(List<String> names) {
     return names.stream()
-        .map(name -> renewed.get(UndoOwner.hash(name)))
+        .map(name -> renewed.get(hash(name)))
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(first);
+  }
+
+  /** Returns the short form of a step's name. */
+  public static long hash(String step) {
+    return Hash.uuid(new UUID(0, 0), step).getMostSignificantBits();
   }
 }

@@ -1,5 +1,7 @@
 package dev.warren.wire.step;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskError;
@@ -20,6 +22,8 @@ import tools.jackson.databind.JsonNode;
  *     have not ended. In an answer, empty if it needs {@link StepRequest.Verb#SLICE}
  * @param child the id of a CHILD's task. See also {@link #withMarker}
  * @param endedAt null while a wait lasts or a child runs
+ * @param tryNumber how often repairs have started a child; null for the first time
+ * @param undoOf the step in whose code an UNDO was called; null outside steps, or if it is unknown
  */
 public record StepRecord(
     String name,
@@ -29,7 +33,9 @@ public record StepRecord(
     @Nullable TaskError error,
     @Nullable UUID child,
     Instant startedAt,
-    @Nullable Instant endedAt) {
+    @Nullable Instant endedAt,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer tryNumber,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String undoOf) {
   /** How many steps a task may have. */
   public static final int MOST = 10_000;
 
@@ -50,11 +56,24 @@ public record StepRecord(
 
   private static final int LONGEST_NAME = 200;
 
+  /** Creates a first try, or an undo call outside steps. */
+  public StepRecord(
+      String name,
+      int number,
+      Kind kind,
+      @Nullable String value,
+      @Nullable TaskError error,
+      @Nullable UUID child,
+      Instant startedAt,
+      @Nullable Instant endedAt) {
+    this(name, number, kind, value, error, child, startedAt, endedAt, null, null);
+  }
+
   /** What a step is. */
   public enum Kind {
-    /** Code that has returned, or whose exception the task has caught. */
+    /** Code that has returned, or whose exception the task has got. */
     STEP,
-    /** Code whose exception has ended a run. It runs again. */
+    /** Code or a child whose failure has ended a run. It runs again. */
     ATTEMPT,
     SLEEP,
     SIGNAL,
@@ -83,7 +102,12 @@ public record StepRecord(
 
   /** Returns the id of the child that a task starts under a name. {@code parent} is its scope. */
   public static UUID childId(UUID parent, String name) {
-    return Hash.uuid(parent, "child\n" + name);
+    return childId(parent, name, 1);
+  }
+
+  /** As above, for any try. No name has a line break. */
+  public static UUID childId(UUID parent, String name, int tryNumber) {
+    return Hash.uuid(parent, "child\n" + name + (tryNumber == 1 ? "" : "\n" + tryNumber));
   }
 
   /**
@@ -91,7 +115,7 @@ public record StepRecord(
    * {@code once} marker.
    */
   public static UUID idempotencyKey(UUID scope, String name) {
-    return Hash.uuid(scope, "step\n" + ChildTry.unescaped(name));
+    return Hash.uuid(scope, "step\n" + name);
   }
 
   /** Returns the size of a JSON text. */
@@ -101,30 +125,69 @@ public record StepRecord(
 
   /** Returns this step at its end. */
   public StepRecord ended(@Nullable String result, @Nullable TaskError failure, Instant now) {
-    return new StepRecord(name, number, kind, result, failure, child, startedAt, now);
+    return new StepRecord(
+        name, number, kind, result, failure, child, startedAt, now, tryNumber, undoOf);
   }
 
-  /** Returns the place at which the next run starts this failed child again. */
-  public StepRecord nextTry(String nextName, int number, Instant now) {
-    return new StepRecord(nextName, number, Kind.ATTEMPT, null, error, null, now, now);
+  /** Returns this failure as one that runs again, with all its tries. */
+  public StepRecord toRepeat() {
+    String tried =
+        kind == Kind.CHILD ? null : new FailedStep(0, FailedStep.of(this).marker(), null).text();
+    return new StepRecord(
+        name, number, Kind.ATTEMPT, tried, error, child, startedAt, endedAt, tryNumber, null);
+  }
+
+  /** Returns whether this is a failed child that the next run starts again. */
+  @JsonIgnore
+  public boolean isFailedTryOfChild() {
+    return kind == Kind.ATTEMPT && (value == null || child != null);
+  }
+
+  /** Returns a {@linkplain #isFailedTryOfChild failed try} as the child that it was. */
+  public StepRecord asChild() {
+    return new StepRecord(
+        name, number, Kind.CHILD, null, error, child, startedAt, endedAt, tryNumber, null);
+  }
+
+  /** Returns the number of a child's try, from 1. */
+  public int tries() {
+    return tryNumber == null ? 1 : tryNumber;
+  }
+
+  /** Returns this child with the number of its try. */
+  public StepRecord asTry(int tries) {
+    return new StepRecord(
+        name,
+        number,
+        kind,
+        value,
+        error,
+        child,
+        startedAt,
+        endedAt,
+        tries == 1 ? null : tries,
+        undoOf);
+  }
+
+  /** Returns this undo call as one in the code of a step; null stands for none. */
+  public StepRecord inside(@Nullable String step) {
+    return new StepRecord(
+        name, number, kind, value, error, child, startedAt, endedAt, tryNumber, step);
   }
 
   /** Returns this step with another value. */
   public StepRecord with(@Nullable String other) {
-    return new StepRecord(name, number, kind, other, error, child, startedAt, endedAt);
+    return new StepRecord(
+        name, number, kind, other, error, child, startedAt, endedAt, tryNumber, undoOf);
   }
 
   /**
-   * Returns this step with a marker in the place of a child. An UNDO has its {@link UndoOwner}. A
-   * STEP has that of a renamed {@code stepOnce}, which an erasure cannot derive from the name.
+   * Returns this step with a marker in the place of a child. A STEP has that of a renamed {@code
+   * stepOnce}, which an erasure cannot derive from the name.
    */
   public StepRecord withMarker(@Nullable UUID marker) {
-    return new StepRecord(name, number, kind, value, error, marker, startedAt, endedAt);
-  }
-
-  /** Returns the id of the child's task; null if there is none. */
-  public @Nullable UUID childTask() {
-    return kind == Kind.UNDO ? null : child;
+    return new StepRecord(
+        name, number, kind, value, error, marker, startedAt, endedAt, tryNumber, undoOf);
   }
 
   /** Returns the value of a signal for this wait, with marks around its secrets. */
@@ -158,19 +221,12 @@ public record StepRecord(
 
   /** Returns the name of a child, or the start of the names of all children of its group. */
   public String group() {
-    return name.endsWith("]") || name.endsWith(")")
-        ? name.replaceFirst("\\[[0-9]+]( \\(try [0-9]+\\))?$", "[")
-        : name;
+    return name.endsWith("]") ? name.replaceFirst("\\[[0-9]+]$", "[") : name;
   }
 
   /** Whether this may stand for something that an undo call takes back. */
   public boolean mayHaveEffect() {
     return kind != Kind.SLEEP && kind != Kind.UNDO;
-  }
-
-  /** Whether this is a sleep or a wait for a signal, and is over. */
-  public boolean hasWaited() {
-    return (kind == Kind.SLEEP || kind == Kind.SIGNAL) && endedAt != null;
   }
 
   /** Returns whether this is a child that was cancelled or has expired. */

@@ -57,18 +57,19 @@ public record StepRequest(
    * @param warnings for the task's page
    * @param progress the latest, if it is new; a run that waits has no time to report it otherwise
    * @param tries that have failed since the last request, or null
-   * @param passedChildren whose results the code has read and gone on from, as in {@link Condition}
-   * @param caughtChildren the text of all {@link CaughtFailures}; null if unchanged
-   * @param order the text of the {@link StepOrder}; null if unchanged
+   * @param later null unless a person must choose before the task runs again
+   * @param waitsInThread true if this wait is not in the task's own thread; else null
    */
   public record Remarks(
       List<String> loose,
       List<String> warnings,
       @Nullable Progress progress,
       @Nullable List<FailedTries> tries,
-      @Nullable String passedChildren,
-      @Nullable String caughtChildren,
-      @Nullable String order) {}
+      @Nullable LaterSteps later,
+      @Nullable Boolean waitsInThread) {
+    public static final Remarks NONE =
+        new Remarks(List.of(), List.of(), null, List.of(), null, null);
+  }
 
   /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
   public enum Verb {

@@ -84,16 +84,12 @@ public final class StepRequestReader {
                 && areThere(remarks.loose().toArray())
                 && areThere(remarks.warnings().toArray())),
         "remarks that are lists of texts");
-    String passed = remarks == null ? null : remarks.passedChildren();
-    require(passed == null || isNumbers(passed), "the numbers of the passed children");
-    String caught = remarks == null ? null : remarks.caughtChildren();
+    LaterSteps later = remarks == null ? null : remarks.later();
     require(
-        caught == null || isWellFormed(() -> !CaughtFailures.parse(caught).handled().get(0)),
-        "the numbers of the caught children");
-    String order = remarks == null ? null : remarks.order();
-    require(
-        order == null || isWellFormed(() -> StepOrder.parse(order) != null),
-        "the order of the steps");
+        later == null
+            || Stream.concat(Stream.of(later.failed()), later.steps().stream())
+                .allMatch(name -> name != null && StepRecord.isName(name)),
+        "the names of the failed step and the later ones");
     return request;
   }
 
@@ -119,6 +115,10 @@ public final class StepRequestReader {
       throw refusal("steps with a name, a number from 1, a kind and a start");
     }
     StepRecord.requireName("step", step.name());
+    String owner = step.undoOf();
+    require(
+        step.tries() > 0 && (owner == null || StepRecord.isName(owner)),
+        "tries from 1, and undo calls with the name of their step");
     require(
         isInCalendar(step.startedAt()) && isInCalendar(step.endedAt()),
         "times in the years 1 to 9998");

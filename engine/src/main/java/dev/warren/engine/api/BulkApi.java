@@ -3,6 +3,7 @@ package dev.warren.engine.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.warren.RepairChoice;
 import dev.warren.engine.bulk.BulkForecast;
 import dev.warren.engine.bulk.BulkLoop;
 import dev.warren.engine.bulk.BulkOperation;
@@ -56,7 +57,11 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
           @Max(BulkOperation.HIGHEST_RATE)
           @ErrorDetail("must be a whole number from 1 to " + BulkOperation.HIGHEST_RATE)
           @Schema(description = "tasks per second. Default: " + BulkRequest.DEFAULT_RATE)
-          @Nullable Integer rate) {}
+          @Nullable Integer rate,
+      @Schema(description = "of a resume: drop this step and all later ones, and run them again")
+          @Nullable String from,
+      @Schema(description = "of a resume: keep the steps that have followed the failure")
+          boolean keep) {}
 
   /**
    * A bulk operation as callers see it.
@@ -156,7 +161,13 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
     BulkToken token =
         BulkToken.read(String.valueOf(wanted.token()), wanted.action(), wanted.filter(), now());
     Order order =
-        new Order(wanted.action(), wanted.filter(), token.asOf(), wanted.rate(), by.name());
+        new Order(
+            wanted.action(),
+            wanted.filter(),
+            token.asOf(),
+            wanted.rate(),
+            by.name(),
+            wanted.choice());
     return BulkView.of(
         operations
             .find(token.operation())
@@ -167,7 +178,8 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
    * Starts an operation at the highest rate and without a dry run, once for each id. Returns how
    * far it is.
    */
-  public BulkOperation startAtOnce(ApiCaller by, UUID id, Action action, String text) {
+  public BulkOperation startAtOnce(
+      ApiCaller by, UUID id, Action action, String text, @Nullable RepairChoice choice) {
     Optional<BulkOperation> begun = operations.find(id);
     if (begun.isPresent()) {
       return begun.get();
@@ -186,7 +198,7 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
     return begin(
         by,
         id,
-        new Order(action, text, now, rate, by.name()),
+        new Order(action, text, now, rate, by.name(), choice),
         BulkSearch.search(operations, action, filter, now).matches());
   }
 

@@ -1,5 +1,6 @@
 package dev.warren.engine.api;
 
+import dev.warren.RepairChoice;
 import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilterReader;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param rate the most tasks in a second
  * @param token what the dry run has answered; null for a dry run
  */
-record BulkRequest(Action action, String filter, int rate, @Nullable String token) {
+record BulkRequest(
+    Action action, String filter, int rate, @Nullable String token, @Nullable RepairChoice choice) {
 
   static final int DEFAULT_RATE = 100;
 
@@ -37,8 +39,12 @@ record BulkRequest(Action action, String filter, int rate, @Nullable String toke
           Refusal.TOKEN_REQUIRED,
           "send \"dryRun\": true first, and then the same request with the token of its answer");
     }
+    RepairChoice choice = TasksApi.choice(body.from(), body.keep());
+    if (choice != null && action != Action.RESUME) {
+      throw RefusalException.invalid("action", "must be resume, if there is a from or a keep");
+    }
     return new BulkRequest(
-        action, filter, Objects.requireNonNullElse(body.rate(), DEFAULT_RATE), token);
+        action, filter, Objects.requireNonNullElse(body.rate(), DEFAULT_RATE), token, choice);
   }
 
   /** The search as it was at a timestamp, to which its durations refer. */

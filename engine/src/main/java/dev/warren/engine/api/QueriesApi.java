@@ -198,9 +198,9 @@ public record QueriesApi(
         after == 0 ? stepStore.untaken(task.id(), MAX_UNTAKEN) : List.of());
   }
 
-  /** Returns all steps of a task in the order of its code, without their values. */
+  /** Returns all steps of a task by their numbers, without their values. */
   public List<StepRecord> stepRecords(StoredTask task) {
-    return task.steps().durable().story().codeOrder().sort(stepStore.outline(task.id()));
+    return stepStore.outline(task.id());
   }
 
   /** Tasks that belong to a task. {@link Related} and {@link Workflow} describe the members. */

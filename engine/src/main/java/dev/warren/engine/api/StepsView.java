@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of a durable task, in the order of its code.
+ * The steps of a durable task, in the order in which they were first recorded.
  *
  * @param next the cursor of the next page; left out on the last one
  * @param signals the oldest 100 that no wait has taken, on the first page; left out if there are
@@ -41,7 +41,7 @@ public record StepsView(
   /**
    * The code that has run the task last; these are members of the answer.
    *
-   * @param round how often the task has continued as another call
+   * @param round how often the task has continued as another call, or was resumed from a step
    * @param warnings risks that its runs have noticed
    */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -81,9 +81,14 @@ public record StepsView(
       @Nullable TriesView failedTries,
       @JsonUnwrapped SpanView span) {}
 
-  /** When a step began and ended; these are members of the step. */
+  /**
+   * When a step began and ended; these are members of the step.
+   *
+   * @param tryNumber of a child that a repair has started again; left out for its first try
+   */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record SpanView(Instant startedAt, @Nullable Instant endedAt) {}
+  public record SpanView(
+      Instant startedAt, @Nullable Instant endedAt, @Nullable Integer tryNumber) {}
 
   /**
    * The tries of a step that have thrown.
@@ -149,7 +154,7 @@ public record StepsView(
 
   private static StepView of(StoredTask task, StepRecord step, StepStore.Timeline timeline) {
     TaskError error = timeline.error(step);
-    UUID child = step.childTask();
+    UUID child = step.child();
     boolean isUndo = step.kind() == StepRecord.Kind.UNDO;
     String value = isUndo || error != null || step.endedAt() == null ? null : step.value();
     return new StepView(
@@ -162,7 +167,7 @@ public record StepsView(
         TaskView.ErrorView.brief(error),
         child == null ? null : child(child, timeline.children().get(child)),
         TriesView.of(task.steps().durable().story().of(step.name())),
-        new SpanView(step.startedAt(), step.endedAt()));
+        new SpanView(step.startedAt(), step.endedAt(), step.tryNumber()));
   }
 
   private static ChildView child(UUID id, @Nullable StoredTask child) {
@@ -175,7 +180,7 @@ public record StepsView(
             child.state(),
             child.steps().isDurable(),
             child.attempts(),
-            TaskView.WaitView.of(child.waitsFor()),
+            TaskView.WaitView.of(child),
             child.state().isFinished() ? null : TaskView.ErrorView.brief(child.error()));
   }
 }

@@ -17,6 +17,7 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.step.LaterSteps;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -99,11 +100,20 @@ public record TaskView(
           task.dueAt(),
           task.startedAt(),
           task.finishedAt(),
-          WaitView.of(task.waitsFor()),
+          WaitView.of(task),
           called != null && called.plusSeconds(1).isBefore(task.submittedAt()) ? called : null,
           task.steps().durable().story().firstStartedAt());
     }
   }
+
+  /**
+   * Why a held task needs a choice.
+   *
+   * @param failed the step that runs again in any case
+   * @param laterSteps the first 10 that the task has begun after that failure
+   * @param detail what each choice repeats and keeps
+   */
+  public record ChoiceView(String failed, List<String> laterSteps, String detail) {}
 
   /**
    * What a durable task waits for.
@@ -111,6 +121,7 @@ public record TaskView(
    * @param reason {@code sleep}, {@code signal} or {@code children}; {@code repair} if it is held
    * @param children how many more must end
    * @param signals the JSON Schema of each signal that ends the wait, by its name
+   * @param choice present if a resume needs {@code from} or {@code keep}
    */
   @JsonInclude(Include.NON_NULL)
   public record WaitView(
@@ -118,8 +129,11 @@ public record TaskView(
       @Nullable String step,
       @Nullable String signal,
       @Nullable Integer children,
-      @Schema(implementation = Object.class) @Nullable Map<String, JsonNode> signals) {
-    static @Nullable WaitView of(StepState.@Nullable Wait wait) {
+      @Schema(implementation = Object.class) @Nullable Map<String, JsonNode> signals,
+      @Nullable ChoiceView choice) {
+    static @Nullable WaitView of(StoredTask task) {
+      StepState.Wait wait = task.waitsFor();
+      LaterSteps later = task.undecided();
       return wait == null
           ? null
           : new WaitView(
@@ -127,7 +141,10 @@ public record TaskView(
               wait.step(),
               wait.signal(),
               wait.reason().equals("children") ? wait.open() : null,
-              schemas(wait.signals()));
+              schemas(wait.signals()),
+              later == null
+                  ? null
+                  : new ChoiceView(later.failed(), later.steps(), later.choices()));
     }
 
     private static @Nullable Map<String, JsonNode> schemas(@Nullable Map<String, String> texts) {

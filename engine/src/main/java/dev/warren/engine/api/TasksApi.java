@@ -1,5 +1,6 @@
 package dev.warren.engine.api;
 
+import dev.warren.RepairChoice;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
@@ -29,6 +30,8 @@ import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Json;
+import dev.warren.wire.step.LaterSteps;
+import dev.warren.wire.step.StepRecord;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.NotNull;
@@ -303,13 +306,42 @@ public record TasksApi(
                     Refusal.TASK_NOT_FOUND, "no task of this name holds this unique key"));
   }
 
-  /** Lets a held task go on behind its last recorded step. Returns false if it is not held. */
-  public boolean resume(ApiCaller by, StoredTask task) {
-    boolean wasHeld = repairs.resume(List.of(task.id()), clock.instant()) > 0;
-    if (wasHeld) {
-      by.changed("task.resume", task.id(), "");
+  /**
+   * Lets a held task go on. Returns false if it is not held.
+   *
+   * @param choice may be null unless the task has begun steps after its failure
+   */
+  public boolean resume(ApiCaller by, StoredTask task, @Nullable RepairChoice choice) {
+    List<String> obstacles = repairs.resume(List.of(task.id()), choice, clock.instant());
+    String from = choice == null ? null : choice.step();
+    if (obstacles.contains(Repairs.Obstacle.NEEDS_CHOICE)) {
+      LaterSteps later = task.undecided(); // null if the task was held since it was read
+      throw new RefusalException(
+              Refusal.NEEDS_CHOICE,
+              later == null
+                  ? "choose a step to resume it from, or keep the later steps"
+                  : later.choices())
+          .with("id", task.id());
     }
-    return wasHeld;
+    if (obstacles.contains(Repairs.Obstacle.NO_SUCH_STEP)) {
+      throw RefusalException.invalid(
+          "from", "must be the name of a step of a durable task, not '%s'".formatted(from));
+    }
+    if (obstacles.isEmpty()) {
+      by.changed(
+          "task.resume",
+          task.id(),
+          choice == null ? "" : from == null ? "keeping later steps" : "from " + from);
+    }
+    return obstacles.isEmpty();
+  }
+
+  /** Reads the choice of a resume; null if there is none. */
+  public static @Nullable RepairChoice choice(@Nullable String from, boolean keepsLaterSteps) {
+    if (from != null && (keepsLaterSteps || !StepRecord.isName(from))) {
+      throw RefusalException.invalid("from", "must be the name of a step, and cannot go with keep");
+    }
+    return from != null || keepsLaterSteps ? new RepairChoice(from) : null;
   }
 
   /** Ends a held task as failed. Returns false if it is not held. */

@@ -37,7 +37,7 @@ public record WhyApi(FactFinder facts, QueriesApi queries, Repairs repairs) {
     }
     if (CancelStatements.AWAITS_REPLAY.equals(task.error())) {
       String detail =
-          "it is cancelled, and ends once a worker has replayed it to find its undo calls. A second cancel, at least 5 minutes after the first, ends it without that, and its last step may not be undone";
+          "it is cancelled, and ends once a worker has replayed it to find its undo calls. A second cancel, at least 5 minutes after the first, ends it without that";
       reasons.add(new Reason("undo-replay", detail, Map.of()));
     } else if (!task.state().isFinished() && queries.store().isCancelRequested(task.id())) {
       String detail = "it is cancelled, and ends once a worker has stopped or dropped it";

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,7 +58,6 @@ final class BulkBatches {
   private static final String UNDO = "undo";
   private static final String WITH_PARENT = "runs-with-parent";
 
-  private static final String NOT_HELD = "not-held";
   private static final String WITHOUT_ARGUMENTS = BulkOperations.WITHOUT_ARGUMENTS;
 
   /** Else the same failure would run again, also if its retry has succeeded. */
@@ -133,9 +133,15 @@ final class BulkBatches {
           case RETRY -> retry(step.tasks(), above -> appliesTo(Action.RETRY, filter, above), again);
           case DELETE -> delete(step.tasks());
           case ERASE -> throw new IllegalArgumentException("see Erasure");
-          case RESUME -> repaired(step.tasks(), repairs.resume(ids(step.tasks()), now));
-          case FAIL, ABANDON ->
-              repaired(step.tasks(), repairs.fail(ids(step.tasks()), action == Action.FAIL, now));
+          case RESUME ->
+              repaired(
+                  step.tasks(), repairs.resume(ids(step.tasks()), operation.order().choice(), now));
+          case FAIL, ABANDON -> {
+            int failed = repairs.fail(ids(step.tasks()), action == Action.FAIL, now);
+            yield repaired(
+                step.tasks(),
+                Collections.nCopies(step.tasks().size() - failed, Repairs.Obstacle.NOT_HELD));
+          }
         };
     Place next = effect.last == null ? step.next() : Place.of(effect.last);
     Instant dueAt = now.plus(Duration.ofSeconds(step.tasks().size()).dividedBy(rate));
@@ -352,10 +358,10 @@ final class BulkBatches {
     return effect;
   }
 
-  private static Effect repaired(List<StoredTask> tasks, int changed) {
+  private static Effect repaired(List<StoredTask> tasks, List<String> obstacles) {
     Effect effect = new Effect();
-    effect.done = changed;
-    tasks.stream().skip(changed).forEach(task -> effect.skip(NOT_HELD));
+    effect.done = tasks.size() - obstacles.size();
+    obstacles.forEach(effect::skip);
     return effect;
   }
 

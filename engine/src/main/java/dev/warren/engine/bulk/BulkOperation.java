@@ -1,5 +1,6 @@
 package dev.warren.engine.bulk;
 
+import dev.warren.RepairChoice;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.TaskState;
@@ -114,8 +115,15 @@ public record BulkOperation(
    * @param filter in the language of searches
    * @param asOf the timestamp that durations in the filter refer to
    * @param rate the most tasks in a second
+   * @param choice of a resume; null leaves the tasks held that need one
    */
-  public record Order(Action action, String filter, Instant asOf, int rate, String caller) {}
+  public record Order(
+      Action action,
+      String filter,
+      Instant asOf,
+      int rate,
+      String caller,
+      @Nullable RepairChoice choice) {}
 
   /**
    * How many tasks matched before the start.

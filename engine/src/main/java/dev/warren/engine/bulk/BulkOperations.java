@@ -1,5 +1,6 @@
 package dev.warren.engine.bulk;
 
+import dev.warren.RepairChoice;
 import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.bulk.BulkOperation.Matches;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -140,9 +142,9 @@ public final class BulkOperations {
         .sql(
             """
             insert into bulk_operation (id, action, task_filter, as_of, rate, caller, matches,
-              is_exact, state, next_submitted_at, next_id, due_at, done, skipped, started_at)
+              is_exact, state, next_submitted_at, next_id, due_at, done, skipped, started_at, resume_from)
             values (:id, :action, :filter, :asOf, :rate, :caller, :matches, :isExact, 'RUNNING',
-              :time, :next, :due, 0, '', :started)
+              :time, :next, :due, 0, '', :started, :from)
             on conflict do nothing
             """)
         .param("id", operation.id())
@@ -151,6 +153,9 @@ public final class BulkOperations {
         .param("asOf", SqlValues.time(order.asOf()))
         .param("rate", order.rate())
         .param("caller", order.caller())
+        .param(
+            "from",
+            order.choice() == null ? null : Objects.requireNonNullElse(order.choice().step(), ""))
         .param("matches", operation.matches().value())
         .param("isExact", operation.matches().exact())
         .param("time", SqlValues.time(progress.next().submittedAt()))
@@ -255,6 +260,7 @@ public final class BulkOperations {
   }
 
   private static BulkOperation row(ResultSet row, int index) throws SQLException {
+    String from = row.getString("resume_from");
     return new BulkOperation(
         TaskRows.uuid(row, "id"),
         new Order(
@@ -262,7 +268,8 @@ public final class BulkOperations {
             TaskRows.text(row, "task_filter"),
             TaskRows.instant(row, "as_of"),
             row.getInt("rate"),
-            TaskRows.text(row, "caller")),
+            TaskRows.text(row, "caller"),
+            from == null ? null : new RepairChoice(from.isEmpty() ? null : from)),
         new Matches(row.getLong("matches"), row.getBoolean("is_exact")),
         State.valueOf(TaskRows.text(row, "state")),
         new Progress(

@@ -153,9 +153,16 @@ final class Families {
                 child.steps().parent() != null && parents.contains(child.steps().parent().task()))
         .forEach(relatives::add);
     Set<UUID> withSteps = Set.copyOf(column("task_id", "task_content", ids));
+    Set<UUID> withLaterTries = // a step has only the latest try of its child
+        database
+            .sql("select task_id from task_step where task_id = any(:ids) and try_number > 1", ids)
+            .query(UUID.class)
+            .set();
     for (StoredTask task : tasks) {
       if (task.steps().isDurable()
-          && (task.steps().durable().round() > 0 || !withSteps.contains(task.id()))) {
+          && (task.steps().durable().round() > 0
+              || withLaterTries.contains(task.id())
+              || !withSteps.contains(task.id()))) {
         relatives.addAll(childrenWithoutSteps(task));
       }
     }

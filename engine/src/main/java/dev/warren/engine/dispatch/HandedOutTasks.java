@@ -33,7 +33,6 @@ public final class HandedOutTasks {
   private static final TaskError ENDED =
       new TaskError(TaskError.WORKER_LOST, "the process that ran it has ended", null);
 
-  /** Tells a cancel that the task needs an undo replay. */
   private static final TaskError STOPPED =
       new TaskError(TaskError.WORKER_SHUTDOWN, "the process that ran it has stopped", null);
 

@@ -311,7 +311,7 @@ public final class OutboxClaims {
           Set<UUID> again = new HashSet<>();
           database
               .changed(
-                  "update task set publish_at = ?, dispatch = dispatch + 1, run_state = null"
+                  "update task set publish_at = ?, dispatch = dispatch + 1, run_state = null, wait_reason = null"
                       + " where id = ? and heard_at = ?"
                       + " and publish_at is null",
                   sorted,

@@ -9,7 +9,6 @@ import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.celery.CustomHeaders;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
@@ -42,12 +41,8 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
     for (StepRecord call : children) {
       StepRecord step = known.get(call.name());
       if (step == null || step.kind() == Kind.ATTEMPT) {
-        UUID previous = null;
-        if (step != null) { // a later try has its place before it begins
-          previous =
-              step.child() != null
-                  ? step.child() // the failed child that a retry has inherited
-                  : retries.previousTry(parent.id(), call.name());
+        UUID previous = step == null ? null : step.child();
+        if (step != null) {
           tables.remove(parent.id(), call.name());
         }
         step = start(parent, call, previous);
@@ -66,24 +61,24 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
 
   /** Says why the next tries of children must not begin yet; null if they may. */
   @Nullable String openUndo(StoredTask parent, List<StepRecord> children) {
-    List<String> later =
-        children.stream()
-            .map(StepRecord::name)
-            .filter(name -> ChildTry.of(name).number() > 1)
-            .toList();
-    if (later.isEmpty() || !parent.steps().durable().holdsFailures()) {
+    if (!parent.steps().durable().holdsFailures()) {
       return null;
     }
-    List<String> failed =
-        tables.steps(parent.id(), later).stream() // one without a place is a first try
-            .map(place -> ChildTry.of(place.name()).previous().name())
-            .toList();
-    return new OpenUndos(tables).describeChildren(tables.steps(parent.id(), failed), true);
+    List<String> again =
+        children.stream().filter(child -> child.tries() > 1).map(StepRecord::name).toList();
+    return again.isEmpty()
+        ? null
+        : new OpenUndos(tables)
+            .describeChildren(
+                tables.steps(parent.id(), again).stream()
+                    .filter(StepRecord::isFailedTryOfChild)
+                    .toList(),
+                true);
   }
 
   /** Starts a child, unless a retry of the one that has failed in its place can stand for it. */
   StepRecord start(StoredTask parent, StepRecord call, @Nullable UUID failed) {
-    UUID id = StepRecord.childId(parent.scope(), call.name());
+    UUID id = StepRecord.childId(parent.scope(), call.name(), call.tries());
     ChildRetries retries = new ChildRetries(tables, now);
 
     StoredTask retry = retries.latest(failed);
@@ -111,6 +106,7 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
       TaskError why = new TaskError(IntakeFormat.REFUSED, String.valueOf(e.getMessage()), null);
       step = new StepRecord(call.name(), call.number(), Kind.CHILD, null, why, null, now, now);
     }
+    step = step.asTry(call.tries());
     tables.add(parent.id(), step);
     return step;
   }

@@ -8,7 +8,6 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
@@ -25,14 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record ChildRetries(StepTables tables, Instant now) {
-
-  /** The child that a step starts again after a hold; null for a first try. */
-  @Nullable UUID previousTry(UUID parent, String step) {
-    ChildTry child = ChildTry.of(step);
-    return child.number() == 1
-        ? null
-        : tables.findStep(parent, child.previous().name()).map(StepRecord::child).orElse(null);
-  }
 
   /**
    * Makes a durable child or a workflow the retry of its previous try, so that it keeps its steps.
@@ -79,7 +70,15 @@ record ChildRetries(StepTables tables, Instant now) {
       StoredTask retry = held.task();
       StepRecord open =
           new StepRecord(
-              step.name(), step.number(), StepRecord.Kind.CHILD, null, null, retry.id(), now, null);
+                  step.name(),
+                  step.number(),
+                  StepRecord.Kind.CHILD,
+                  null,
+                  null,
+                  retry.id(),
+                  now,
+                  null)
+              .asTry(step.tries());
       if (retry.state() == TaskState.SUCCEEDED
           && (retry.result() != null || isUndo(tables.findOne(parent)))) {
         return open.ended(retry.result(), null, now);

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resumes a held task once a worker could run it whose build has not held it yet. One thread in
- * each engine; it resumes at most {@value #MOST} tasks a second, so that a deployment causes no
- * rush.
+ * Resumes a held task once a worker could run it whose build has not held it yet, unless it needs a
+ * choice. One thread in each engine; it resumes at most {@value #MOST} tasks a second, so that a
+ * deployment causes no rush.
  */
 public final class RepairLoop implements AutoCloseable {
   private static final int MOST = 100;
@@ -62,13 +62,14 @@ public final class RepairLoop implements AutoCloseable {
     }
     Instant now = clock.instant();
     Predicate<StoredTask> mayGoOn =
-        task -> WorkerBuild.mayRepair(able, task, repairs::restartsChild);
+        task ->
+            task.undecided() == null && WorkerBuild.mayRepair(able, task, repairs::restartsChild);
     List<Repairs.HeldTask> held = repairs.heldAfter(since, after, MOST_READ);
     List<Repairs.HeldTask> chosen =
         held.stream().filter(one -> mayGoOn.test(one.task())).limit(MOST).toList();
     if (!chosen.isEmpty()) {
       int resumed =
-          repairs.resume(chosen.stream().map(one -> one.task().id()).toList(), mayGoOn, now);
+          repairs.resumeIf(chosen.stream().map(one -> one.task().id()).toList(), mayGoOn, now);
       log.info("Resumed {} held tasks, because a worker has another build", resumed);
     }
     Repairs.HeldTask last =

@@ -1,5 +1,6 @@
 package dev.warren.engine.durable;
 
+import dev.warren.RepairChoice;
 import dev.warren.Schedules;
 import dev.warren.engine.accept.Destinations;
 import dev.warren.engine.db.Database;
@@ -21,9 +22,15 @@ import dev.warren.wire.MapVerb;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.RepairState;
+import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +63,9 @@ public final class Repairs {
   public record Obstacle(String reason, String detail) {
     public static final String PART = "part-of-group";
     public static final String REFUSED = "refused";
+    public static final String NOT_HELD = "not-held";
+    public static final String NEEDS_CHOICE = "needs-choice";
+    public static final String NO_SUCH_STEP = "no-such-step";
   }
 
   /** A held task, and since when it is. */
@@ -77,24 +87,76 @@ public final class Repairs {
     this.results = results;
   }
 
-  /** Lets those of the tasks go on that are held, and returns how many that are. */
-  public int resume(Collection<UUID> tasks, Instant time) {
-    return resume(tasks, task -> true, time);
+  /** Resumes those of the tasks that are held and need no choice, and returns how many that are. */
+  int resumeIf(Collection<UUID> tasks, Predicate<StoredTask> which, Instant time) {
+    return tasks.size() - resume(tasks, which, null, time).size();
   }
 
-  int resume(Collection<UUID> tasks, Predicate<StoredTask> which, Instant time) {
+  /**
+   * Resumes tasks, and returns an {@link Obstacle}'s reason for each that does not go on.
+   *
+   * @param choice null leaves the tasks held that need one
+   */
+  public List<String> resume(Collection<UUID> tasks, @Nullable RepairChoice choice, Instant time) {
+    return resume(tasks, task -> true, choice, time);
+  }
+
+  private List<String> resume(
+      Collection<UUID> tasks,
+      Predicate<StoredTask> which,
+      @Nullable RepairChoice choice,
+      Instant time) {
     Instant now = DatabaseTime.micros(time);
     return store.write(
         now,
         tables -> {
           List<StoredTask> held = held(tables, tasks).stream().filter(which).toList();
+          List<String> obstacles =
+              new ArrayList<>(Collections.nCopies(tasks.size() - held.size(), Obstacle.NOT_HELD));
           for (StoredTask task : held) {
-            DurableState durable = task.steps().durable();
-            TaskStory story = durable.story().resumed(tables.lastStepNumber(task.id()));
-            tables.released(resumed(task.with(durable.with(story)), now));
+            String obstacle = resume(tables, task, choice, now);
+            if (obstacle != null) {
+              obstacles.add(obstacle);
+            }
           }
-          return held.size();
+          return obstacles;
         });
+  }
+
+  private static @Nullable String resume(
+      StepTables tables, StoredTask task, @Nullable RepairChoice choice, Instant now) {
+    if (choice == null && task.undecided() != null) {
+      return Obstacle.NEEDS_CHOICE;
+    }
+    List<StepRecord> outline = tables.outline(task.id());
+    DurableState durable = task.steps().durable();
+    String from = choice == null ? null : choice.step();
+    if (from == null) {
+      durable = durable.with(durable.story().repaired(RepairState.after(outline, choice != null)));
+    } else if (PlanFormat.is(task.task()) || RetrySteps.indexOf(outline, from) < 0) {
+      return Obstacle.NO_SUCH_STEP;
+    } else {
+      durable = rewind(tables, RetrySteps.from(task, outline, from), now);
+    }
+    tables.released(resumed(task.with(durable), now));
+    return null;
+  }
+
+  /** Drops the chosen step and all later ones, and returns the state for the next run. */
+  private static DurableState rewind(StepTables tables, RetrySteps from, Instant now) {
+    StoredTask task = from.earlier();
+    Set<StepRecord> staying = new HashSet<>(from.kept());
+    from.leading().stream()
+        .filter(step -> step.kind() != StepRecord.Kind.UNDO)
+        .forEach(staying::add);
+    List<StepRecord> dropped =
+        from.outline().stream().filter(step -> !staying.contains(step)).toList();
+    new StepEnds(tables, now).cancelChildren(dropped);
+    dropped.forEach(step -> tables.remove(task.id(), step.name()));
+    tables.keepMarkers(task.id(), task.scope(), List.copyOf(staying));
+    DurableState durable = task.steps().durable();
+    TaskStory story = durable.story().keyed(from.keys(staying));
+    return durable.nextRound().with(story.repaired(RepairState.after(staying, false)));
   }
 
   static StoredTask resumed(StoredTask task, Instant now) {
@@ -199,7 +261,7 @@ public final class Repairs {
   /** Returns whether the resume of a held task starts a failed child again. */
   boolean restartsChild(StoredTask held) {
     String sql =
-        "select 1 from task_step where task_id = ? and kind = 'ATTEMPT' and name like '% (try %)'";
+        "select 1 from task_step where task_id = ? and kind = 'ATTEMPT' and step_value is null";
     return database.read(() -> database.exists(sql, held.id()));
   }
 

@@ -2,146 +2,55 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.engine.task.TaskStory;
 import dev.warren.wire.codec.ShortText;
-import dev.warren.wire.step.CaughtFailures;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.PlanFormat;
-import dev.warren.wire.step.StepOrder;
+import dev.warren.wire.step.RepairState;
+import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
-import dev.warren.wire.step.UndoOwner;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which steps a retry gets from its earlier task.
+ * Decides which steps a retry gets from its earlier task, and which a resume from a step keeps.
  *
- * @param outline the earlier task's steps in the order of its code
- * @param before the index of the first step that runs again in any case
- * @param handled the numbers of the failed children that do not run again
+ * @param outline the earlier task's own steps by their numbers
+ * @param before the index of the chosen step; the size of the outline for a plain retry
  */
 @NullMarked
-record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitSet handled) {
+record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
   private static final int MAX_LISTED_STEPS = 20;
   private static final int MAX_QUOTED_LENGTH = 200;
 
-  private RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
-    this(earlier, outline, before, handledChildren(earlier, outline, before));
-  }
-
-  /** A caught failure stays if a later step may have had an effect, as its fallback would. */
-  private static BitSet handledChildren(StoredTask earlier, List<StepRecord> outline, int before) {
-    CaughtFailures failures =
-        CaughtFailures.parse(earlier.steps().durable().story().caughtChildren());
-    List<StepRecord> own = outline.subList(0, countOwn(outline));
-    BitSet caught = failures.handled();
-    // Only a chosen step says which failures are meant.
-    if (before < own.size()
-        && own.stream()
-            .skip(before + 1L)
-            .noneMatch(step -> step.number() == failures.firstHandler())) {
-      caught.or(childrenToKeep(outline, failures.doubtful(), own.get(before)));
-    }
-    StepOrder order = earlier.steps().durable().story().codeOrder();
-    int lastEffect = own.size() - 1;
-    while (lastEffect > 0
-        && !(mayHaveHadEffect(own.get(lastEffect)) && order.isReached(own.get(lastEffect)))) {
-      lastEffect--;
-    }
-    BitSet handled = new BitSet();
-    own.stream()
-        .limit(Math.max(0, Math.min(lastEffect, before)))
-        .forEach(step -> handled.set(step.number()));
-    handled.and(caught);
-    return handled;
-  }
-
-  private static boolean mayHaveHadEffect(StepRecord step) {
-    return step.mayHaveEffect() && (step.kind() == Kind.CHILD || step.error() == null);
-  }
-
-  /** Counts the steps of the task's own code. Its undo follows them. */
-  private static int countOwn(List<StepRecord> outline) {
-    return (int) outline.stream().filter(step -> step.number() < StepEnds.NUMBER_OF_UNDO).count();
-  }
-
-  /** Returns all tries of the doubtful children, except the chosen one and those that succeeded. */
-  private static BitSet childrenToKeep(
-      List<StepRecord> outline, BitSet doubtful, StepRecord chosen) {
-    Function<StepRecord, String> childName = childNames(outline);
-    Set<String> names = new HashSet<>();
-    outline.stream()
-        .filter(step -> doubtful.get(step.number()))
-        .forEach(step -> names.add(childName.apply(step)));
-    outline.stream()
-        .filter(step -> step.equals(chosen) || step.hasSucceeded())
-        .forEach(step -> names.remove(childName.apply(step)));
-    BitSet numbers = new BitSet();
-    outline.stream()
-        .filter(step -> names.contains(childName.apply(step)))
-        .forEach(step -> numbers.set(step.number()));
-    return numbers;
-  }
-
-  /** Gives the name that all tries of a child share, and to any other step its own. */
-  private static Function<StepRecord, String> childNames(List<StepRecord> outline) {
-    return ChildTry.among(outline).compose(StepRecord::name).andThen(ChildTry::step);
-  }
-
   /** Returns the steps of a plain retry. */
-  static RetrySteps plain(StoredTask earlier, List<StepRecord> byNumber) {
-    return new RetrySteps(earlier, inCodeOrder(earlier, byNumber), countOwn(byNumber));
-  }
-
-  private static List<StepRecord> inCodeOrder(StoredTask earlier, List<StepRecord> byNumber) {
-    return earlier.steps().durable().story().codeOrder().sort(byNumber);
+  static RetrySteps plain(StoredTask earlier, List<StepRecord> all) {
+    return new RetrySteps(earlier, own(all), own(all).size());
   }
 
   /**
-   * Returns the steps of a retry that begins at a step, or at a group of children.
+   * Returns the steps of a repair that begins at a step, or at a group of children.
    *
    * @throws IllegalArgumentException if the earlier task has no such step
    */
-  static RetrySteps from(StoredTask earlier, List<StepRecord> byNumber, String name) {
-    List<StepRecord> outline = inCodeOrder(earlier, byNumber);
-    List<StepRecord> own = outline.subList(0, countOwn(outline));
-    Function<StepRecord, String> childName = childNames(own);
-    // All tries of a child stand for the earliest one that the task has.
-    String wanted =
-        own.stream()
-            .filter(step -> step.name().equals(name) || step.name().startsWith(name + "["))
-            .findFirst()
-            .map(childName)
-            .orElse(name);
-    Optional<StepRecord> chosen =
-        own.stream() // a step's attempt has a value, and is no try of a child whatever its name
-            .filter(step -> step.kind() == Kind.ATTEMPT && step.value() != null)
-            .filter(step -> step.name().equals(name))
-            .findFirst()
-            .or(
-                () ->
-                    own.stream().filter(step -> childName.apply(step).equals(wanted)).findFirst());
-    if (chosen.isPresent()) {
-      return new RetrySteps(earlier, outline, outline.indexOf(chosen.get()));
-    }
-    if (own.stream().anyMatch(step -> step.name().equals(name + ChildTry.FIRST))) {
-      return from(earlier, byNumber, name + ChildTry.FIRST);
+  static RetrySteps from(StoredTask earlier, List<StepRecord> all, String name) {
+    List<StepRecord> own = own(all);
+    int chosen = indexOf(own, name);
+    if (chosen >= 0) {
+      return new RetrySteps(earlier, own, chosen);
     }
     int more = own.size() - MAX_LISTED_STEPS;
     throw new IllegalArgumentException(
@@ -152,27 +61,15 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
                 more > 0 ? " and " + more + " more" : ""));
   }
 
-  /**
-   * Warns if the retry keeps a step that a later one may have reversed. Only the operator knows
-   * whether it has, so the retry runs.
-   */
-  List<String> cleanUpWarnings() {
-    String kept = lastSuccess(leading());
-    String later = lastSuccess(outline.subList(before + 1, countOwn(outline)));
-    return kept == null || later == null
-        ? List.of()
-        : List.of(
-            "this retry keeps the steps up to '%s', and the earlier task has run further ones, up to '%s'. That is safe unless one of them has reversed a kept step, as an unlock reverses a lock; in that case, cancel this retry and retry from the reversed step"
-                .formatted(kept, later));
+  /** Returns the index of a step, or of the first member of a group; -1 if there is none. */
+  static int indexOf(List<StepRecord> outline, String name) {
+    List<String> names = outline.stream().map(StepRecord::name).toList();
+    return names.indexOf(names.contains(name) ? name : name + "[0]");
   }
 
-  private static @Nullable String lastSuccess(List<StepRecord> steps) {
-    return steps.stream()
-        .filter(StepRecord::hasSucceeded)
-        .map(StepRecord::name)
-        .filter(name -> !name.startsWith(StepRecord.SINCE))
-        .reduce((first, last) -> last)
-        .orElse(null);
+  /** Leaves out the step that has started the task's undo. */
+  private static List<StepRecord> own(List<StepRecord> all) {
+    return all.stream().filter(step -> step.number() < StepEnds.NUMBER_OF_UNDO).toList();
   }
 
   /** Returns the steps that may be kept. */
@@ -180,208 +77,136 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before, BitS
     return outline.subList(0, before);
   }
 
-  /** As {@link #leading}, but without the tries of a child that another try follows. */
-  List<StepRecord> lastTries() {
-    return leading().stream().filter(hasNextTry(leading()).negate()).toList();
-  }
-
   /**
-   * Returns the steps that do not run again. An undo call inside a step goes with that step, which
-   * has another idempotency key if it runs again. Any other that has run, and that the code no
-   * longer reaches, may belong to a step that the retry never begins.
+   * Returns the steps that do not run again. An undo call inside a step goes with that step. If the
+   * step has not succeeded and the call has not run, it stays, because a try may have had an
+   * effect.
    */
   List<StepRecord> kept() {
-    StepOrder order = earlier.steps().durable().story().codeOrder();
-    Set<String> names =
-        leading().stream()
-            .filter(step -> step.kind() != Kind.UNDO || !isUndone() || order.isReached(step))
-            .filter(this::isFinal)
-            .map(StepRecord::name)
-            .collect(Collectors.toSet());
-    Set<Long> owners = names.stream().map(UndoOwner::hash).collect(Collectors.toSet());
+    Set<String> kept = names(leading(), this::isFinal);
+    Set<String> repeated = names(outline, step -> step.hasSucceeded() || isChosen(step));
     return outline.stream()
         .filter(
             step -> {
-              UndoOwner owner = UndoOwner.of(step);
-              return owner == null ? names.contains(step.name()) : owners.contains(owner.step());
+              String owner = step.undoOf();
+              return owner == null
+                  ? kept.contains(step.name())
+                  : kept.contains(owner) || (!isUndone() && !repeated.contains(owner));
             })
         .toList();
   }
 
-  /**
-   * Returns the undo calls that have not run, and whose steps the retry drops although it may not
-   * repeat them: those of a failed try, or of a fallback that the code no longer reaches.
-   */
-  List<String> orphans(Set<String> kept) {
-    if (isUndone()) {
-      return List.of();
-    }
-    StepOrder order = earlier.steps().durable().story().codeOrder();
-    Set<Long> succeeded =
-        outline.stream()
-            .filter(StepRecord::hasSucceeded)
-            .map(step -> UndoOwner.hash(step.name()))
-            .collect(Collectors.toSet());
-    return outline.stream()
-        .filter(step -> step.kind() == Kind.UNDO && !kept.contains(step.name()))
-        .filter(
-            undo -> {
-              UndoOwner owner = UndoOwner.of(undo);
-              return !order.isReached(undo) || (owner != null && !succeeded.contains(owner.step()));
-            })
-        .map(StepRecord::name)
-        .toList();
+  private static Set<String> names(List<StepRecord> steps, Predicate<StepRecord> which) {
+    return steps.stream().filter(which).map(StepRecord::name).collect(Collectors.toSet());
   }
 
-  /**
-   * Returns the hashes of the steps that get a new idempotency key: the chosen one, those that have
-   * succeeded and run again, and those whose own undo call has run.
-   */
-  Set<Long> repeated(List<StepRecord> kept) {
-    Set<StepRecord> staying = new HashSet<>(kept);
-    Set<Long> steps = new HashSet<>();
-    for (int i = 0; i < countOwn(outline); i++) {
-      StepRecord step = outline.get(i);
-      UndoOwner owner = UndoOwner.of(step);
-      if (staying.contains(step)) {
-        continue;
-      }
-      if (owner != null && isUndone()) {
-        steps.add(owner.step());
-      } else if (i == before || (step.kind() == Kind.STEP && step.hasSucceeded())) {
-        steps.add(UndoOwner.hash(step.name()));
-      }
-    }
-    return steps;
+  private boolean isChosen(StepRecord step) {
+    return before < outline.size() && step.equals(outline.get(before));
   }
 
   private boolean isUndone() {
-    return earlier.state() != TaskState.SUCCEEDED && !earlier.steps().durable().skipsUndo();
+    return earlier.state().isFinished()
+        && earlier.state() != TaskState.SUCCEEDED
+        && !earlier.steps().durable().skipsUndo();
   }
 
-  /** Returns the text of the {@link StepOrder} for the steps that the retry has got. */
-  String orderOf(Set<String> names) {
-    return StepOrder.text(
-        outline.stream()
-            .filter(step -> names.contains(step.name()))
-            .map(StepRecord::number)
-            .toList());
+  /**
+   * Returns the idempotency keys for the next run. New are those of the chosen step, of those that
+   * have succeeded and run again, and of those whose own undo call has run.
+   */
+  StepKeys keys(Collection<StepRecord> kept) {
+    Set<StepRecord> staying = new HashSet<>(kept);
+    List<Long> renewed = new ArrayList<>();
+    for (StepRecord step : outline.stream().filter(one -> !staying.contains(one)).toList()) {
+      String owner = step.undoOf();
+      if (owner != null && isUndone()) {
+        renewed.add(StepKeys.hash(owner));
+      } else if (isChosen(step) || (step.kind() == Kind.STEP && step.hasSucceeded())) {
+        renewed.add(StepKeys.hash(step.name()));
+      }
+    }
+    return Objects.requireNonNullElseGet(
+            story().keys(), () -> new StepKeys(earlier.scope(), Map.of()))
+        .renew(renewed, UUID.randomUUID());
   }
 
-  /** Returns whether the outcome of a step holds for a retry. */
+  /** Returns what the retry allows. A plain one makes no choice that the earlier task needed. */
+  RepairState repair(List<StepRecord> kept) {
+    return RepairState.after(kept, false)
+        .recorded(List.of(), before == outline.size() ? story().repair().undecided() : null);
+  }
+
+  private TaskStory story() {
+    return earlier.steps().durable().story();
+  }
+
+  /**
+   * Returns whether the outcome of a step holds for a retry. Only code can handle a failure. If a
+   * kept one leaves the method after all, the worker repeats it.
+   */
   boolean isFinal(StepRecord step) {
     Instant endedAt = step.endedAt();
     if (endedAt == null || step.kind() == Kind.ATTEMPT) {
       return false;
     }
-    return step.error() == null
-        || (step.kind() == Kind.CHILD ? handled.get(step.number()) : !followsCancel(step, endedAt));
+    return step.error() == null || (hasDurableCode() && !hasEndedWithTask(step, endedAt));
+  }
+
+  /** Returns whether a step has failed because its task has ended, or since then. */
+  private boolean hasEndedWithTask(StepRecord step, Instant endedAt) {
+    Instant end = story().cancelledAt() != null ? story().cancelledAt() : earlier.finishedAt();
+    return step.kind() == Kind.CHILD
+        && end != null
+        && (step.wasRevoked() ? !endedAt.isBefore(end) : endedAt.isAfter(end));
   }
 
   /**
-   * The answer to a failure that the store gets after the cancel ends the run, so no handler of it
-   * has begun. The test kit's clock stands still; there, that failure is the last step.
-   */
-  private boolean followsCancel(StepRecord step, Instant endedAt) {
-    Instant cancelledAt = earlier.steps().durable().story().cancelledAt();
-    return cancelledAt != null
-        && (endedAt.isAfter(cancelledAt)
-            || (endedAt.equals(cancelledAt)
-                && outline.stream().noneMatch(other -> other.number() > step.number())));
-  }
-
-  /**
-   * Returns the failed tries that the retry gets. That of a durable child or a workflow names it,
-   * so that the next try keeps its steps.
+   * Returns the failed tries that the retry gets. They keep the places of steps that run again
+   * ahead of kept ones. That of a durable child or a workflow also lets the next try keep its
+   * steps.
    *
    * @param adopted the children that the retry has got already
    */
-  Collection<StepRecord> failedTries(
+  List<StepRecord> failedTries(
       Set<String> adopted, Function<Collection<UUID>, List<StoredTask>> find) {
-    Map<String, StepRecord> tries = new HashMap<>();
-    checkedTries(adopted).forEach(step -> tries.put(step.name(), step));
-    Map<UUID, StepRecord> failed = restartableChildren(adopted);
-    for (StoredTask child : find.apply(failed.keySet())) {
-      if (child.steps().isDurable()) {
-        StepRecord step = Objects.requireNonNull(failed.get(child.id()));
-        StepRecord checked = tries.get(step.name());
-        tries.put(
-            step.name(), failedTry(step, checked == null ? null : checked.value(), child.id()));
-      }
-    }
-    return tries.values();
-  }
-
-  /**
-   * Returns failed tries for the failures that kept steps follow. A worker checks at such a try
-   * that it does not run behind its finally block. Each check costs a run, so of adjacent children
-   * only the first and the last failure get one.
-   */
-  private List<StepRecord> checkedTries(Set<String> adopted) {
-    List<StepRecord> kept = kept();
-    if (kept.isEmpty() || !hasDurableCode()) {
-      return List.of();
-    }
-    Predicate<StepRecord> hasNextTry = hasNextTry(outline);
-    List<StepRecord> tries = new ArrayList<>();
-    int adjacent = 0;
-    for (StepRecord step : outline.subList(0, outline.indexOf(kept.get(kept.size() - 1)))) {
-      boolean needsTry =
-          step.error() != null
-              && !isFinal(step)
-              && !adopted.contains(step.name())
-              && !hasNextTry.test(step);
-      if (step.kind() != Kind.CHILD) {
-        adjacent = 0;
-      } else if (needsTry && ++adjacent > 2) {
-        tries.remove(tries.size() - 1);
-      }
-      if (needsTry) {
-        tries.add(failedTry(step, new FailedStep(0, null, null).text(), null));
-      }
-    }
-    return tries;
-  }
-
-  /** Returns the last tries of the failed children that can have another, by their ids. */
-  private Map<UUID, StepRecord> restartableChildren(Set<String> adopted) {
-    Predicate<StepRecord> hasNextTry = hasNextTry(outline);
-    Map<UUID, StepRecord> failed = new HashMap<>();
-    for (StepRecord step : leading()) {
-      if (step.child() != null
-          && step.error() != null
-          && !isFinal(step)
-          && !adopted.contains(step.name())
-          && !hasNextTry.test(step)) {
-        failed.put(step.child(), step);
-      }
-    }
-    return failed;
-  }
-
-  private boolean hasDurableCode() {
-    return earlier.steps().durable().holdsFailures() && !PlanFormat.is(earlier.task());
-  }
-
-  private Predicate<StepRecord> hasNextTry(List<StepRecord> among) {
-    Function<String, ChildTry> tries = ChildTry.among(outline);
-    Set<ChildTry> begun =
-        among.stream()
-            .filter(step -> step.kind() == Kind.CHILD)
-            .map(step -> tries.apply(step.name()))
+    List<StepRecord> again =
+        leading().stream()
+            .filter(step -> !isFinal(step) && !adopted.contains(step.name()))
+            .filter(step -> step.error() != null || step.kind() == Kind.CHILD)
+            .toList();
+    Set<UUID> durable =
+        find.apply(again.stream().map(StepRecord::child).filter(Objects::nonNull).toList()).stream()
+            .filter(child -> child.steps().isDurable() && child.state().isFinished())
+            .map(StoredTask::id)
             .collect(Collectors.toSet());
-    return step -> begun.contains(tries.apply(step.name()).next());
+    int lastKept =
+        leading().stream()
+            .filter(step -> hasDurableCode() && isFinal(step))
+            .mapToInt(StepRecord::number)
+            .max()
+            .orElse(0);
+    return again.stream()
+        .filter(step -> step.number() < lastKept || durable.contains(step.child()))
+        .map(RetrySteps::failedTry)
+        .toList();
   }
 
-  static StepRecord failedTry(StepRecord step, @Nullable String value, @Nullable UUID child) {
+  private static StepRecord failedTry(StepRecord step) {
+    boolean isChild = step.kind() == Kind.CHILD || step.isFailedTryOfChild();
     return new StepRecord(
         step.name(),
         step.number(),
         Kind.ATTEMPT,
-        value,
-        step.error(),
-        child,
+        isChild ? null : new FailedStep(0, null, null).text(),
+        Objects.requireNonNullElse(step.error(), TaskStateMachine.CANCELLED),
+        step.child(),
         step.startedAt(),
-        step.endedAt());
+        Objects.requireNonNullElse(step.endedAt(), step.startedAt()),
+        step.tryNumber(),
+        null);
+  }
+
+  private boolean hasDurableCode() {
+    return earlier.steps().durable().holdsFailures() && !PlanFormat.is(earlier.task());
   }
 }

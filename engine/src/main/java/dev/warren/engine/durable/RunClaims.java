@@ -148,11 +148,8 @@ final class RunClaims {
   }
 
   static StepAnswer.Grant grant(StoredTask task) {
-    DurableState.StepOrigin origin = task.steps().durable().stepOrigin();
+
     TaskStory story = task.steps().durable().story();
-    var repair =
-        new StepAnswer.Repair(
-            Objects.requireNonNullElse(story.lastStepAtResume(), 0), story.order(), story.keys());
     return new StepAnswer.Grant(
         task.queue(),
         task.attempts(),
@@ -160,9 +157,8 @@ final class RunClaims {
         task.options().maxRetries(),
         task.steps().run().forgiven(),
         task.scope().equals(task.id()) ? null : task.scope(),
-        origin.build(),
-        origin.buildSince(),
-        repair.equals(StepAnswer.Repair.NONE) ? null : repair);
+        story.keys(),
+        story.repairs());
   }
 
   private StepTables.StepPage page(StoredTask task, String after) {
@@ -188,7 +184,7 @@ final class RunClaims {
     draft.startedAt = TaskStateMachine.timestamp(claim.at());
     draft.dueAt = null;
     draft.error = null;
-    DurableState durable = task.steps().durable().runBy(claim.code(), hasSteps, now);
+    DurableState durable = task.steps().durable().runBy(claim.code(), hasSteps);
     draft.steps =
         new StepState(
             task.steps().current(),

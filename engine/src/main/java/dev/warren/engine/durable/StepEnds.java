@@ -24,11 +24,9 @@ import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
-import dev.warren.wire.step.UndoOwner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -222,10 +220,6 @@ public final class StepEnds {
     }
     if (parent.state().isFinished() && byStep.containsKey(PlanFormat.UNDO)) {
       tables.review(parent); // frees its key
-    } else if (UndoWarnings.applyTo(parent)
-        && children.stream().anyMatch(child -> child.state() == TaskState.SUCCEEDED)) {
-      tables.noted(parent.with(parent.steps().durable().withoutWarnings(UndoWarnings.OF_CHILDREN)));
-      warn(parent, new UndoWarnings(tables, parent, tables.outline(parent.id())).ofChildren());
     }
     wakeUndos(parent);
     if (wait == null || ended == 0) {
@@ -294,15 +288,33 @@ public final class StepEnds {
     return parent == null ? null : tables.findOne(parent.task());
   }
 
-  /** Also warns the ancestors, because whoever cancels or retries one of them looks there. */
-  private void warn(StoredTask task, List<String> warnings) {
-    if (warnings.isEmpty()) {
+  /**
+   * Warns if no run has got from the last step to the next one. Also warns the ancestors, because
+   * whoever cancels or retries one of them looks there.
+   */
+  private void warnIfCutShort(StoredTask task, List<StepRecord> outline) {
+    TaskError error = task.error();
+    StepRecord last =
+        outline.stream().filter(StepRecord::mayHaveEffect).reduce((a, b) -> b).orElse(null);
+    if (error == null
+        || last == null
+        || task.steps().durable().skipsUndo()
+        || PlanFormat.is(task.task())) {
       return;
     }
-    warnings.forEach(warning -> log.warn("Durable task {}: {}", task.id(), warning));
-    String hint =
-        "its descendant %s may lack an undo call, and a retry of this task may repeat that descendant's steps; see the descendant's warning"
-            .formatted(task.id());
+    boolean isCutShort =
+        task.state() == TaskState.REVOKED
+            ? error.message().contains("its undo replay")
+            : error.type().equals(TaskError.WORKER_LOST) || error.exceedsTimeLimit();
+    if (!isCutShort) {
+      return;
+    }
+    List<String> warnings =
+        List.of(
+            "no run has got past the code after step '%s', so an undoWith there is not recorded; make such a call yourself"
+                .formatted(last.name()));
+    log.warn("Durable task {}: {}", task.id(), warnings.get(0));
+    String hint = "see the warning of its descendant %s, about its undo".formatted(task.id());
     List<Locked> next = tables.lock(List.of(task.id()));
     for (List<String> texts = warnings; !next.isEmpty(); texts = List.of(hint)) {
       StoredTask one = next.get(0).task();
@@ -330,9 +342,7 @@ public final class StepEnds {
 
   private void undo(StoredTask task) {
     List<StepRecord> outline = tables.outline(task.id());
-    if (UndoWarnings.applyTo(task)) {
-      warn(task, new UndoWarnings(tables, task, outline).all());
-    }
+    warnIfCutShort(task, outline);
     cancelChildren(outline);
     ArrayNode plan = new UndoPlan(tables).stages(task, outline);
     if (plan.isEmpty()) {
@@ -412,10 +422,7 @@ public final class StepEnds {
         || (!before.holdsFailures() && before.story().keys() == null)) {
       return retry;
     }
-    StepKeys keys =
-        Objects.requireNonNullElseGet(
-                before.story().keys(), () -> new StepKeys(earlier.scope(), Map.of()))
-            .renew(from.repeated(kept), UUID.randomUUID());
+    StepKeys keys = from.keys(kept);
     StepState steps = retry.task().steps().with(Run.NONE);
     StoredTask task =
         retry.task().with(steps.with(steps.durable().with(steps.durable().story().keyed(keys))));
@@ -441,7 +448,7 @@ public final class StepEnds {
   }
 
   /**
-   * Gives a retry the steps before one, but no child whose failure is unhandled.
+   * Gives a retry the steps before one.
    *
    * @throws IllegalArgumentException if the earlier task has no such step
    */
@@ -449,36 +456,24 @@ public final class StepEnds {
     List<StepRecord> outline = tables.outline(earlier.id());
     RetrySteps steps = RetrySteps.from(earlier, outline, from);
     inherit(isSameCall(earlier, retry) ? inheritKeys(retry, steps, steps.kept()) : retry, steps);
-    warn(retry.task(), steps.cleanUpWarnings());
   }
 
   private void inherit(NewRow retry, RetrySteps from) {
     UUID id = retry.task().id();
     StoredTask earlier = from.earlier();
-    List<String> kept = from.kept().stream().map(StepRecord::name).toList();
+    List<StepRecord> kept = from.kept();
     tables.copySignals(earlier.id(), id);
     Set<String> adopted = adoptRetriedChildren(id, from);
-    Collection<StepRecord> tries = from.failedTries(adopted, tables::find);
-    Set<String> all = new HashSet<>(kept);
-    List<String> orphans = from.orphans(all);
-    all.addAll(orphans);
-    all.addAll(adopted);
-    tries.forEach(step -> all.add(step.name()));
-    if (!all.isEmpty()) {
-      tables.copy(earlier.id(), id, kept);
+    List<StepRecord> tries = from.failedTries(adopted, tables::find);
+    if (!kept.isEmpty() || !adopted.isEmpty() || !tries.isEmpty()) {
+      tables.copy(earlier.id(), id, kept.stream().map(StepRecord::name).toList());
       tables.copyValues(earlier.id(), id);
       tries.forEach(step -> tables.add(id, step));
-      tables
-          .steps(earlier.id(), orphans)
-          .forEach(undo -> tables.add(id, UndoOwner.ORPHAN.mark(undo)));
-      tables.loosen(id, orphans);
-      // The retry fills the gap before it asks for the steps behind it.
-      tables.loosen(
-          id, from.outline().stream().dropWhile(from::isFinal).map(StepRecord::name).toList());
+
+      tables.loosen(id, adopted);
       StepState steps = retry.task().steps().with(Run.NONE);
       DurableState durable = steps.durable().withStepsOf(earlier.steps().durable());
-      String caught = StepRequest.Condition.text(from.handled());
-      TaskStory story = durable.story().caught(caught).reordered(from.orderOf(all));
+      TaskStory story = durable.story().repaired(from.repair(kept));
       tables.noted(retry.task().with(steps.with(durable.with(story))));
     }
   }
@@ -487,7 +482,7 @@ public final class StepEnds {
   private Set<String> adoptRetriedChildren(UUID task, RetrySteps from) {
     ChildRetries retries = new ChildRetries(tables, now);
     Set<String> names = new HashSet<>();
-    for (StepRecord step : from.lastTries()) {
+    for (StepRecord step : from.leading()) {
       StepRecord adopted =
           from.isFinal(step) ? null : retries.adopt(task, step, retries.latest(step.child()));
       if (adopted != null) {

@@ -116,16 +116,16 @@ public final class StepMachine {
   }
 
   private StoredTask remarked(StoredTask before, StepRequest request) {
-    StepRequest.Remarks remarks = request.remarks();
-    if (remarks == null) {
-      return before;
-    }
-    StoredTask task = remarks.tries() == null ? before : tried(before, remarks.tries());
+    StepRequest.Remarks remarks =
+        Objects.requireNonNullElse(request.remarks(), StepRequest.Remarks.NONE);
+    StoredTask task =
+        remarks.tries() == null || remarks.tries().isEmpty()
+            ? before
+            : tried(before, remarks.tries());
     DurableState durable = task.steps().durable();
     TaskStory story = durable.story();
-    story = remarks.passedChildren() == null ? story : story.passed(remarks.passedChildren());
-    story = remarks.caughtChildren() == null ? story : story.caught(remarks.caughtChildren());
-    story = remarks.order() == null ? story : story.reordered(remarks.order());
+    story = story.repaired(story.repair().recorded(request.steps(), remarks.later()));
+    story = Boolean.TRUE.equals(remarks.waitsInThread()) ? story.waitingInThread() : story;
     if (!story.equals(durable.story())) {
       task = noted(task, task.steps().with(durable.with(story)));
     }
@@ -203,11 +203,19 @@ public final class StepMachine {
     List<StepRecord> own =
         request.steps().stream()
             .filter(step -> step.kind() != Kind.CHILD)
-            .map(step -> withInheritedChild(task, stamped(step)))
+            .filter(step -> !step.isFailedTryOfChild())
+            .map(this::stamped)
             .toList();
-    request.names().stream()
-        .filter(name -> children.stream().noneMatch(child -> child.name().equals(name)))
+    own.stream()
+        .map(StepRecord::name)
+        .filter(request.names()::contains)
         .forEach(name -> tables.removeFailed(task.id(), name));
+    tables.repeatChildren(
+        task.id(),
+        request.steps().stream()
+            .filter(StepRecord::isFailedTryOfChild)
+            .map(StepRecord::name)
+            .toList());
     own.forEach(step -> tables.add(task.id(), step));
 
     if (request.advances()) {
@@ -216,18 +224,6 @@ public final class StepMachine {
     List<StepRecord> refused = children.isEmpty() ? List.of() : childCalls.start(task, children);
     loosen(task, request);
     return new StepAnswer(verdict, null, refused, false, null);
-  }
-
-  /** A worker that records a failed try anew does not know the child that is to be continued. */
-  private StepRecord withInheritedChild(StoredTask task, StepRecord step) {
-    if (step.kind() != Kind.ATTEMPT || task.options().origin().retryOf() == null) {
-      return step;
-    }
-    return tables
-        .findStep(task.id(), step.name())
-        .filter(before -> before.kind() == Kind.ATTEMPT)
-        .map(before -> RetrySteps.failedTry(step, step.value(), before.child()))
-        .orElse(step);
   }
 
   private @Nullable String undoRefusal(StoredTask task, StepRecord undo) {
@@ -263,9 +259,11 @@ public final class StepMachine {
         step.kind(),
         step.value(),
         step.error(),
-        step.kind() == Kind.STEP || step.kind() == Kind.UNDO ? step.child() : null,
+        step.kind() == Kind.STEP ? step.child() : null,
         took.isNegative() ? now : now.minus(took),
-        ended == null ? null : now);
+        ended == null ? null : now,
+        null,
+        step.undoOf());
   }
 
   /** Lost workers and retries count only since the last new step. */

@@ -16,12 +16,11 @@ import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.TaskError;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
-import dev.warren.wire.step.StepOrder;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +104,15 @@ public final class StepStore implements Relatives {
   public void cancelChildren(StoredTask task, Instant now) {
     StepTables rows = rows(now);
     new StepEnds(rows, now).cancelChildren(rows.outline(task.id()));
+  }
+
+  @Override
+  public StoredTask wake(StoredTask task, Instant now) {
+    StoredTask due = StepMachine.woken(task, now);
+    StepTables rows = rows(now);
+    rows.released(due);
+    rows.flush();
+    return due.shown();
   }
 
   /** Links new children to their parents, and gives the retries of durable tasks their steps. */
@@ -196,27 +204,24 @@ public final class StepStore implements Relatives {
   }
 
   /**
-   * The steps of a task in the order of its code.
+   * The steps of a task by their numbers.
    *
    * @param after the number of the last step of the page before; 0 for the first page
    * @param withValues whether to read the values; the list then ends early once they are large
    */
   public Timeline timeline(StoredTask task, int after, int limit, boolean withValues) {
-    StepOrder order = task.steps().durable().story().codeOrder();
+
     return database.read(
         () -> {
           StepTables rows = rows(Instant.EPOCH);
           List<StepRecord> all =
-              order.sort(rows.outline(task.id())).stream()
-                  .filter(step -> order.compare(step.number(), after) > 0)
-                  .toList();
+              rows.outline(task.id()).stream().filter(step -> step.number() > after).toList();
           List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
           if (withValues) {
-            steps = order.sort(valued(rows, task.id(), steps));
+            steps = valued(rows, task.id(), steps);
           }
           Map<UUID, StoredTask> children = new HashMap<>();
-          List<UUID> ids =
-              steps.stream().map(StepRecord::childTask).filter(Objects::nonNull).toList();
+          List<UUID> ids = steps.stream().map(StepRecord::child).filter(Objects::nonNull).toList();
           new TaskReads(database).findBrief(ids).forEach(child -> children.put(child.id(), child));
           Map<String, StepRecord> undone = new HashMap<>();
           StepRecord undo =
@@ -228,29 +233,14 @@ public final class StepStore implements Relatives {
             rows.outline(undo.child()).forEach(step -> undone.put(step.name(), step));
           }
           return new Timeline(
-              steps.stream().map(StepStore::displayed).toList(),
+              steps.stream()
+                  .map(step -> step.isFailedTryOfChild() ? step.asChild() : step)
+                  .toList(),
               children,
               undone,
               undo,
               steps.size() < all.size());
         });
-  }
-
-  /** The next try of a child is stored as a failed attempt, although it has not begun. */
-  private static StepRecord displayed(StepRecord step) {
-    return step.kind() == StepRecord.Kind.ATTEMPT
-            && (step.child() != null
-                || (step.value() == null && ChildTry.of(step.name()).number() > 1))
-        ? new StepRecord(
-            step.name(),
-            step.number(),
-            StepRecord.Kind.CHILD,
-            null,
-            null,
-            null,
-            step.startedAt(),
-            null)
-        : step;
   }
 
   /** All steps of a task by their numbers, without values. */
@@ -284,6 +274,7 @@ public final class StepStore implements Relatives {
         characters += step.value() == null ? 0 : step.value().length();
       }
     }
+    whole.sort(Comparator.comparingInt(StepRecord::number));
     return whole;
   }
 }

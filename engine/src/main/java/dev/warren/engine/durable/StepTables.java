@@ -64,14 +64,14 @@ public final class StepTables {
   private static final int SIGNALS_KEPT = 100;
 
   private static final String WITHOUT_VALUE =
-      "name, step_number, kind, bytes, error_type, error_message, child_id, started_at, ended_at";
+      "name, step_number, kind, bytes, error_type, error_message, child_id, started_at, ended_at, try_number, undo_of";
   private static final String WHOLE =
       "select " + WITHOUT_VALUE + ", step_value from task_step where task_id = :task";
 
   private static final String INSERT =
       "insert into task_step (task_id, "
           + WITHOUT_VALUE
-          + ", step_value) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
+          + ", step_value) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
 
   private static final String END =
       "update task_step set step_value = ?, bytes = ?, error_type = ?, error_message = ?, ended_at = ?"
@@ -80,8 +80,8 @@ public final class StepTables {
   private static final String MOVE =
       """
       update task set state = ?, attempts = ?, due_at = ?, publish_at = ?, heard_at = ?, worker = ?,
-        started_at = ?, dispatch = ?, run_state = ?, stepless = ?, life = ?, expires = ?,
-        durable_state = ?, application = ?, app_version = ?, repair_since = null,
+        started_at = ?, dispatch = ?, run_state = ?, wait_reason = ?, stepless = ?, life = ?,
+        expires = ?, durable_state = ?, application = ?, app_version = ?, repair_since = null,
         error_fingerprint = null, error_trace = null, progress_current = ?,
         progress_total = ?, error_type = null, error_message = null, accepted = true
       where id = ?
@@ -150,12 +150,10 @@ public final class StepTables {
     new TaskCache(database).wrote(tasks);
     askForTurns(tasks);
     database.batch(
-        "update task set dispatch = ?, run_state = ?, durable_state = ?, progress_current = ?, progress_total = ? where id = ?",
+        "update task set dispatch = ?, run_state = ?, wait_reason = ?, durable_state = ?, progress_current = ?, progress_total = ? where id = ?",
         List.copyOf(noted.values()),
         (to, task) -> {
-          to.count(task.steps().dispatch())
-              .text(task.steps().run().text())
-              .text(task.steps().durable().text());
+          bindRun(to, task.steps()).text(task.steps().durable().text());
           TaskRows.bindProgress(to, task.progress()).id(task.id());
         });
     database.batch(
@@ -201,12 +199,19 @@ public final class StepTables {
     to.timestamp(task.shown().dueAt()).timestamp(task.takesTurns() ? null : task.dueAt());
     to.timestamp(task.state() == TaskState.STARTED ? now : null);
     to.text(task.worker()).timestamp(task.startedAt());
-    to.count(task.steps().dispatch()).text(task.steps().run().text());
+    bindRun(to, task.steps());
     to.flag(task.steps().isStepless()).number(task.life());
     to.timestamp(task.steps().isStepless() ? task.options().expires() : null);
     DurableState durable = task.steps().durable();
     to.text(durable.text()).text(durable.application()).text(durable.version());
     TaskRows.bindProgress(to, task.progress()).id(task.id());
+  }
+
+  private static ParameterBinder bindRun(ParameterBinder to, StepState steps) throws SQLException {
+    StepState.Wait wait = steps.run().waits();
+    return to.count(steps.dispatch())
+        .text(steps.run().text())
+        .text(wait == null ? null : wait.reason());
   }
 
   private void flushSteps() {
@@ -220,6 +225,8 @@ public final class StepTables {
           to.id(step.child())
               .timestamp(step.startedAt())
               .timestamp(step.endedAt())
+              .count(step.tryNumber())
+              .text(step.undoOf())
               .text(step.value());
         });
     database.batch(
@@ -438,16 +445,6 @@ public final class StepTables {
         .list();
   }
 
-  /** Returns the highest step number of a task; 0 if it has no step. */
-  int lastStepNumber(UUID task) {
-    flushSteps();
-    return database
-        .sql("select coalesce(max(step_number), 0) from task_step where task_id = ?")
-        .param(task)
-        .query((row, index) -> row.getInt(1))
-        .single();
-  }
-
   /** The steps that exist of these. */
   List<StepRecord> steps(UUID task, Collection<String> names) {
     flushSteps();
@@ -518,18 +515,6 @@ public final class StepTables {
         .single();
   }
 
-  /** Returns loose steps that have succeeded, other than the marks of changes. */
-  List<String> newestLooseSteps(UUID task, int limit) {
-    flushSteps();
-    return database
-        .sql(
-            "select name from task_step where task_id = ? and loose = true and kind = 'STEP'"
-                + " and error_type is null and name not like ? order by step_number desc limit ?")
-        .params(task, StepRecord.SINCE + "%", limit)
-        .query((row, index) -> TaskRows.text(row, "name"))
-        .list();
-  }
-
   /** Notes that runs need not ask for these steps. */
   void loosen(UUID task, Collection<String> names) {
     if (!names.isEmpty()) {
@@ -556,9 +541,13 @@ public final class StepTables {
         row.getString("step_value"),
         error == null ? null : new TaskError(error, TaskRows.text(row, "error_message"), null),
         // See StepRecord.withMarker.
-        kind == StepRecord.Kind.STEP ? null : row.getObject("child_id", UUID.class),
+        kind == StepRecord.Kind.STEP || kind == StepRecord.Kind.UNDO
+            ? null
+            : row.getObject("child_id", UUID.class),
         TaskRows.instant(row, "started_at"),
-        TaskRows.timestamp(row, "ended_at"));
+        TaskRows.timestamp(row, "ended_at"),
+        row.getObject("try_number", Integer.class),
+        row.getString("undo_of"));
   }
 
   /** Writes the end of a step that has none. */
@@ -616,6 +605,29 @@ public final class StepTables {
         .param("task", task)
         .param("name", name)
         .update();
+  }
+
+  /** Lets the next run start these failed children again. */
+  void repeatChildren(UUID task, List<String> names) {
+    if (!names.isEmpty()) {
+      flushSteps();
+      database
+          .sql(
+              "update task_step set kind = 'ATTEMPT', step_value = null where task_id = :task and name = any(:names)"
+                  + " and kind = 'CHILD' and error_type is not null")
+          .param("task", task)
+          .param("names", SqlValues.texts(names))
+          .update();
+    }
+  }
+
+  /** Stores the markers that steps have in a scope, so that an erasure finds them in the next. */
+  void keepMarkers(UUID task, UUID scope, List<StepRecord> steps) {
+    database.batch(
+        "update task_step set child_id = ? where task_id = ? and name = ? and kind = 'STEP' and child_id is null",
+        steps,
+        (to, step) ->
+            to.id(StepRecord.idempotencyKey(scope, step.name())).id(task).text(step.name()));
   }
 
   /** Gives a task these steps of another. */

@@ -167,7 +167,7 @@ record UndoPlan(StepTables tables) {
     for (StoredTask child :
         tables.find(
             tables.outline(task).stream()
-                .map(StepRecord::childTask)
+                .map(StepRecord::child)
                 .filter(id -> id != null && !id.equals(except))
                 .toList())) {
       if (!child.state().isFinished()) {

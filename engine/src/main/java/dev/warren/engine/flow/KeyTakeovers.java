@@ -8,7 +8,6 @@ import dev.warren.engine.task.StepState.ParentStep;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskState;
-import dev.warren.wire.step.ChildTry;
 import dev.warren.wire.step.PlanFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,8 +95,7 @@ final class KeyTakeovers {
       ParentStep parent = ancestors.stepOf(one);
       all.add(new Ancestor(one, List.copyOf(path), parent));
       if (parent != null) {
-        // The code's own name for a child may end as that of a later try does.
-        path.add(ChildTry.of(ChildTry.of(parent.step()).step()).step());
+        path.add(parent.step());
       }
     }
     return all;

@@ -1,5 +1,6 @@
 package dev.warren.engine.intake;
 
+import dev.warren.RepairChoice;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
 import dev.warren.TaskStep;
@@ -61,7 +62,7 @@ record TaskActions(
             task ->
                 switch (operation) {
                   case FIND -> reports.of(task);
-                  case RESUME -> Map.of("held", tasks.resume(by, task));
+                  case RESUME -> Map.of("held", tasks.resume(by, task, choice(request)));
                   case FAIL ->
                       Map.of("held", tasks.fail(by, task, request.path("undo").asBoolean(false)));
                   case SIGNAL ->
@@ -82,6 +83,10 @@ record TaskActions(
                               ClientRequests.id(request.path("as")),
                               operation != Operation.RETRY));
                 });
+  }
+
+  private static @Nullable RepairChoice choice(JsonNode request) {
+    return TasksApi.choice(request.path("from").stringValue(null), request.has("keep"));
   }
 
   private boolean retry(ApiCaller by, StoredTask task, UUID as, boolean unlessRetried) {
@@ -160,7 +165,8 @@ record TaskActions(
             audit.caller(from),
             ClientRequests.id(request.path("id")),
             BulkOperation.Action.valueOf(request.path("bulk").asString("")),
-            request.path("filter").asString(""));
+            request.path("filter").asString(""),
+            choice(request));
     Map<String, Object> answer = new HashMap<>();
     answer.put("running", operation.state() == BulkOperation.State.RUNNING);
     answer.put("changed", operation.progress().done());

@@ -24,7 +24,6 @@ import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,10 +41,7 @@ public final class CancelStatements {
       new TaskError(TaskError.REVOKED, "cancelled; its undo replay waits for a worker", null);
 
   private static final TaskError WITHOUT_REPLAY =
-      new TaskError(
-          TaskError.REVOKED,
-          "cancelled without its undo replay, so its last step may not be undone",
-          null);
+      new TaskError(TaskError.REVOKED, "cancelled without its undo replay", null);
 
   private static final String REQUEST =
       "update task set cancel_requested = true, error_type = ?, error_message = ?, durable_state = ? where id = ?";
@@ -122,33 +118,21 @@ public final class CancelStatements {
     return all;
   }
 
-  private boolean needsReplay(Locked row) {
-    StoredTask task = row.task();
-    TaskError error = task.error();
-    boolean wasInterrupted =
-        row.cancelRequested()
-            || task.steps().run().losses() > 0
-            || (error != null && error.type().equals(TaskError.WORKER_SHUTDOWN));
-    return wasInterrupted
-        ? !reads.withEffects(List.of(task.id())).isEmpty()
-        : mayHaveUnreadResult(task);
+  /** A task whose own thread is in a wait has reached each undoWith before it already. */
+  private boolean needsReplay(StoredTask task) {
+    boolean isAtItsWait =
+        task.waitsFor() != null
+            && !task.isHeld()
+            && task.steps().durable().story().waitsInThread() == null;
+    return task.steps().isDurable()
+        && !PlanFormat.is(task.task())
+        && !isAtItsWait
+        && !reads.withEffects(List.of(task.id())).isEmpty();
   }
 
-  /** Whether the task's wait is over, and its next run may get to a new result of a child. */
-  private boolean mayHaveUnreadResult(StoredTask task) {
-    BitSet passed = task.steps().durable().story().passedChildNumbers();
-    return task.state() == TaskState.QUEUED
-        && task.steps().isDurable()
-        && !PlanFormat.is(task.task())
-        && database
-            .sql(
-                "select step_number from task_step where task_id = ? and kind = 'CHILD'"
-                    + " and ended_at is not null and error_type is null")
-            .param(task.id())
-            .query(Integer.class)
-            .list()
-            .stream()
-            .anyMatch(number -> !passed.get(number));
+  private static boolean isUnknownToWorkers(StoredTask task) {
+    TaskError error = task.error();
+    return task.isHeld() && error != null && error.type().equals(TaskError.NOT_REGISTERED);
   }
 
   private static boolean isReplayOverdue(StoredTask task, Instant now) {
@@ -172,16 +156,22 @@ public final class CancelStatements {
     if (task.state() == TaskState.STARTED) {
       return requested(task, now);
     }
-    TaskBuilder draft = new TaskBuilder(task);
-    if (!(maySkipReplay && isReplayOverdue(task, now)) && needsReplay(row)) {
+    boolean needsReplay = needsReplay(task);
+    if (needsReplay
+        && !isUnknownToWorkers(task)
+        && !(maySkipReplay && isReplayOverdue(task, now))) {
+      boolean waits =
+          task.waitsFor() != null || (task.dueAt() != null && task.dueAt().isAfter(now));
+      TaskBuilder draft = new TaskBuilder(waits ? relatives.wake(task, now) : task);
       draft.error = AWAITS_REPLAY;
       return requested(draft.done(), now);
     }
+    TaskBuilder draft = new TaskBuilder(task);
     draft.state = TaskState.REVOKED;
     draft.finishedAt = now;
     draft.dueAt = null;
     draft.progress = null;
-    draft.error = AWAITS_REPLAY.equals(task.error()) ? WITHOUT_REPLAY : TaskStateMachine.CANCELLED;
+    draft.error = needsReplay ? WITHOUT_REPLAY : TaskStateMachine.CANCELLED;
     return new Cancelled(draft.done(), true, false);
   }
 }

@@ -74,7 +74,10 @@ final class Migration implements DisposableBean {
         .locations(
             "classpath:dev/warren/engine/migration",
             "classpath:dev/warren/engine/migration-" + vendor())
-        .javaMigrations(new V22__sizes_and_error_groups(), new V38__hashes_of_named_keys());
+        .javaMigrations(
+            new V22__sizes_and_error_groups(),
+            new V38__hashes_of_named_keys(),
+            new V42__steps_without_suffixes());
   }
 
   private String vendor() {

@@ -25,11 +25,7 @@ public final class TaskConditions {
       """
       case
         when exists (select 1 from turn where task_id = id and waits_in is not null) then 'turn'
-        when state = 'SCHEDULED' and run_state like '%"waits":{%' then case
-          when run_state like '%,"signal":"%' or run_state like '%,"signals":{"%' then 'signal'
-          when run_state like '%,"open":-1%' then 'repair'
-          when run_state like '%{"step":null%' or run_state like '%,"children":"%' then 'children'
-          else 'sleep' end
+        when state = 'SCHEDULED' and wait_reason is not null then wait_reason
         when due_at is not null then 'delay'
         when queue in (select p.queue from queue_pause p where p.paused) then 'pause'
         when state in ('SCHEDULED', 'QUEUED', 'RETRYING') then 'slot'

@@ -2,7 +2,6 @@ package dev.warren.engine.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.step.CodeVersion;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -14,7 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
  * are only ever added to.
  *
  * @param code of the last run; null for a workflow, and before the first run
- * @param round how often the task has continued as another call; of an undo, how often it was held
+ * @param round how often the task has continued as another call, or was resumed from a step; of an
+ *     undo, how often it was held
  * @param retriesBefore how many of its retries came before the last new step
  * @param heldBy the builds that have held it since then
  * @param skipsUndo whether an operator has failed it without its undo
@@ -39,11 +39,9 @@ public record DurableState(
    * The builds that have recorded a task's steps.
    *
    * @param build of the last run; null if it is unknown
-   * @param buildSince when that build took over from another; null if there was no other
    * @param firstVersion of the oldest step. The census finds it in the JSON by this name
    */
-  public record StepOrigin(
-      @Nullable String build, @Nullable Instant buildSince, @Nullable String firstVersion) {}
+  public record StepOrigin(@Nullable String build, @Nullable String firstVersion) {}
 
   public DurableState {
     story = Objects.requireNonNullElse(story, TaskStory.NONE);
@@ -72,18 +70,14 @@ public record DurableState(
 
   /** Returns the origin of the steps, also if one build has recorded them all. */
   public StepOrigin stepOrigin() {
-    return origin != null
-        ? origin
-        : new StepOrigin(code == null ? null : code.build(), null, version());
+    return origin != null ? origin : new StepOrigin(code == null ? null : code.build(), version());
   }
 
-  public DurableState runBy(@Nullable CodeVersion other, boolean hasSteps, Instant now) {
+  public DurableState runBy(@Nullable CodeVersion other, boolean hasSteps) {
     String build = other == null ? null : other.build();
     StepOrigin before = stepOrigin();
     StepOrigin next =
-        Objects.equals(build, before.build)
-            ? origin
-            : new StepOrigin(build, now, before.firstVersion);
+        Objects.equals(build, before.build) ? origin : new StepOrigin(build, before.firstVersion);
     return new DurableState(
         other, round, retriesBefore, heldBy, warnings, skipsUndo, story, hasSteps ? next : null);
   }
@@ -121,8 +115,8 @@ public record DurableState(
         origin);
   }
 
-  /** An undo is held. The calls that its resume starts again get new ids. */
-  DurableState nextRound() {
+  /** Gives the children that start again new ids, and the repeated stepOnce new markers. */
+  public DurableState nextRound() {
     return new DurableState(
         code, round + 1, retriesBefore, heldBy, warnings, skipsUndo, story, origin);
   }
@@ -141,12 +135,6 @@ public record DurableState(
         skipsUndo,
         story,
         origin);
-  }
-
-  /** Returns the state without the warnings that begin with a text. */
-  public DurableState withoutWarnings(String prefix) {
-    List<String> others = warnings.stream().filter(text -> !text.startsWith(prefix)).toList();
-    return new DurableState(code, round, retriesBefore, heldBy, others, skipsUndo, story, origin);
   }
 
   public DurableState continued(int retries) {

@@ -16,4 +16,7 @@ public interface Relatives {
 
   /** This task is cancelled, but ends only after its undo replay. Its children need not wait. */
   void cancelChildren(StoredTask task, Instant now);
+
+  /** Makes a cancelled task due for its undo replay, and returns it as it is then. */
+  StoredTask wake(StoredTask task, Instant now);
 }

@@ -4,6 +4,7 @@ import dev.warren.Progress;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.LaterSteps;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
@@ -105,6 +106,11 @@ public record StoredTask(
   /** Whether it waits for a repair. */
   public boolean isHeld() {
     return StepState.Wait.REPAIR.equals(waitsFor());
+  }
+
+  /** Returns the steps about which a person must choose before a resume; null if there are none. */
+  public @Nullable LaterSteps undecided() {
+    return isHeld() ? steps.durable().story().repair().undecided() : null;
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.engine.why.Facts.Silence;
 import dev.warren.engine.why.Facts.WorkerFacts;
 import dev.warren.rabbit.Broker;
+import dev.warren.wire.step.LaterSteps;
 import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,8 +106,14 @@ final class Reasons {
 
   private void waiting(StepState.Wait wait) {
     if (task.isHeld()) {
-      add("held", "the task is held until another build is deployed, or an operator resumes it")
-          .with("error", error());
+      LaterSteps later = task.undecided();
+      add(
+              "held",
+              later != null
+                  ? later.choices()
+                  : "the task is held until another build is deployed, or an operator resumes it")
+          .with("error", error())
+          .with("laterSteps", later == null ? null : later.steps());
     } else if (wait.reason().equals("children")) {
       add("awaits-children", "the task waits for %d more of its children".formatted(wait.open()))
           .with("children", wait.open());

@@ -29,7 +29,7 @@ class BulkRequestTest {
   void aDryRunHasNoToken() {
     BulkRequest request = read("{'action':'retry','filter':' state:failed ','dryRun':true}");
 
-    assertThat(request).isEqualTo(new BulkRequest(Action.RETRY, "state:failed", 100, null));
+    assertThat(request).isEqualTo(new BulkRequest(Action.RETRY, "state:failed", 100, null, null));
   }
 
   @ParameterizedTest

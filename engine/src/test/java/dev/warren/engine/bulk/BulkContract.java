@@ -383,7 +383,7 @@ public abstract class BulkContract {
     jdbc.update(
         "update task set durable_state = ?",
         DurableState.NONE
-            .with(new TaskStory(null, List.of(tries), List.of(), "", "", "", null, null, null))
+            .with(new TaskStory(null, List.of(tries), List.of(), null, null, null, null))
             .text());
     String thrown =
         "[{'class':'alice','message':'for\\n%s','base':['%<s'],'fields':{'Refused.to':{'value':'%<s'}}}]"
@@ -659,7 +659,7 @@ public abstract class BulkContract {
     Instant now = clock.instant();
     return new BulkOperation(
         StoreIds.next(now.toEpochMilli()),
-        new Order(action, filter, now, 1000, "ops"),
+        new Order(action, filter, now, 1000, "ops", null),
         new BulkOperation.Matches(0, true),
         State.RUNNING,
         new Progress(Place.upTo(now), now, 0, Map.of()),

@@ -343,29 +343,6 @@ public abstract class StepStoreContract {
     assertThat(state(child(task, "a"))).isEqualTo(TaskState.REVOKED);
   }
 
-  @Test
-  void aTaskHasOneWarningOfTheChildrenThatSucceedDuringItsCancel() {
-    List<UUID> children = awaitTwoChildren(task);
-    children.forEach(child -> claim(child, run(0, 0), 0, 0));
-    tasks.cancel(task, NOW);
-    assertThat(warnings()).isEmpty();
-
-    children.forEach(child -> tasks.apply(List.of(success(child, new Ticket(0, 0))), LATER));
-
-    assertThat(warnings()).singleElement().asString().contains("'a', 'b'");
-  }
-
-  @Test
-  void aCancelledTaskWarnsThatItsWorkerWasLostInItsFirstStep() {
-    claim(0, 0);
-    tasks.cancel(task, NOW);
-    claim(0, 1);
-
-    reply(task, new Ticket(0, 1), TaskStatus.REVOKED, TaskError.REVOKED);
-
-    assertThat(warnings()).singleElement().asString().contains("lost", "first step");
-  }
-
   private List<String> warnings() {
     return tasks.find(task).orElseThrow().steps().durable().warnings();
   }
@@ -423,7 +400,7 @@ public abstract class StepStoreContract {
     for (Instant end : List.of(NOW, NOW, LATER, LATER)) {
       FailedTries tried = FailedTries.one("a", NOW, end, new TaskError("IOException", "502", null));
       StepRequest.Remarks remarks =
-          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried), null, null, null);
+          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried), null, null);
       ask(
           new StepRequest(
               Verb.RECORD,
@@ -545,27 +522,6 @@ public abstract class StepStoreContract {
     tasks.apply(List.of(success(task, new Ticket(1, 0))), NOW);
     tasks.prune(LATER, LATER, 10);
     assertThat(steps.outline(task)).isEmpty();
-  }
-
-  @Test
-  protected void theOrderOfTheCodeHoldsAcrossPagesAndReachesTheNextRun() {
-    claim(0, 0);
-    for (int number = 1; number <= 5; number++) {
-      record(task, run(0, 0), step("s" + number, number, Kind.STEP, "1"));
-    }
-    var order = new StepRequest.Remarks(List.of(), List.of(), null, null, null, null, "4-5<2");
-    ask(
-        new StepRequest(
-            Verb.RECORD, task, run(0, 0), null, List.of(), List.of(), null, order, null));
-    StoredTask stored = tasks.find(task).orElseThrow();
-
-    assertThat(steps.timeline(stored, 0, 2, true).steps())
-        .extracting(StepRecord::number)
-        .containsExactly(1, 4);
-    assertThat(steps.timeline(stored, 4, 2, true).steps())
-        .extracting(StepRecord::number)
-        .containsExactly(5, 2);
-    assertThat(claim(0, 1).grant().repair().order()).isEqualTo("4-5<2");
   }
 
   private UUID child(UUID parent, String name) {

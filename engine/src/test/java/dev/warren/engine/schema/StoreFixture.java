@@ -128,7 +128,9 @@ public final class StoreFixture {
             new ClassPathResource(
                 "dev/warren/engine/migration/V40__context_of_idempotency_keys.sql"),
             new ClassPathResource("dev/warren/engine/migration/V36__application_of_schedules.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V37__items_apart.sql")),
+            new ClassPathResource("dev/warren/engine/migration/V37__items_apart.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration/V41__waits_tries_and_undo_steps.sql")),
         source);
     return source;
   }

@@ -176,11 +176,14 @@ class WhatStaysTest {
     BulkApi bulk = one.ofEngine(BulkApi.class);
     String filter = "label.customer:ada";
     String token =
-        bulk.dryRun(ApiCaller.TEST, new BulkBody("erase", filter, false, true, null, null), false)
+        bulk.dryRun(
+                ApiCaller.TEST,
+                new BulkBody("erase", filter, false, true, null, null, null, false),
+                false)
             .token();
     bulk.start(
         ApiCaller.TEST,
-        new BulkBody("erase", filter, false, false, StringNode.valueOf(token), null));
+        new BulkBody("erase", filter, false, false, StringNode.valueOf(token), null, null, false));
 
     Deadline.await("the signal is gone", Deadline.TASK, () -> tasks.find(signal).isEmpty());
   }

@@ -169,25 +169,6 @@ class ConsoleTest extends ConsoleSafeguards {
   }
 
   @Test
-  void theTriesOfAChildAreOneRowButNotStepsThatTheCodeNumbers() {
-    browser.open("tasks");
-
-    browser.inject(
-        """
-        import("./parts/step-rows.js").then((rows) => {
-          const of = (kind) => (name) => ({ name, kind, state: "SUCCEEDED", child: kind === "child" ? {} : null });
-          const steps = [
-            ...["card", "card (try 2)", "poll (try 1)", "poll (try 2)"].map(of("child")),
-            ...["ask", "ask (try 2)"].map(of("step"))];
-          document.body.append(`Rows: ${rows.rowsOf({}, steps).map((row) => row.label).join(", ")}.`);
-        })
-        """);
-
-    browser.awaitText("Rows: card, poll (try 1), poll (try 2), ask, ask (try 2).");
-    browser.reload();
-  }
-
-  @Test
   void manyChildrenAreOneRowWithTheFailedOneBelowItAndTheListLeavesThemOut() {
     List<?> calls =
         IntStream.rangeClosed(118, 137)

@@ -28,9 +28,14 @@ record RepairController(TasksApi api, TaskLookup tasks, ReadLimiter readLimiter)
 
   @PostMapping("/resume")
   @Audited("task.resume")
-  @Operation(summary = "Let a held task go on behind its last recorded step")
-  TaskView resumeTask(@PathVariable String id, HttpServletRequest request) {
-    return change(id, request, api::resume);
+  @Operation(summary = "Let a held task go on")
+  TaskView resumeTask(
+      @PathVariable String id,
+      @QueryParam("a step: drop it and all later ones, and run them again") @Nullable String from,
+      @QueryParam("true: keep the steps that have followed the failure") @Nullable String keep,
+      HttpServletRequest request) {
+    var choice = TasksApi.choice(from, Parameters.flag("keep", keep, false));
+    return change(id, request, (by, task) -> api.resume(by, task, choice));
   }
 
   @PostMapping("/fail")

@@ -42,6 +42,7 @@ public enum Problem {
   ALREADY_RETRIED(409, "already-retried", "The task is not retried twice"),
   CANNOT_RUN_AGAIN(409, "cannot-run-again", "The stored task of the message does not run again"),
   NOT_HELD(409, "not-held", "The task is not held"),
+  NEEDS_CHOICE(409, "needs-choice", "The task needs a choice"),
   NOT_STOPPED(409, "not-stopped", "The task has stopped no key"),
   NOT_STORED(409, "not-stored", "The task was only observed"),
   DEAD_LETTERS_BUSY(409, "dead-letters-busy", "Another call reads the queue's dead letters"),

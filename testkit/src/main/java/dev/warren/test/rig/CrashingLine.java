@@ -49,6 +49,11 @@ final class CrashingLine implements StepLine {
   }
 
   @Override
+  public boolean isUndoReplay() {
+    return store.isUndoReplay();
+  }
+
+  @Override
   public WireFormat wire() {
     return store.wire();
   }

@@ -194,7 +194,7 @@ public final class ChunkCheckpoint {
       StepLine line, Verb verb, List<String> names, List<StepRecord> steps) {
     StepAnswer answer = line.ask(verb, names, steps);
     if (answer.verdict() != Verdict.GO_ON && answer.verdict() != Verdict.CANCELLED) {
-      throw new StepJournal.Unwinding(); // StepRun decides the outcome
+      throw new Unwinding(); // StepRun decides the outcome
     }
     return answer;
   }

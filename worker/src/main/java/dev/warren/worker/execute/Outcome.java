@@ -357,11 +357,6 @@ public record Outcome(
     return new Outcome(Kind.REVOKED, partial, new TaskError(TaskError.REVOKED, "terminated", null));
   }
 
-  /** The code of a durable task has ended for a cancel. The store warns of a missing undo call. */
-  static Outcome terminatedAfterStep() {
-    return of(Kind.REVOKED, TaskError.REVOKED, "terminated after a step");
-  }
-
   /** A cancel has ended the run of a durable task, which may not have reached an undoWith. */
   public static Outcome beforeUndoReplay() {
     return of(Kind.ABANDONED, TaskError.REVOKED, "cancelled; an undo replay follows");

@@ -20,23 +20,19 @@ import org.jspecify.annotations.Nullable;
 final class RehearsalLine implements StepLine {
   private final UUID task;
   private final boolean isFailing;
-  private final String build;
+
   private final WireFormat wire;
   private final Function<StepRequest, StepAnswer> store;
   private final List<StepRecord> undos = new CopyOnWriteArrayList<>();
   private volatile StepRequest.@Nullable Condition lastWait;
   private volatile boolean hasReachedItsEnd;
-  private volatile boolean hasStalled;
+
   private volatile Rehearser.@Nullable Verdict verdict;
 
-  RehearsalLine(
-      Unfinished.Call call,
-      String build,
-      WireFormat wire,
-      Function<StepRequest, StepAnswer> store) {
+  RehearsalLine(Unfinished.Call call, WireFormat wire, Function<StepRequest, StepAnswer> store) {
     this.task = call.id();
     this.isFailing = call.isFailing();
-    this.build = build;
+
     this.wire = wire;
     this.store = store;
   }
@@ -108,19 +104,5 @@ final class RehearsalLine implements StepLine {
 
   Rehearser.@Nullable Verdict verdict() {
     return verdict;
-  }
-
-  /** Returns the id of the build that is rehearsed. */
-  String build() {
-    return build;
-  }
-
-  /** Notes that the replay has waited in vain, which takes seconds. */
-  void stalled() {
-    hasStalled = true;
-  }
-
-  boolean hasStalled() {
-    return hasStalled;
   }
 }

@@ -35,9 +35,7 @@ import tools.jackson.databind.JsonNode;
  * nothing. Its memory is bounded, however many tasks there are. For one rehearsal; not thread-safe.
  */
 public final class Rehearser {
-  /**
-   * After so many replays, or one that has stalled, only a few tasks of each shape are replayed.
-   */
+  /** After so many replays, only a few tasks of each shape are replayed. */
   private static final int ALL_UNTIL = 1000;
 
   private static final int OF_A_SHAPE = 3;
@@ -67,7 +65,6 @@ public final class Rehearser {
   private long tasks;
   private long replayed;
   private long alike;
-  private boolean hasStalled;
 
   /**
    * @param timer ends a replay that takes too long
@@ -155,7 +152,7 @@ public final class Rehearser {
   }
 
   private @Nullable Verdict tried(Unfinished.Call call) {
-    RehearsalLine line = new RehearsalLine(call, registry.build().id(), wire, engine::read);
+    RehearsalLine line = new RehearsalLine(call, wire, engine::read);
     String text =
         !call.arguments().isEmpty()
             ? call.arguments()
@@ -173,16 +170,13 @@ public final class Rehearser {
       return new Verdict(Effect.WARNED, "it is no longer durable, so all its code would run again");
     }
     Shape known = shapes.get(shape);
-    if (known != null
-        && !known.isMixed
-        && known.replays >= OF_A_SHAPE
-        && (replayed >= ALL_UNTIL || hasStalled)) {
+    if (known != null && !known.isMixed && known.replays >= OF_A_SHAPE && replayed >= ALL_UNTIL) {
       alike++;
       return known.verdict;
     }
     replayed++;
     Verdict verdict = replayAndCheck(call, task, line);
-    hasStalled |= line.hasStalled();
+
     if (known != null || shapes.size() < MOST_SHAPES) {
       shapes.put(
           shape,

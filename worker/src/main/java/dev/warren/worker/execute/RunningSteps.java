@@ -91,7 +91,7 @@ final class RunningSteps implements Steps {
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
   private final StepValues values;
-  private final UndoCalls undoCalls;
+
   private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
   private final Supplier<OnceTransactions.OfTask> once;
   private final Set<String> onceMarkers =
@@ -110,7 +110,7 @@ final class RunningSteps implements Steps {
     this.wire = line.wire();
     this.telemetry = line.telemetry();
     this.values = new StepValues(wire);
-    this.undoCalls = new UndoCalls(journal, wire.clock()::now);
+
     this.once = once;
   }
 
@@ -328,15 +328,15 @@ final class RunningSteps implements Steps {
     }
     if (step == null) {
       List<String> names = journal.names(name);
-      journal.enter(begun);
+      journal.enter(begun.name());
       INSIDE.set(new Inside(begun.name(), names.get(names.size() - 1), isOnce));
       try {
-        step = run(begun, retry, isOnce, type, code);
+        step = run(begun.name(), retry, isOnce, type, code);
         UUID key = isOnce && names.size() > 1 ? UUID.fromString(onceMarker()) : null;
         journal.record(List.of(step.withMarker(key)));
       } finally {
         INSIDE.remove();
-        journal.leave();
+        journal.leave(begun.name());
       }
     } else if (step.error() != null) {
       String thrown = FailedStep.of(step).thrown();
@@ -359,8 +359,7 @@ final class RunningSteps implements Steps {
    * back-off.
    */
   private StepRecord run(
-      Begun step, Retry retry, boolean isOnce, JavaType type, Callable<@Nullable Object> code) {
-    String name = step.name();
+      String name, Retry retry, boolean isOnce, JavaType type, Callable<@Nullable Object> code) {
     Instant startedAt = wire.clock().now();
     for (int tries = journal.tried(name).tries() + 1; ; tries++) {
       Exception thrown;
@@ -412,7 +411,7 @@ final class RunningSteps implements Steps {
       }
       if (wait == null || !Threads.sleep(wait)) {
         journal.failed(
-            step, new FailedStep(tries, marker, described(name, thrown)), error, startedAt, thrown);
+            name, new FailedStep(tries, marker, described(name, thrown)), error, startedAt, thrown);
         throw unchecked(thrown);
       }
     }
@@ -524,23 +523,24 @@ final class RunningSteps implements Steps {
   @Override
   public void undoWith(String name, TaskCall<?> call) {
     Inside step = INSIDE.get();
-    UnaryOperator<String> entry = recordedAs -> entry(recordedAs, call, null);
+    UnaryOperator<String> entry =
+        recordedAs ->
+            entry(StepRecord.childId(journal.scope(), recordedAs), callOf(recordedAs), call, null);
     if (step == null) {
       stored(TaskOutput::succeeded);
-      undoCalls.outside(name, running.output()::passes, entry);
+      running.output().passes(journal.undoOutside(name, entry));
     } else {
-      undoCalls.inside(name, step.name, step.isOnce, entry);
+      journal.undoInside(name, step.name, step.isOnce, entry);
     }
+  }
+
+  private static String callOf(String step) {
+    return "the call of step '" + step + "'";
   }
 
   /**
    * @param span the parent of the call's spans; null for that of this task
    */
-  private String entry(String name, TaskCall<?> call, @Nullable String span) {
-    return entry(
-        StepRecord.childId(journal.scope(), name), "the call of step '" + name + "'", call, span);
-  }
-
   private String entry(UUID id, String what, TaskCall<?> call, @Nullable String span) {
     try {
       return StepValues.small(
@@ -659,9 +659,7 @@ final class RunningSteps implements Steps {
             null);
       }
     }
-    return race.children().stream()
-        .filter(child -> journal.isTryOf(recordedAs(child), won.path("child").asString("")))
-        .findFirst()
+    return named(race.children(), won.path("child").asString(""))
         .map(child -> new First(null, null, child.name()))
         .orElseThrow(
             () ->
@@ -782,7 +780,7 @@ final class RunningSteps implements Steps {
   private String started(String name, TaskCall<?> call) {
     WarrenTelemetry.Attempt span = span("start", name);
     try {
-      return entry(name, call, telemetry.traceParent());
+      return entry(journal.childId(name), callOf(name), call, telemetry.traceParent());
     } finally {
       span.close();
     }
@@ -791,13 +789,14 @@ final class RunningSteps implements Steps {
   @Override
   public void awaitAll(Collection<? extends Subtask<?>> children) {
     requireOutside();
-    journal.beginAwait();
+    journal.requireLive();
     BitSet open = open(children);
     if (!open.isEmpty()) {
       stored(TaskOutput::flush);
       span("await", "children").close();
       journal.suspend(null, Condition.ofChildren(open, open.cardinality()));
     }
+    journal.awaited(records(children).toList());
   }
 
   private BitSet open(Collection<? extends Subtask<?>> children) {
@@ -814,6 +813,13 @@ final class RunningSteps implements Steps {
 
   private Stream<StepRecord> records(Collection<? extends Subtask<?>> children) {
     return children.stream().map(child -> journal.known(recordedAs(child)));
+  }
+
+  /** Finds the winner of a wait. Earlier releases have recorded it with the number of its try. */
+  private static <S extends Subtask<?>> Optional<S> named(Collection<S> children, String winner) {
+    return Stream.of(winner, winner.replaceFirst("( \\(child\\))? \\(try [0-9]+\\)$", ""))
+        .flatMap(name -> children.stream().filter(child -> recordedAs(child).equals(name)))
+        .findFirst();
   }
 
   private static String recordedAs(Subtask<?> child) {
@@ -840,9 +846,7 @@ final class RunningSteps implements Steps {
       journal.record(List.of(choice));
     }
     String winner = read(choice, wire.mapper().constructType(String.class));
-    return children.stream()
-        .filter(child -> journal.isTryOf(recordedAs(child), winner))
-        .findFirst()
+    return named(children, winner)
         .orElseThrow(
             () ->
                 journal.hold(
@@ -882,9 +886,7 @@ final class RunningSteps implements Steps {
         journal.replayed(step, failure);
         throw failure;
       }
-      R result = read(step, id.resultType());
-      journal.readResult(step);
-      return result;
+      return read(step, id.resultType());
     }
   }
 }

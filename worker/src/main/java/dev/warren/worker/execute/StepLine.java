@@ -48,6 +48,11 @@ public interface StepLine {
     return value.toString();
   }
 
+  /** Returns whether the task is cancelled, and runs only to record its undo calls. */
+  default boolean isUndoReplay() {
+    return false;
+  }
+
   /** The format of values and calls. */
   WireFormat wire();
 

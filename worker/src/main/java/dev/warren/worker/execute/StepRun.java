@@ -70,10 +70,7 @@ public final class StepRun implements StepLine {
     return claimed.verdict() == Verdict.GO_ON || isUndoReplay() ? null : ended(Outcome.revoked());
   }
 
-  /**
-   * Returns whether the task is cancelled, and runs only to record the undo calls that a lost run
-   * has not reached.
-   */
+  @Override
   public boolean isUndoReplay() {
     return claimed.verdict() == Verdict.CANCELLED && !claimed.steps().isEmpty();
   }
@@ -83,15 +80,8 @@ public final class StepRun implements StepLine {
     return isDurable && (hasSentSteps || !claimed.steps().isEmpty());
   }
 
-  /** Returns the outcome after a cancel has killed the run's process. Blocks for the store. */
+  /** Returns the outcome after a cancel has killed the run's process. */
   public Outcome killedByCancel() {
-    if (isDurable) {
-      String why =
-          "the cancel has killed the task's process. If that was inside a step other than a stepOnce, the step's effect is neither recorded nor undone, so check for it. An undoWith behind a step that is not recorded is missing too";
-      var remarks = new StepRequest.Remarks(List.of(), List.of(why), null, null, null, null, null);
-      send(
-          new StepRequest(Verb.RECORD, task, run, null, List.of(), List.of(), null, remarks, null));
-    }
     return needsUndoReplay() ? Outcome.beforeUndoReplay() : Outcome.terminated();
   }
 
@@ -189,13 +179,13 @@ public final class StepRun implements StepLine {
     return wire;
   }
 
-  /** Unless it is "terminated", the store warns that an undo call may be missing. */
+  /** The store warns of a replay that has failed. */
   private Outcome afterUndoReplay(Outcome replay) {
     if (hasAdvanced && replay.hasTimeLimitError()) {
       return Outcome.beforeUndoReplay(); // the limit on a task's steps bounds the number of replays
     }
     TaskError error = replay.error();
-    return error == null || error.type().equals(StepJournal.Unwinding.class.getSimpleName())
+    return error == null || error.type().equals(Unwinding.class.getSimpleName())
         ? Outcome.terminated()
         : Outcome.undoReplayFailed(error.type());
   }
@@ -209,17 +199,15 @@ public final class StepRun implements StepLine {
         default -> afterUndoReplay(ofTheCode);
       };
     }
-    if (end == null && needsUndoReplay() && ofTheCode.equals(Outcome.revoked())) {
-      return Outcome.beforeUndoReplay(); // the cancel came between the claim and the code
+    boolean isRevoked = ofTheCode.kind() == Outcome.Kind.REVOKED;
+    if (end == null && needsUndoReplay() && (isCancelled || isRevoked)) {
+      return switch (ofTheCode.kind()) {
+        case SUCCEEDED, LOST, ABANDONED -> ofTheCode;
+        default -> Outcome.beforeUndoReplay();
+      };
     }
     if (end == null) {
-      boolean isCutOff =
-          ofTheCode.kind() == Outcome.Kind.LOST || ofTheCode.kind() == Outcome.Kind.ABANDONED;
-      boolean isStopped =
-          isCancelled
-              && !(isCutOff && needsUndoReplay())
-              && ofTheCode.kind() != Outcome.Kind.SUCCEEDED
-              && ofTheCode.kind() != Outcome.Kind.REVOKED;
+      boolean isStopped = isCancelled && ofTheCode.kind() != Outcome.Kind.SUCCEEDED && !isRevoked;
       return isStopped
           ? Outcome.terminated(ofTheCode.value() instanceof List<?> items ? items : null)
           : ofTheCode;

@@ -184,7 +184,7 @@ public final class ThreadExecutor implements TaskExecutor {
       context.requireNotStopped();
       if (value == null && context.hasSeenCancel() && revoked.getAsBoolean()) {
         // A value, in contrast, may be meant as the best result so far.
-        return mayLackUndoCall(context) ? Outcome.terminatedAfterStep() : Outcome.terminated();
+        return Outcome.terminated();
       }
       context.output().succeeded();
       Duration exceeded = limits.hard();
@@ -237,9 +237,8 @@ public final class ThreadExecutor implements TaskExecutor {
     StepJournal steps = context.journal();
     try {
       boolean isRevoked = revoked.getAsBoolean();
-      if ((isRevoked || (steps != null && steps.hasMetCancel())) && mayLackUndoCall(context)) {
-        // Code that has seen the cancel may have undone its step itself.
-        return context.hasSeenCancel() ? Outcome.terminatedAfterStep() : Outcome.beforeUndoReplay();
+      if (isRevoked && steps != null) {
+        return Outcome.terminated(); // whatever has ended the run, its undo replay follows
       }
       Outcome ended = ended(task, thrown, limits, () -> isRevoked);
       Outcome decided = steps != null && isOwnFailure(ended) ? steps.outcome(ended) : null;
@@ -249,11 +248,6 @@ public final class ThreadExecutor implements TaskExecutor {
     } catch (Throwable broken) {
       return Outcome.failed(thrown);
     }
-  }
-
-  private static boolean mayLackUndoCall(RunningTask context) {
-    StepJournal steps = context.journal();
-    return steps != null && steps.mayLackUndoCall();
   }
 
   private Outcome ended(

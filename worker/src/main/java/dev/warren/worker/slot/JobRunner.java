@@ -8,7 +8,6 @@ import dev.warren.worker.execute.ChunkOutcome;
 import dev.warren.worker.execute.ChunkRun;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.StepLine;
-import dev.warren.worker.execute.StepRun;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogContext;
 import dev.warren.worker.execute.TaskRegistry;
@@ -187,7 +186,8 @@ public final class JobRunner {
 
   private Outcome execute(
       TaskMessage task, Listener listener, Consumer<Outcome> stuck, @Nullable ChunkRun chunk) {
-    if (StepLine.current() instanceof StepRun run && run.isUndoReplay()) {
+    StepLine line = StepLine.current();
+    if (line != null && line.isUndoReplay()) {
       return executor.run(task, () -> false, listener.progress, stuck);
     }
     Outcome outcome =

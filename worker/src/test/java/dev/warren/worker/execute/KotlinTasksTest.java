@@ -59,6 +59,16 @@ class KotlinTasksTest {
         suspend fun waits(): Int = 1
       }
 
+      fun fulfil(c: dev.warren.worker.TaskContext): Int {
+        val twice = dev.warren.worker.Retry.times(2)
+        val list = object : tools.jackson.core.type.TypeReference<List<Int>>() {}
+        c.step("tell") { println() }
+        c.step("mail", twice) { println() }
+        return c.step("a", Int::class.java) { 1 } + c.step("b", twice, Int::class.java) { 2 } +
+          c.step("c", list) { listOf(3) }.size + c.step("d", twice, list) { listOf(4) }.size +
+          c.stepOnce("e", Int::class.java) { 5 } + c.stepOnce("f", twice, Int::class.java) { 6 }
+      }
+
       interface Sink<T> { fun drop(what: String): T }
       enum class Size { SMALL, LARGE }
       @com.fasterxml.jackson.annotation.JsonTypeInfo(use = com.fasterxml.jackson.annotation.JsonTypeInfo.Id.SIMPLE_NAME)

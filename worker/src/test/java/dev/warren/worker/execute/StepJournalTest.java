@@ -40,24 +40,23 @@ class StepJournalTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"STEP", "CHILD", "SLEEP", "SIGNAL", "UNDO"})
+  @CsvSource({"STEP", "CHILD", "SLEEP", "SIGNAL"})
   void aStoppedRunBeginsNothingInACatchOrFinallyBlock(Kind kind) {
     journal.begin("charge", Kind.STEP);
     Instant now = Instant.EPOCH;
     journal.record(List.of(new StepRecord("charge", 1, Kind.STEP, "1", null, null, now, now)));
-    when(context.isStopped()).thenReturn(true);
+    when(context.isGivenUp()).thenReturn(true);
 
-    assertThatThrownBy(() -> journal.begin("refund", kind))
-        .isInstanceOf(StepJournal.Unwinding.class);
+    assertThatThrownBy(() -> journal.begin("refund", kind)).isInstanceOf(Unwinding.class);
   }
 
   @ParameterizedTest
   @CsvSource({"false, 1", "true, 0"})
   void aStoppedRunRecordsACaughtFailureUnlessTheStopHasCausedIt(boolean stopsInStep, int count) {
-    StepJournal.Begun step = journal.begin("mail", Kind.STEP);
-    when(context.isAskedToEnd()).thenReturn(stopsInStep);
+    when(context.isGivenUp()).thenReturn(stopsInStep);
+    when(context.isStopped()).thenReturn(stopsInStep);
     TaskError error = new TaskError("Bounced", "no such address", null);
-    journal.failed(step, new FailedStep(1, null, null), error, Instant.EPOCH, new Exception());
+    journal.failed("mail", new FailedStep(1, null, null), error, Instant.EPOCH, new Exception());
     when(context.isGivenUp()).thenReturn(true);
     when(context.isStopped()).thenReturn(true);
     journal.end(new InterruptedException());

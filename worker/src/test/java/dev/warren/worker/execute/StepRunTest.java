@@ -12,10 +12,8 @@ import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.telemetry.OutcomeWord;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,21 +29,6 @@ class StepRunTest {
     run.claim(new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
 
     assertThat(run.ended(Outcome.revoked())).isEqualTo(Outcome.beforeUndoReplay());
-  }
-
-  @Test
-  void aRunWhoseProcessIsKilledInItsFirstStepLeavesAWarning() {
-    List<StepRequest> requests = new ArrayList<>();
-    Function<StepRequest, StepAnswer> store =
-        request -> {
-          requests.add(request);
-          return StepAnswer.of(StepAnswer.Verdict.GO_ON);
-        };
-    StepRun run = new StepRun(UUID.randomUUID(), mock(), WarrenTelemetry.NONE, store, () -> {});
-    run.claim(new RunClaim(new Ticket(0, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
-
-    assertThat(run.killedByCancel()).isEqualTo(Outcome.terminated());
-    assertThat(requests.get(1).remarks().warnings()).singleElement().asString().contains("killed");
   }
 
   @ParameterizedTest

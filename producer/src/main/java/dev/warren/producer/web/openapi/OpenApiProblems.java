@@ -100,6 +100,7 @@ final class OpenApiProblems {
           new Rule("PUT .*/limits/\\{name}", Problem.PRECONDITION_FAILED),
           new Rule("POST .*/skip", Problem.NOT_STOPPED),
           new Rule("POST .*/tasks/.*/(resume|fail)", Problem.NOT_HELD),
+          new Rule("POST .*/tasks/.*/resume", Problem.NEEDS_CHOICE),
           new Rule(".*/stack", Problem.NOT_RUNNING, Problem.COMMAND_REFUSED),
           new Rule(".*/(stack|log)", Problem.BROKER_UNAVAILABLE, Problem.WORKER_SILENT),
           new Rule(".*/tasks/\\{id}.*", Problem.TASK_NOT_FOUND),

@@ -1,0 +1,29 @@
+package dev.warren.wire.step;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The steps that a task has begun after the failure that has left its method, as in a catch or
+ * finally block. A person must choose whether a repair keeps them. Stores keep this record as JSON.
+ *
+ * @param failed the name of the step or child that has failed
+ * @param steps the names of the first {@value #MAX_NAMES}
+ */
+@NullMarked
+public record LaterSteps(String failed, List<String> steps) {
+  public static final int MAX_NAMES = 10;
+
+  public LaterSteps {
+    steps = steps.stream().limit(MAX_NAMES).toList();
+  }
+
+  /** Returns both choices, with what each repeats and keeps. */
+  public String choices() {
+    String later = "'" + String.join("', '", steps) + "'";
+    return ("the task has begun %2$s after '%1$s' had failed, so choose how to resume it. From a step:"
+            + " that step and all later ones run again, so take the one that was reversed, such as a"
+            + " lock. Or keep the later steps: '%1$s' runs again, but not %2$s")
+        .formatted(failed, later);
+  }
+}

@@ -1,0 +1,130 @@
+package dev.warren.test;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What the rules of durable tasks say that a program does. */
+final class DurableModel {
+  enum Kind {
+    STEP,
+    INNER_UNDO,
+    UNDO_BEHIND,
+    THREAD,
+    CHILD,
+    SLEEP,
+    CATCH,
+    RETHROW,
+    FINALLY
+  }
+
+  /** A call, or a try block with its handler. */
+  record Node(Kind kind, String name, List<Node> body, List<Node> handler) {}
+
+  enum End {
+    SUCCEEDED,
+    HELD,
+    NEEDS_CHOICE,
+    CANCELLED
+  }
+
+  private enum State {
+    DONE,
+    DONE_WITH_UNDO,
+    FAILED,
+    AGAIN
+  }
+
+  /** A failure, with the number of ordered steps before it; or a cancel, without a step. */
+  private record Thrown(String step, int place) {}
+
+  private static final Thrown NOTHING = new Thrown("", 0);
+  private static final Thrown CANCEL = new Thrown("", -1);
+
+  final List<String> effects = new ArrayList<>();
+  List<String> broken = List.of();
+  String cancelAfter = "";
+  private boolean isUndecided;
+  private final Map<String, State> steps = new LinkedHashMap<>(); // in the order of recording
+  private final List<String> ordered = new ArrayList<>(); // that this run has asked for
+
+  boolean isUndecided() {
+    return isUndecided;
+  }
+
+  /** Runs the program after a repair, which counts once for each recorded failure. */
+  End run(List<Node> program, boolean keepsLaterSteps) {
+    Set<String> kept = keepsLaterSteps ? Set.copyOf(steps.keySet()) : Set.of();
+    Set<String> covered = new HashSet<>(named(State.FAILED));
+    isUndecided = false;
+    while (true) {
+      ordered.clear();
+      Thrown thrown = run(program);
+      if (thrown.step.isEmpty()) {
+        return thrown.equals(CANCEL) ? End.CANCELLED : End.SUCCEEDED;
+      }
+      steps.put(thrown.step, State.AGAIN);
+      List<String> later = ordered.subList(thrown.place, ordered.size());
+      if (!covered.remove(thrown.step) || !kept.containsAll(later)) {
+        isUndecided = !later.isEmpty();
+        return isUndecided ? End.NEEDS_CHOICE : End.HELD;
+      }
+    }
+  }
+
+  private Thrown run(List<Node> block) {
+    Thrown thrown = NOTHING;
+    for (int i = 0; i < block.size() && thrown.equals(NOTHING); i++) {
+      thrown = block.get(i).body.isEmpty() ? call(block.get(i)) : attempt(block.get(i));
+    }
+    return thrown;
+  }
+
+  private Thrown attempt(Node node) {
+    Thrown first = run(node.body);
+    if (first.equals(CANCEL) || (first.equals(NOTHING) && node.kind != Kind.FINALLY)) {
+      return first;
+    }
+    Thrown second = run(node.handler);
+    return second.equals(NOTHING) && node.kind != Kind.CATCH ? first : second;
+  }
+
+  private Thrown call(Node node) {
+    if (node.kind != Kind.THREAD && node.kind != Kind.SLEEP) {
+      ordered.add(node.name);
+    }
+    boolean runs = steps.getOrDefault(node.name, State.AGAIN) == State.AGAIN;
+    if (runs && broken.contains(node.name)) {
+      steps.put(node.name, State.FAILED);
+    } else if (runs) {
+      boolean hasUndo = node.kind != Kind.STEP && node.kind != Kind.SLEEP;
+      steps.put(node.name, hasUndo ? State.DONE_WITH_UNDO : State.DONE);
+      effects.addAll(node.kind == Kind.SLEEP ? List.of() : List.of(node.name));
+    }
+    if (steps.get(node.name) == State.FAILED) {
+      return new Thrown(node.name, ordered.size());
+    }
+    return runs && node.name.equals(cancelAfter) ? CANCEL : NOTHING;
+  }
+
+  /** Drops a step, and all that was first recorded later. */
+  void dropFrom(String step) {
+    List<String> names = List.copyOf(steps.keySet());
+    names.subList(names.indexOf(step), names.size()).forEach(steps::remove);
+  }
+
+  /** Returns the steps that are undone now. If there are any, a retry begins anew. */
+  List<String> undo() {
+    List<String> undone = named(State.DONE_WITH_UNDO);
+    steps.keySet().removeIf(any -> !undone.isEmpty());
+    isUndecided &= undone.isEmpty();
+    return undone;
+  }
+
+  private List<String> named(State state) {
+    return steps.keySet().stream().filter(name -> steps.get(name) == state).toList();
+  }
+}
