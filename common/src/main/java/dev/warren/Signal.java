@@ -20,6 +20,18 @@ import tools.jackson.databind.type.TypeFactory;
  * static final Signal<Approval> APPROVED = Signal.of("approved", Approval.class);
  * }</pre>
  *
+ * <ul>
+ *   <li>A signal's value is any JSON but {@code null}. If a {@code @Durable} task waits for a value
+ *       of another shape, {@code signal} and REST refuse it. Any other value that does not fit its
+ *       class is set aside with the reason. The task goes on waiting.
+ *   <li>An enqueued signal is a stored task named {@code warren.signal}, whose result is the
+ *       receiver's id. It fails if the receiver has finished, or does not exist within a minute.
+ *       Signals to one address keep their order.
+ *   <li>A task that succeeds drops the signals that it has not taken, and its page lists them.
+ *       Those of {@code toOrStart} are sent again instead, and start the next receiver, in their
+ *       order. Each signal starts at most one receiver, even if that one ends without taking it.
+ * </ul>
+ *
  * @see StoredTasks#signal
  */
 @SuppressWarnings("UnusedTypeParameter") // ties the sender's value to the waiting task's

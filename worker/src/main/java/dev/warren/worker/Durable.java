@@ -23,6 +23,16 @@ import java.lang.annotation.Target;
  * <p>Add {@link Task} for further rules, such as isolation or a time limit. Its retries are those
  * of exceptions outside steps. A durable task must be a stored one, and its method must not be
  * {@code @Transactional}.
+ *
+ * <p>It is also held if its arguments or a recorded value cannot be read, if a recorded step has
+ * another kind, if it throws a {@code LinkageError}, or if no worker knows its name for {@code
+ * warren.worker.unknown-task-ttl}. Its schedule treats a held task as one that still runs.
+ *
+ * <p>A held task is resumed when a worker of its queue has a build that has not held it yet. If a
+ * child's failure holds it, the builds that have held it must also have left the queue, because
+ * they could run that child again. Builds differ by their classes, their libraries, or the
+ * application's version. The engine learns of them from heartbeats, so this needs {@code
+ * warren.producer.observe} other than {@code off}.
  */
 @Documented
 @Target(ElementType.METHOD)

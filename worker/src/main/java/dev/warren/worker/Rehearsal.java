@@ -7,6 +7,20 @@ import java.util.stream.Collectors;
 /**
  * What a build would do to the unfinished stored tasks of its queues.
  *
+ * <ul>
+ *   <li>A rehearsal reports arguments that no longer bind, tasks that would be held, and undo calls
+ *       that no longer fit. It also reports a field of a recorded value that would be dropped, and
+ *       a wait whose signals have changed. An argument's unknown field counts as renamed if a field
+ *       of its class is missing.
+ *   <li>Of a map or a group, it tries the next item of each chunk. Of a workflow's later stages, it
+ *       tries the first call of each task, with arguments up to 8 kB, but not the result that it
+ *       will take.
+ *   <li>It takes no task from a queue. Warren's own calls refuse to send from a replayed task.
+ *   <li>{@code warren rehearse} leaves the outbox and an embedded engine off, and only reads the
+ *       store. A bean that calls Warren while it is created can still start the engine, which logs
+ *       a warning. If the store is a file of H2, stop the application first.
+ * </ul>
+ *
  * @param tasks how many there are; the arguments of each were bound
  * @param replayed how many durable ones were replayed
  * @param alike how many more have steps of the same shape as one of those, and count as it does
