@@ -1,10 +1,14 @@
 package dev.warren.engine.accept;
 
 import dev.warren.engine.task.Content;
+import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -33,6 +37,15 @@ public record NewTask(
     return new Content(json.writeValueAsString(args), json.writeValueAsString(kwargs));
   }
 
+  /** Returns the row of this call, which is due now or at its eta. Each way to submit ends here. */
+  public NewRow row(UUID id, Instant now, JsonMapper json) {
+    Content content = content(json);
+    return NewRow.due(
+        StoredTask.submitted(id, task, queue, options, now, null),
+        content.args(),
+        content.kwargs());
+  }
+
   /** This task with each argument changed. */
   public NewTask with(UnaryOperator<JsonNode> change) {
     Map<String, JsonNode> named = new LinkedHashMap<>(kwargs);
@@ -52,7 +65,7 @@ public record NewTask(
         options);
   }
 
-  NewTask withOptions(TaskOptions others) {
+  public NewTask withOptions(TaskOptions others) {
     return new NewTask(task, args, kwargs, queue, others);
   }
 }

@@ -6,8 +6,6 @@ import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.TaskPublisher;
-import dev.warren.engine.task.Claim;
-import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
@@ -16,7 +14,6 @@ import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.engine.task.TaskState;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
@@ -91,9 +88,11 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     try {
       FailPoint.S1_RECEIVED.hit();
       requireOpen();
-      Content content = task.content(json);
-      TaskOptions options = task.options().tracedBy(trace.get());
-      return begin(new Call(task.task(), task.queue(), options, content), idempotency, created);
+      Instant now = DatabaseTime.micros(clock.instant());
+      NewRow row =
+          task.withOptions(task.options().tracedBy(trace.get()))
+              .row(StoreIds.next(now.toEpochMilli()), now, json);
+      return begin(row.keyedBy(idempotency), created);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -102,21 +101,6 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   @Override
   public CompletableFuture<Boolean> knows(Idempotency request) {
     return store.knows(request);
-  }
-
-  @Override
-  public CompletableFuture<Submitted> again(NewRow retry) {
-    StoredTask task = retry.task();
-    try {
-      requireOpen();
-      TaskOptions options = task.options().tracedBy(trace.get());
-      return begin(
-          new Call(task.task(), task.queue(), options, retry.content()),
-          retry.idempotency(),
-          id -> {});
-    } catch (RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
-    }
   }
 
   /** From now on no task is accepted. */
@@ -139,38 +123,27 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     store.requireRoom();
   }
 
-  private record Call(String task, String queue, TaskOptions options, Content content) {}
-
-  private CompletableFuture<Submitted> begin(
-      Call call, @Nullable Idempotency idempotency, Consumer<UUID> created) {
-    Instant now = DatabaseTime.micros(clock.instant());
-    UUID id = StoreIds.next(now.toEpochMilli());
-    StoredTask task =
-        StoredTask.submitted(id, call.task(), call.queue(), call.options(), now, null);
-    Instant laterAt =
-        task.state() == TaskState.SCHEDULED
-            ? task.dueAt()
-            : isPaused.test(call.queue()) || !call.options().flow().equals(Flow.NONE) ? now : null;
-    boolean isLater = laterAt != null;
-    if (!isLater) {
+  private CompletableFuture<Submitted> begin(NewRow due, Consumer<UUID> created) {
+    StoredTask task = due.task();
+    boolean isNow =
+        due.isReady() && task.options().flow().equals(Flow.NONE) && !isPaused.test(task.queue());
+    if (isNow) {
       requireBroker();
     }
-    Content content = call.content();
-    Claim claim = new Claim(task, content.args(), content.kwargs(), publisher.leaseEnd());
-    WireMessage message = publisher.message(claim); // before it is stored: it may be too large
-    Instant publishAt = isLater ? laterAt : claim.leaseUntil();
-    NewRow row =
-        new NewRow(task, content.args(), content.kwargs(), publishAt, isLater, idempotency);
-    created.accept(id);
+    NewRow leased = due.leasedUntil(publisher.leaseEnd(), false);
+    WireMessage message =
+        publisher.message(leased.claim()); // before it is stored: it may be too large
+    NewRow row = isNow ? leased : due;
+    created.accept(task.id());
     return add(row, System.nanoTime() + REPEATED_NANOS)
         .thenCompose(
             earlier -> {
               if (earlier.isPresent()) {
-                return CompletableFuture.completedFuture(repeated(earlier.get(), row));
+                return CompletableFuture.completedFuture(earlier.get().answer(row));
               }
-              return isLater
-                  ? CompletableFuture.completedFuture(new Submitted(task, false))
-                  : firstPublish.publish(claim, message);
+              return isNow
+                  ? firstPublish.publish(row.claim(), message)
+                  : CompletableFuture.completedFuture(new Submitted(task, false));
             });
   }
 
@@ -200,31 +173,6 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   }
 
   private static boolean isOpen(Earlier first, NewRow row) {
-    return !first.accepted() && isSame(first, row);
-  }
-
-  private static boolean isSame(Earlier first, NewRow row) {
-    return row.idempotency() != null && first.fingerprint().equals(row.idempotency().fingerprint());
-  }
-
-  /**
-   * Answers a request with the task of an earlier one.
-   *
-   * @throws NotAcceptedException if that task cannot stand for this request
-   */
-  public static Submitted repeated(Earlier earlier, NewRow row) {
-    if (earlier.isDuplicate() && row.task().options().origin().retryOf() != null) {
-      throw new NotAcceptedException(Reason.DUPLICATE, Resubmission.duplicateOf(earlier.id()));
-    }
-    if (!earlier.isDuplicate() && !isSame(earlier, row)) {
-      throw new NotAcceptedException(
-          Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
-    }
-    StoredTask task = earlier.task();
-    if (!earlier.accepted() || task == null) {
-      throw new NotAcceptedException(
-          Reason.IN_PROGRESS, "another request with this Idempotency-Key has no outcome yet");
-    }
-    return new Submitted(task, true);
+    return !first.accepted() && first.isSame(row);
   }
 }

@@ -2,7 +2,6 @@ package dev.warren.engine.accept;
 
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.task.Idempotency;
-import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +24,6 @@ public interface Submissions {
    */
   CompletableFuture<Submitted> submit(
       NewTask task, @Nullable Idempotency idempotency, Consumer<UUID> created);
-
-  /** Submits the call in the row of a retry, under a new id. Otherwise as {@link #submit}. */
-  CompletableFuture<Submitted> again(NewRow retry);
 
   /** Whether an earlier request had this key. */
   default CompletableFuture<Boolean> knows(Idempotency request) {

@@ -14,6 +14,8 @@ import dev.warren.engine.task.CountedTask;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
+import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.OrphanedBlobs;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StoredTask;
@@ -388,6 +390,31 @@ public final class TaskInserts {
 
     public boolean isDuplicate() {
       return fingerprint.equals(DUPLICATE);
+    }
+
+    /** Whether a request repeats this one. */
+    boolean isSame(NewRow row) {
+      return row.idempotency() == null || fingerprint.equals(row.idempotency().fingerprint());
+    }
+
+    /**
+     * Answers a request with the task of this one.
+     *
+     * @throws NotAcceptedException if that task cannot stand for the request
+     */
+    public Submitted answer(NewRow row) {
+      if (isDuplicate() && row.task().options().origin().retryOf() != null) {
+        throw new NotAcceptedException(Reason.DUPLICATE, Resubmission.duplicateOf(id));
+      }
+      if (!isDuplicate() && !isSame(row)) {
+        throw new NotAcceptedException(
+            Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
+      }
+      if (!accepted || task == null) {
+        throw new NotAcceptedException(
+            Reason.IN_PROGRESS, "another request with this Idempotency-Key has no outcome yet");
+      }
+      return new Submitted(task, true);
     }
   }
 

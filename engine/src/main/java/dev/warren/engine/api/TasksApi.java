@@ -128,10 +128,7 @@ public record TasksApi(
   public record Retry(
       @Nullable UUID id, JsonNode change, @Nullable Idempotency key, boolean unlessRetried) {}
 
-  /**
-   * Runs a finished task again, as a new task. A retry without an id, a step or a condition is an
-   * ordinary submission, which a full queue refuses. Any other is stored when this returns.
-   */
+  /** Runs a finished task again, as a new task. That is stored when this returns. */
   public Submission retry(ApiCaller by, StoredTask earlier, Retry wanted) {
     Retries.Request retry = read(wanted);
     String queue = wanted.change.path("queue").asString(earlier.queue());
@@ -139,16 +136,11 @@ public record TasksApi(
         && !wanted.change.has("queue")) { // its queue may have got a worker a moment ago
       accepting.queues.prepare(JsonNodeFactory.instance.objectNode().put("queue", queue));
     }
-    Retries retries = accepting.retries;
-    if (retry.id() != null || retry.from() != null || retry.unlessRetried()) {
-      Submitted stored = retries.store(earlier, retry);
-      if (!stored.repeated()) {
-        by.changed("task.retry", earlier.id(), "task " + stored.task().id());
-      }
-      return new Submission(queue, CompletableFuture.completedFuture(stored));
+    Submitted stored = accepting.retries.store(earlier, retry);
+    if (!stored.repeated()) {
+      by.changed("task.retry", earlier.id(), "task " + stored.task().id());
     }
-    retries.requireRetryable(earlier, retry);
-    return new Submission(queue, accepting.submissions.again(retries.row(earlier, retry)));
+    return new Submission(queue, CompletableFuture.completedFuture(stored));
   }
 
   private static Retries.Request read(Retry retry) {

@@ -1,7 +1,7 @@
 package dev.warren.engine.durable;
 
+import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.accept.ChangedRetry;
-import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.accept.TaskInserts;
@@ -15,14 +15,13 @@ import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
-import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
-import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Json;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -45,7 +45,7 @@ public record Retries(
     Repairs repairs,
     ChangedRetry changes,
     TaskCapacity capacity,
-    WireFormat wire,
+    ObjectProvider<CallerTrace> trace,
     Clock clock) {
 
   /**
@@ -64,7 +64,7 @@ public record Retries(
       boolean unlessRetried) {}
 
   /** Throws if a task cannot run again. A changed call is judged when it is read. */
-  public void requireRetryable(StoredTask earlier, Request request) {
+  private void requireRetryable(StoredTask earlier, Request request) {
     Repairs.Obstacle obstacle = repairs.againstRetry(earlier, request.from != null);
     if (obstacle == null) {
       return;
@@ -92,19 +92,7 @@ public record Retries(
     NewRow row = row(earlier, request);
     capacity.require(1);
     Earlier first = database.<@Nullable Earlier>write(() -> insert(earlier, row, request));
-    if (first == null) {
-      return new Submitted(row.task(), false);
-    }
-    if (first.isDuplicate()) {
-      throw new NotAcceptedException(Reason.DUPLICATE, Resubmission.duplicateOf(first.id()));
-    }
-    StoredTask task = first.task();
-    if (task == null
-        || (request.key != null && !first.fingerprint().equals(request.key.fingerprint()))) {
-      throw new NotAcceptedException(
-          Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
-    }
-    return new Submitted(task, true);
+    return first == null ? new Submitted(row.task(), false) : first.answer(row);
   }
 
   /** Returns the new task, without storing it. */
@@ -119,14 +107,10 @@ public record Retries(
               .orElseThrow(() -> Resubmission.argumentsRemoved(earlier.id()));
       row = Resubmission.row(id, earlier, content, now);
     } else {
-      NewTask call = changes.read(earlier, request.change);
-      row =
-          NewRow.due(
-              StoredTask.submitted(id, call.task(), call.queue(), call.options(), now, null),
-              wire.mapper().writeValueAsString(call.args()),
-              wire.mapper().writeValueAsString(call.kwargs()));
+      row = changes.read(earlier, request.change).row(id, now, Json.forTrees());
     }
-    return new NewRow(row.task(), row.args(), row.kwargs(), row.publishAt(), true, request.key);
+    String parent = trace.getIfAvailable(() -> () -> null).get();
+    return row.with(row.task().options().tracedBy(parent)).keyedBy(request.key);
   }
 
   /** Of two requests, the second waits for the lock, and then finds the retry of the first. */

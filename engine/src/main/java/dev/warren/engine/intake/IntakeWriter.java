@@ -216,7 +216,7 @@ final class IntakeWriter {
     NewRow row = arrival.row();
     Instant until = row.publishAt();
     return row.task().state() == TaskState.QUEUED && until != null && until.isAfter(now)
-        ? new Claim(row.task(), row.args(), row.kwargs(), until)
+        ? row.claim()
         : null;
   }
 
@@ -224,17 +224,10 @@ final class IntakeWriter {
   private Arrival leased(Arrival arrival) {
     NewRow row = arrival.row();
     Instant lease =
-        arrival.refusal() == null
-                && row.task().state() == TaskState.QUEUED
-                && !row.task().takesTurns()
-            ? relay.leaseFor(row.task().queue())
-            : null;
+        arrival.refusal() == null && row.isReady() ? relay.leaseFor(row.task().queue()) : null;
     return lease == null
         ? arrival
-        : new Arrival(
-            new NewRow(row.task(), row.args(), row.kwargs(), lease, true, null),
-            arrival.recipient(),
-            null);
+        : new Arrival(row.leasedUntil(lease, true), arrival.recipient(), null);
   }
 
   /** Returns the tasks that are new, and not refused. */

@@ -129,14 +129,11 @@ final class OfferRules implements StepMachine.CallRules {
       queuesOf(body, discovery);
       NewTask task = reader.readEntry(body, now);
 
-      Content content = task.content(json);
-      requireSmall(content);
-
-      TaskOptions options = offer.fromCelery() ? task.options() : task.options().fromJava();
-      StoredTask stored =
-          StoredTask.submitted(offer.id(), task.task(), task.queue(), options, now, null);
-      return new Arrival(
-          NewRow.due(stored, content.args(), content.kwargs()), offer.recipient(), null);
+      NewRow row =
+          (offer.fromCelery() ? task : task.withOptions(task.options().fromJava()))
+              .row(offer.id(), now, json);
+      requireSmall(row.content());
+      return new Arrival(row, offer.recipient(), null);
     } catch (RefusalException e) {
       return refused(offer, body, Objects.requireNonNullElse(offer.fault(), e.inWords()), now);
     }

@@ -1,6 +1,5 @@
 package dev.warren.engine.schedule;
 
-import dev.warren.engine.accept.StoredSubmissions;
 import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.DatabaseTime;
@@ -54,9 +53,7 @@ public record ScheduleRuns(
             reader.stored(stored), task, now, stored.progress().lastTick(), now, idempotency);
     Earlier earlier =
         store.submit(id, ScheduleRun.of(now, Kind.MANUAL, now, Outcome.MANUAL, task), row);
-    return earlier == null
-        ? new Submitted(row.task(), false)
-        : StoredSubmissions.repeated(earlier, row);
+    return earlier == null ? new Submitted(row.task(), false) : earlier.answer(row);
   }
 
   /**

@@ -2,11 +2,9 @@ package dev.warren.engine.schedule;
 
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.ScheduledTick;
-import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.wire.WireFormat;
 import java.time.Instant;
@@ -38,16 +36,11 @@ public final class TickTasks {
       @Nullable Idempotency idempotency) {
     NewTask call = schedule.call();
     Placeholders values = new Placeholders(schedule.id(), tick, previous);
-    Content content = call.with(values::fill).content(json);
-    Instant submitted = DatabaseTime.micros(now);
+
     TaskOrigin origin = new TaskOrigin(null, new ScheduledTick(schedule.id(), tick), null);
-    return new NewRow(
-        StoredTask.submitted(
-            id, call.task(), call.queue(), call.options().withOrigin(origin), submitted, null),
-        content.args(),
-        content.kwargs(),
-        submitted,
-        true,
-        idempotency);
+    return call.with(values::fill)
+        .withOptions(call.options().withOrigin(origin))
+        .row(id, DatabaseTime.micros(now), json)
+        .keyedBy(idempotency);
   }
 }

@@ -39,6 +39,25 @@ public record NewRow(
         null);
   }
 
+  /** Whether the engine that stores it may publish it at once, if its queue is open. */
+  public boolean isReady() {
+    return task.state() == TaskState.QUEUED && !task.takesTurns();
+  }
+
+  /** Returns this row with the lease of the engine that stores it, and publishes it itself. */
+  public NewRow leasedUntil(Instant end, boolean isAccepted) {
+    return new NewRow(task, args, kwargs, end, isAccepted, idempotency);
+  }
+
+  /** Returns the claim of a row that is {@linkplain #leasedUntil leased}. */
+  public Claim claim() {
+    return new Claim(task, args, kwargs, Objects.requireNonNull(publishAt));
+  }
+
+  public NewRow keyedBy(@Nullable Idempotency key) {
+    return new NewRow(task, args, kwargs, publishAt, accepted, key);
+  }
+
   public boolean isStarted() {
     return task.state() == TaskState.STARTED;
   }

@@ -5,19 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.engine.Await;
 import dev.warren.engine.MapTaskStore;
 import dev.warren.engine.Tasks;
-import dev.warren.engine.accept.NewTask;
-import dev.warren.engine.accept.Resubmission;
+import dev.warren.engine.db.Database;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.Attempt;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.GroupPart;
-import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
+import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskState;
 import dev.warren.producer.web.ApiTest;
 import dev.warren.producer.web.Http;
@@ -50,6 +49,7 @@ import tools.jackson.databind.JsonNode;
 /** Asking for tasks, waiting for them, cancelling them and running them again. */
 @ApiTest
 class TaskApiTest {
+  @Autowired private Database database;
 
   private static final String NOWHERE = "/api/v1/tasks/00000000-0000-0000-0000-000000000000";
 
@@ -505,7 +505,7 @@ class TaskApiTest {
     String id = answer.json().path("id").asString();
     assertThat(id).isNotEqualTo(task.id().toString());
     assertThat(answer.header("Location")).isEqualTo("/api/v1/tasks/" + id);
-    assertThat(dispatch.sent.get(0).earlier()).isEqualTo(task.id());
+    assertThat(answer.json().path("retryOf").asString()).isEqualTo(task.id().toString());
     assertThat(state(http.get(path(task)))).isEqualTo("FAILED");
   }
 
@@ -516,10 +516,10 @@ class TaskApiTest {
     Answer answer = retry(task, "{\"args\":[12345678901234567890],\"kwargs\":{}}");
 
     assertThat(answer.status()).isEqualTo(202);
-    NewTask changed = dispatch.sent.get(0).task();
-    assertThat(changed.task()).isEqualTo(task.task());
-    assertThat(changed.args()).hasToString("[12345678901234567890]");
-    assertThat(changed.options().origin().retryOf()).isEqualTo(task.id());
+    assertThat(answer.json().path("task").asString()).isEqualTo(task.task());
+    UUID id = UUID.fromString(answer.json().path("id").asString());
+    assertThat(database.read(() -> new TaskReads(database).content(id)))
+        .contains(new Content("[12345678901234567890]", "{}"));
   }
 
   @Test
@@ -527,8 +527,8 @@ class TaskApiTest {
     store.putContent(new Content("[]", "{}"));
     StoredTask task = stored(Tasks.failed(Tasks.queued(), "planned"));
 
-    assertThat(retry(task, "null").status()).isEqualTo(202);
-    assertThat(dispatch.sent.get(0).earlier()).isEqualTo(task.id());
+    assertThat(retry(task, "null").json().path("retryOf").asString())
+        .isEqualTo(task.id().toString());
   }
 
   @Test
@@ -538,7 +538,6 @@ class TaskApiTest {
     retry(task, "{\"task\":\"other\"}").isProblem(422, "invalid-task");
     retry(task, "{\"queue\":\"none\",\"args\":[],\"kwargs\":{}}").isProblem(422, "invalid-task");
     retry(task, "[]").isProblem(422, "invalid-task");
-    assertThat(dispatch.sent).isEmpty();
   }
 
   private Answer retry(StoredTask task, String body) throws Exception {
@@ -551,7 +550,6 @@ class TaskApiTest {
   @Test
   void aTaskWhoseArgumentsTheStoreHasRemovedDoesNotRunAgain() throws Exception {
     StoredTask task = stored(Tasks.failed(Tasks.queued(), "planned"));
-    dispatch.answersLater().completeExceptionally(Resubmission.argumentsRemoved(task.id()));
 
     send("POST", path(task) + "/retry").isProblem(410, "arguments-removed");
   }
@@ -562,7 +560,6 @@ class TaskApiTest {
     Answer answer = send("POST", path(task) + "/retry").isProblem(409, "not-terminal");
 
     assertThat(answer.json().path("state").asString()).isEqualTo("STARTED");
-    assertThat(dispatch.sent).isEmpty();
   }
 
   @Test
@@ -571,7 +568,6 @@ class TaskApiTest {
     StoredTask task = stored(Tasks.failed(Tasks.queued("t", TaskOptions.NONE, part), "planned"));
 
     send("POST", path(task) + "/retry").isProblem(409, "part-of-group");
-    assertThat(dispatch.sent).isEmpty();
   }
 
   @Test
@@ -580,14 +576,6 @@ class TaskApiTest {
     StoredTask task = stored(Tasks.failed(Tasks.queued(), "planned"));
     send("POST", NOWHERE + "/retry").isProblem(404, "task-not-found");
     send("POST", path(task) + "/retry?x=1").isProblem(422, "invalid-parameter");
-    dispatch.refuses(Reason.QUEUE_FULL);
-    assertThat(
-            send("POST", path(task) + "/retry")
-                .isProblem(429, "queue-full")
-                .json()
-                .path("maxLength")
-                .asInt())
-        .isEqualTo(5);
   }
 
   // -------------------------------------------------------------------------------------------

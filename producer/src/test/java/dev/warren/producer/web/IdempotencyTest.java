@@ -151,13 +151,10 @@ class IdempotencyTest {
     StoredTask second = Tasks.failed(Tasks.queued(), "planned");
     store.put(first);
     store.put(second);
-    retry(first.id());
-    retry(first.id());
-    retry(second.id());
+    assertThat(retry(first.id()).status()).isEqualTo(202);
 
-    assertThat(idempotency(0)).isEqualTo(idempotency(1));
-    assertThat(idempotency(0).key()).isEqualTo(idempotency(2).key());
-    assertThat(idempotency(0).fingerprint()).isNotEqualTo(idempotency(2).fingerprint());
+    assertThat(retry(first.id()).header("Idempotent-Replayed")).isEqualTo("true");
+    retry(second.id()).isProblem(422, "idempotency-mismatch");
   }
 
   @Test
@@ -181,9 +178,9 @@ class IdempotencyTest {
     return http.send(http.posting(body).header("Idempotency-Key", key));
   }
 
-  private void retry(UUID id) throws Exception {
+  private Answer retry(UUID id) throws Exception {
     store.putContent(new Content("[]", "{}"));
-    http.send(
+    return http.send(
         http.request("/api/v1/tasks/" + id + "/retry")
             .header("Idempotency-Key", "k")
             .POST(BodyPublishers.noBody()));

@@ -12,14 +12,12 @@ import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.result.Cancellations;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.task.Idempotency;
-import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Says what may become of a submission or a cancellation, so that each answer of the API can be
@@ -37,13 +34,12 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ScriptedDispatch implements Submissions, Cancellations {
 
-  /** What was submitted; {@code earlier} is set for a repetition of a finished task. */
-  public record Sent(
-      @Nullable NewTask task, @Nullable UUID earlier, @Nullable Idempotency idempotency) {}
+  /** What was submitted. */
+  public record Sent(@Nullable NewTask task, @Nullable Idempotency idempotency) {}
 
   public final List<Sent> sent = new CopyOnWriteArrayList<>();
 
-  /** The ids of what was submitted, not of repetitions. */
+  /** The ids of what was submitted. */
   public final List<UUID> ids = new CopyOnWriteArrayList<>();
 
   private final MapTaskStore store;
@@ -88,24 +84,11 @@ public final class ScriptedDispatch implements Submissions, Cancellations {
   @Override
   public CompletableFuture<Submitted> submit(
       NewTask task, @Nullable Idempotency idempotency, Consumer<UUID> created) {
-    sent.add(new Sent(task, null, idempotency));
+    sent.add(new Sent(task, idempotency));
     UUID id = StoreIds.next(Tasks.NOON.toEpochMilli());
     created.accept(id);
     ids.add(id);
     return answer(id, task.task(), task);
-  }
-
-  @Override
-  public CompletableFuture<Submitted> again(NewRow retry) {
-    StoredTask row = retry.task();
-    NewTask task =
-        new NewTask(row.task(), List.of(), Map.of(), row.queue(), row.options())
-            .calling(
-                JsonMapper.shared()
-                    .readTree(
-                        "{\"args\":%s,\"kwargs\":%s}".formatted(retry.args(), retry.kwargs())));
-    sent.add(new Sent(task, row.options().origin().retryOf(), retry.idempotency()));
-    return answer(row.id(), row.task(), task);
   }
 
   private CompletableFuture<Submitted> answer(UUID id, String name, @Nullable NewTask task) {
