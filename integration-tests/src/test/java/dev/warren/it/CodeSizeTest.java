@@ -40,7 +40,7 @@ class CodeSizeTest {
           Map.entry("OptionsBody", 17),
           Map.entry("ReplyMessage", 9),
           Map.entry("Step", 17),
-          Map.entry("StepRecord", 10),
+          Map.entry("StepRecord", 11),
           Map.entry("StepRequest", 9),
           Map.entry("StepRequest.RunClaim", 9),
           Map.entry("StoredTask", 18),

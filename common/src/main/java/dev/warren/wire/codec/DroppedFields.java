@@ -1,9 +1,11 @@
 package dev.warren.wire.codec;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,15 +14,17 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.jsontype.TypeIdResolver;
 
 /**
- * Notices a field for which a class has no place. Tells the listener of its thread, which may
- * refuse the value. Without a listener it logs once, because REST and Celery may send more than a
- * task needs. Thread-safe.
+ * Notices a field, an enum constant or a subtype for which this build has no place. Tells the
+ * listener of its thread, which may refuse the value. Without a listener it logs once, because REST
+ * and Celery may send more than a task needs. Thread-safe.
  */
 public final class DroppedFields extends DeserializationProblemHandler {
 
@@ -32,11 +36,13 @@ public final class DroppedFields extends DeserializationProblemHandler {
   private static final ThreadLocal<@Nullable Consumer<Dropped>> LISTENER = new ThreadLocal<>();
 
   /**
-   * A field for which a class has no place.
+   * What this build has no place for.
    *
+   * @param field the name of the field, constant or subtype
    * @param known the fields that the class reads
+   * @param message the cause and the remedy
    */
-  public record Dropped(String type, String field, List<String> known) {
+  public record Dropped(String field, List<String> known, String message) {
     /**
      * Returns whether the objects with this field lack a known one. An extra field alone is no
      * rename.
@@ -46,11 +52,6 @@ public final class DroppedFields extends DeserializationProblemHandler {
           values.stream().flatMap(value -> value.findParents(field).stream()).toList();
       return !owners.isEmpty()
           && owners.stream().noneMatch(one -> known.stream().allMatch(one::has));
-    }
-
-    public String message() {
-      return "%s has no field '%s', so its value would be dropped; use @JsonAlias or @JsonIgnoreProperties"
-          .formatted(type, OneLine.of(field));
     }
   }
 
@@ -67,6 +68,63 @@ public final class DroppedFields extends DeserializationProblemHandler {
       return work.get();
     } finally {
       LISTENER.set(outer);
+    }
+  }
+
+  /**
+   * Runs work that reads values, and throws if it has met one without a place. That may also be why
+   * the work fails, so it comes before the work's own exception.
+   *
+   * @param refusal gets the cause and the remedy
+   */
+  public static <T extends @Nullable Object, E extends Throwable> T refusing(
+      Function<String, E> refusal, Supplier<T> work) throws E {
+    List<Dropped> dropped = new ArrayList<>();
+    try {
+      T value = during(dropped::add, work);
+      if (dropped.isEmpty()) {
+        return value;
+      }
+    } catch (RuntimeException e) {
+      if (dropped.isEmpty()) {
+        throw e;
+      }
+    }
+    throw refusal.apply(dropped.get(0).message());
+  }
+
+  @Override
+  public Object handleWeirdStringValue(
+      DeserializationContext context, Class<?> type, String text, String failure) {
+    if (type.isEnum()) {
+      unknown(type, "constant", text, "keep it, or give its successor @JsonAlias");
+    }
+    return NOT_HANDLED;
+  }
+
+  @Override
+  public Object handleWeirdKey(
+      DeserializationContext context, Class<?> type, String key, String failure) {
+    return handleWeirdStringValue(context, type, key, failure);
+  }
+
+  @Override
+  public @Nullable JavaType handleUnknownTypeId(
+      DeserializationContext context,
+      JavaType base,
+      String id,
+      TypeIdResolver ids,
+      String failure) {
+    unknown(base.getRawClass(), "subtype", id, "keep its id with @JsonTypeName");
+    return null;
+  }
+
+  private static void unknown(Class<?> type, String what, String name, String remedy) {
+    Consumer<Dropped> listener = LISTENER.get();
+    if (listener != null) {
+      String message =
+          "%s has no %s '%s'; %s".formatted(type.getName(), what, OneLine.of(name), remedy);
+      listener.accept(new Dropped(name, List.of(), message));
     }
   }
 
@@ -91,7 +149,12 @@ public final class DroppedFields extends DeserializationProblemHandler {
               .filter(BeanPropertyDefinition::couldDeserialize)
               .map(BeanPropertyDefinition::getName)
               .toList();
-      listener.accept(new Dropped(type, name, known));
+      listener.accept(
+          new Dropped(
+              name,
+              known,
+              "%s has no field '%s', so its value would be dropped; use @JsonAlias or @JsonIgnoreProperties"
+                  .formatted(type, field)));
     }
     if (listener == null
         && logged.size() < MOST

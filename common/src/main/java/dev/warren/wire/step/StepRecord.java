@@ -24,6 +24,7 @@ import tools.jackson.databind.JsonNode;
  * @param endedAt null while a wait lasts or a child runs
  * @param tryNumber how often repairs have started a child; null for the first time
  * @param undoOf the step in whose code an UNDO was called; null outside steps, or if it is unknown
+ * @param fromJava true if a Java program has sent the value of a SIGNAL; else null
  */
 public record StepRecord(
     String name,
@@ -35,7 +36,8 @@ public record StepRecord(
     Instant startedAt,
     @Nullable Instant endedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer tryNumber,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String undoOf) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String undoOf,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean fromJava) {
   /** How many steps a task may have. */
   public static final int MOST = 10_000;
 
@@ -66,7 +68,7 @@ public record StepRecord(
       @Nullable UUID child,
       Instant startedAt,
       @Nullable Instant endedAt) {
-    this(name, number, kind, value, error, child, startedAt, endedAt, null, null);
+    this(name, number, kind, value, error, child, startedAt, endedAt, null, null, null);
   }
 
   /** What a step is. */
@@ -126,7 +128,7 @@ public record StepRecord(
   /** Returns this step at its end. */
   public StepRecord ended(@Nullable String result, @Nullable TaskError failure, Instant now) {
     return new StepRecord(
-        name, number, kind, result, failure, child, startedAt, now, tryNumber, undoOf);
+        name, number, kind, result, failure, child, startedAt, now, tryNumber, undoOf, fromJava);
   }
 
   /** Returns this failure as one that runs again, with all its tries. */
@@ -134,7 +136,17 @@ public record StepRecord(
     String tried =
         kind == Kind.CHILD ? null : new FailedStep(0, FailedStep.of(this).marker(), null).text();
     return new StepRecord(
-        name, number, Kind.ATTEMPT, tried, error, child, startedAt, endedAt, tryNumber, null);
+        name,
+        number,
+        Kind.ATTEMPT,
+        tried,
+        error,
+        child,
+        startedAt,
+        endedAt,
+        tryNumber,
+        null,
+        fromJava);
   }
 
   /** Returns whether this is a failed child that the next run starts again. */
@@ -146,7 +158,17 @@ public record StepRecord(
   /** Returns a {@linkplain #isFailedTryOfChild failed try} as the child that it was. */
   public StepRecord asChild() {
     return new StepRecord(
-        name, number, Kind.CHILD, null, error, child, startedAt, endedAt, tryNumber, null);
+        name,
+        number,
+        Kind.CHILD,
+        null,
+        error,
+        child,
+        startedAt,
+        endedAt,
+        tryNumber,
+        null,
+        fromJava);
   }
 
   /** Returns the number of a child's try, from 1. */
@@ -166,19 +188,26 @@ public record StepRecord(
         startedAt,
         endedAt,
         tries == 1 ? null : tries,
-        undoOf);
+        undoOf,
+        fromJava);
   }
 
   /** Returns this undo call as one in the code of a step; null stands for none. */
   public StepRecord inside(@Nullable String step) {
     return new StepRecord(
-        name, number, kind, value, error, child, startedAt, endedAt, tryNumber, step);
+        name, number, kind, value, error, child, startedAt, endedAt, tryNumber, step, fromJava);
+  }
+
+  /** Returns this SIGNAL with a value that a Java program has sent. */
+  public StepRecord sentByJava() {
+    return new StepRecord(
+        name, number, kind, value, error, child, startedAt, endedAt, tryNumber, undoOf, true);
   }
 
   /** Returns this step with another value. */
   public StepRecord with(@Nullable String other) {
     return new StepRecord(
-        name, number, kind, other, error, child, startedAt, endedAt, tryNumber, undoOf);
+        name, number, kind, other, error, child, startedAt, endedAt, tryNumber, undoOf, fromJava);
   }
 
   /**
@@ -187,7 +216,7 @@ public record StepRecord(
    */
   public StepRecord withMarker(@Nullable UUID marker) {
     return new StepRecord(
-        name, number, kind, value, error, marker, startedAt, endedAt, tryNumber, undoOf);
+        name, number, kind, value, error, marker, startedAt, endedAt, tryNumber, undoOf, fromJava);
   }
 
   /** Returns the value of a signal for this wait, with marks around its secrets. */

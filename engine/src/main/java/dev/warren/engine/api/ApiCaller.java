@@ -21,6 +21,11 @@ public interface ApiCaller {
   /** Returns the name under which operators see the caller's changes; empty if it has none. */
   String name();
 
+  /** Returns whether Warren's Java client has written the caller's values, and not REST. */
+  default boolean isJava() {
+    return false;
+  }
+
   /** Throws if the caller may not read the arguments of tasks. */
   void requireArguments();
 

@@ -214,7 +214,12 @@ public record TasksApi(
     try {
       outcome =
           durable.signal(
-              task, key, name, sealed.equals(sent) ? json : ExactJson.write(sealed), sent);
+              task,
+              key,
+              name,
+              sealed.equals(sent) ? json : ExactJson.write(sealed),
+              sent,
+              by.isJava());
     } catch (IllegalArgumentException e) {
       throw new RefusalException(Refusal.INVALID_PARAMETER, String.valueOf(e.getMessage()));
     }

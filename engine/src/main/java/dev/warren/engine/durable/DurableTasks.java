@@ -125,7 +125,8 @@ public final class DurableTasks {
    * @param sent the value before the engine has encrypted it
    * @throws RefusalException if it does not fit the task's wait
    */
-  public Signalled signal(UUID task, UUID key, String name, String value, JsonNode sent) {
+  public Signalled signal(
+      UUID task, UUID key, String name, String value, JsonNode sent, boolean isFromJava) {
     Optional<StoredTask> receiver = tasks.find(task);
     receiver.ifPresent(one -> requireFitting(one, name, sent));
     Instant now = now();
@@ -134,7 +135,8 @@ public final class DurableTasks {
             store.write(
                 now,
                 tables ->
-                    new StepMachine(tables, calls, now).signal(store.own(task), key, name, value)));
+                    new StepMachine(tables, calls, now)
+                        .signal(store.own(task), key, name, value, isFromJava)));
     if (outcome == Signalled.ACCEPTED) {
       receiver.ifPresent(one -> warnOfOtherWait(one, name));
     }

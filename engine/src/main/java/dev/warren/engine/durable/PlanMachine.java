@@ -221,6 +221,7 @@ public final class PlanMachine {
     String name = address.path("name").asString("");
     String text = value.isMissingNode() ? "" : ExactJson.write(value);
     StepMachine.requireSignal(name, text);
+    boolean isFromJava = task.options().more().fromJava() != null;
     UUID receiver =
         address.has("to")
             ? tables.own(UUID.fromString(address.path("to").asString("")))
@@ -233,11 +234,11 @@ public final class PlanMachine {
     StepMachine.Signalled outcome =
         receiver == null
             ? StepMachine.Signalled.NO_SUCH_TASK
-            : steps.signal(receiver, task.id(), name, text);
+            : steps.signal(receiver, task.id(), name, text, isFromJava);
     if (receiver != null && outcome == StepMachine.Signalled.REPEATED) {
       // This task has delivered nothing yet, so that was a deleted one with the same id.
       tables.forgetSignalKey(receiver, task.id());
-      outcome = steps.signal(receiver, task.id(), name, text);
+      outcome = steps.signal(receiver, task.id(), name, text, isFromJava);
     }
     Instant due = Objects.requireNonNullElse(task.options().eta(), task.submittedAt());
     if (outcome == StepMachine.Signalled.NO_SUCH_TASK
@@ -251,7 +252,8 @@ public final class PlanMachine {
     if (refusal != null) {
       if (receiver != null && outcome != StepMachine.Signalled.NO_SUCH_TASK) {
         // Without a value, this only lets an erasure of the receiver find this task.
-        tables.addSignal(receiver, task.id(), tables.inbox(receiver, task.id()).next(), name, null);
+        tables.addSignal(
+            receiver, task.id(), tables.inbox(receiver, task.id()).next(), name, null, isFromJava);
       }
       return end(
           task, TaskStatus.FAILURE, null, new TaskError("SignalNotDelivered", refusal, null));

@@ -203,6 +203,7 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
         step.startedAt(),
         Objects.requireNonNullElse(step.endedAt(), step.startedAt()),
         step.tryNumber(),
+        null,
         null);
   }
 

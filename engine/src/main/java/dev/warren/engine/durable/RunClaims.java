@@ -12,6 +12,7 @@ import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.engine.task.TaskStory;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
@@ -170,7 +171,10 @@ final class RunClaims {
   /** A run after a wait goes on with the same attempt. */
   private StoredTask claimed(StoredTask task, UUID run, RunClaim claim, boolean hasSteps) {
     Run before = task.steps().run();
-    boolean isNew = task.attempts() == 0 || task.state() == TaskState.RETRYING;
+    boolean hasAwaitedABuild =
+        task.error() != null && task.error().type().equals(TaskError.NOT_REGISTERED);
+    boolean isNew =
+        task.attempts() == 0 || (task.state() == TaskState.RETRYING && !hasAwaitedABuild);
     TaskBuilder draft = new TaskBuilder(task);
     draft.state = TaskState.STARTED;
     draft.attempts =

@@ -263,7 +263,8 @@ public final class StepMachine {
         took.isNegative() ? now : now.minus(took),
         ended == null ? null : now,
         null,
-        step.undoOf());
+        step.undoOf(),
+        null);
   }
 
   /** Lost workers and retries count only since the last new step. */
@@ -299,12 +300,11 @@ public final class StepMachine {
       setAside(task, before, condition, asked.error());
       since = before.startedAt();
     } else if (before != null) { // the answer was lost, or the message of the wait's deadline
-      endWait(
-          task.id(),
-          before.name(),
+      StepRecord won =
           before.endedAt() == null && condition.racesSeveral()
               ? arrived(task, before, condition, children)
-              : null);
+              : null;
+      tables.end(task.id(), won != null ? won : before.ended(null, null, now));
       return new StepAnswer(
           Verdict.GO_ON,
           null,
@@ -317,9 +317,9 @@ public final class StepMachine {
             asked.name(), asked.number(), asked.kind(), asked.value(), null, null, since, null);
     Instant deadline =
         condition.millis() == null ? condition.until() : since.plusMillis(condition.millis());
-    String value = arrived(task, step, condition, children);
-    boolean isOver = value != null || (deadline != null && !deadline.isAfter(now));
-    StepRecord kept = isOver ? step.ended(value, null, now) : step;
+    StepRecord arrived = arrived(task, step, condition, children);
+    boolean isOver = arrived != null || (deadline != null && !deadline.isAfter(now));
+    StepRecord kept = arrived != null ? arrived : isOver ? step.ended(null, null, now) : step;
     tables.add(task.id(), kept);
     loosen(task, request);
     StoredTask advanced = advanced(task);
@@ -340,8 +340,8 @@ public final class StepMachine {
     return StepAnswer.of(Verdict.RELEASED);
   }
 
-  /** The value of a wait whose signal or child is there already; else null. */
-  private @Nullable String arrived(
+  /** Returns a wait at its end, if its signal or child is there already; else null. */
+  private @Nullable StepRecord arrived(
       StoredTask task, StepRecord step, Condition condition, BitSet children) {
     Set<String> names =
         condition.signal() != null
@@ -349,17 +349,21 @@ public final class StepMachine {
             : condition.signals() == null ? Set.of() : condition.signals().keySet();
     Received signal = names.isEmpty() ? null : tables.takeSignal(task.id(), names);
     if (signal != null) {
-      return condition.racesSeveral()
-          ? step.wonBySignal(signal.name(), signal.value())
-          : step.marked(signal.value());
+      return endedBy(signal, step, condition.racesSeveral());
     }
     return children.isEmpty()
         ? null
         : tables.outline(task.id()).stream()
             .filter(child -> children.get(child.number()) && child.endedAt() != null)
             .min(Comparator.comparing(child -> Objects.requireNonNull(child.endedAt())))
-            .map(StepRecord::asWinner)
+            .map(child -> step.ended(child.asWinner(), null, now))
             .orElse(null);
+  }
+
+  private StepRecord endedBy(Received signal, StepRecord wait, boolean isRace) {
+    String value =
+        isRace ? wait.wonBySignal(signal.name(), signal.value()) : wait.marked(signal.value());
+    return (signal.isFromJava() ? wait.sentByJava() : wait).ended(value, null, now);
   }
 
   private void setAside(
@@ -370,9 +374,12 @@ public final class StepMachine {
     tables.setAside(
         task.id(),
         condition.signal() != null
-            ? new Received(condition.signal(), value, reason)
+            ? new Received(condition.signal(), value, reason, false)
             : new Received(
-                won.path("signal").asString(""), ExactJson.write(won.path("value")), reason));
+                won.path("signal").asString(""),
+                ExactJson.write(won.path("value")),
+                reason,
+                false));
     tables.remove(task.id(), wait.name());
   }
 
@@ -442,7 +449,7 @@ public final class StepMachine {
    * @param value JSON text
    * @throws IllegalArgumentException if name or value cannot be a signal's
    */
-  public Signalled signal(UUID id, UUID key, String name, String value) {
+  public Signalled signal(UUID id, UUID key, String name, String value, boolean isFromJava) {
     requireSignal(name, value);
     List<Locked> found = tables.lock(List.of(id));
     if (found.isEmpty()) {
@@ -458,17 +465,15 @@ public final class StepMachine {
     }
     Wait wait = task.waitsFor();
     if (wait != null && wait.awaitedSignals().contains(name) && isInTime(task, now)) {
-      tables.addSignal(id, key, inbox.next(), name, null);
+      tables.addSignal(id, key, inbox.next(), name, null, isFromJava);
       StepRecord step = tables.steps(id, List.of(Objects.requireNonNull(wait.step()))).get(0);
-      endWait(
-          id,
-          step.name(),
-          wait.signal() == null ? step.wonBySignal(name, value) : step.marked(value));
+      tables.end(
+          id, endedBy(new Received(name, value, null, isFromJava), step, wait.signal() == null));
       tables.released(woken(task, now));
     } else if (inbox.signals() >= StepRecord.MOST || inbox.bytes() >= MOST_SIGNAL_BYTES) {
       return Signalled.TOO_MANY;
     } else {
-      tables.addSignal(id, key, inbox.next(), name, value);
+      tables.addSignal(id, key, inbox.next(), name, value, isFromJava);
     }
     return Signalled.ACCEPTED;
   }

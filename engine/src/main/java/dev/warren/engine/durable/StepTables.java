@@ -64,18 +64,18 @@ public final class StepTables {
   private static final int SIGNALS_KEPT = 100;
 
   private static final String WITHOUT_VALUE =
-      "name, step_number, kind, bytes, error_type, error_message, child_id, started_at, ended_at, try_number, undo_of";
+      "name, step_number, kind, bytes, error_type, error_message, child_id, started_at, ended_at, try_number, undo_of, from_java";
   private static final String WHOLE =
       "select " + WITHOUT_VALUE + ", step_value from task_step where task_id = :task";
 
   private static final String INSERT =
       "insert into task_step (task_id, "
           + WITHOUT_VALUE
-          + ", step_value) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
+          + ", step_value) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
 
   private static final String END =
-      "update task_step set step_value = ?, bytes = ?, error_type = ?, error_message = ?, ended_at = ?"
-          + " where task_id = ? and name = ? and ended_at is null";
+      "update task_step set step_value = ?, bytes = ?, error_type = ?, error_message = ?, ended_at = ?,"
+          + " from_java = ? where task_id = ? and name = ? and ended_at is null";
 
   private static final String MOVE =
       """
@@ -99,7 +99,7 @@ public final class StepTables {
    *
    * @param reason why a wait has set it aside; null if it still waits
    */
-  record Received(String name, String value, @Nullable String reason) {}
+  record Received(String name, String value, @Nullable String reason, boolean isFromJava) {}
 
   /**
    * The signals that a task has got.
@@ -227,6 +227,7 @@ public final class StepTables {
               .timestamp(step.endedAt())
               .count(step.tryNumber())
               .text(step.undoOf())
+              .flag(step.fromJava() != null)
               .text(step.value());
         });
     database.batch(
@@ -234,7 +235,10 @@ public final class StepTables {
         ended,
         (to, one) -> {
           bindError(to.text(one.step.value()).count(bytes(one.step)), one.step.error());
-          to.timestamp(one.step.endedAt()).id(one.task).text(one.step.name());
+          to.timestamp(one.step.endedAt())
+              .flag(one.step.fromJava() != null)
+              .id(one.task)
+              .text(one.step.name());
         });
     loosened.forEach(
         (task, names) ->
@@ -547,7 +551,8 @@ public final class StepTables {
         TaskRows.instant(row, "started_at"),
         TaskRows.timestamp(row, "ended_at"),
         row.getObject("try_number", Integer.class),
-        row.getString("undo_of"));
+        row.getString("undo_of"),
+        row.getBoolean("from_java") ? true : null);
   }
 
   /** Writes the end of a step that has none. */
@@ -661,11 +666,12 @@ public final class StepTables {
   }
 
   /** Adds a signal; one without a value is taken already. */
-  void addSignal(UUID task, UUID key, int arrival, String name, @Nullable String value) {
+  void addSignal(
+      UUID task, UUID key, int arrival, String name, @Nullable String value, boolean isFromJava) {
     database.batch(
-        "insert into task_signal (task_id, signal_key, arrival, name, signal_value) values (?, ?, ?, ?, ?)",
+        "insert into task_signal (task_id, signal_key, arrival, name, signal_value, from_java) values (?, ?, ?, ?, ?, ?)",
         List.of(task),
-        (to, id) -> to.id(id).id(key).count(arrival).text(name).text(value));
+        (to, id) -> to.id(id).id(key).count(arrival).text(name).text(value).flag(isFromJava));
   }
 
   /** Takes the oldest signal with one of the names; null if there is none. */
@@ -673,7 +679,7 @@ public final class StepTables {
     Optional<Map.Entry<UUID, Received>> oldest =
         database
             .sql(
-                "select signal_key, name, signal_value from task_signal where task_id = :task and name = any(:names)"
+                "select signal_key, name, signal_value, from_java from task_signal where task_id = :task and name = any(:names)"
                     + " and signal_value is not null order by arrival limit 1")
             .param("task", task)
             .param("names", SqlValues.texts(names))
@@ -682,7 +688,10 @@ public final class StepTables {
                     Map.entry(
                         TaskRows.uuid(row, "signal_key"),
                         new Received(
-                            TaskRows.text(row, "name"), TaskRows.text(row, "signal_value"), null)))
+                            TaskRows.text(row, "name"),
+                            TaskRows.text(row, "signal_value"),
+                            null,
+                            row.getBoolean("from_java"))))
             .optional();
     oldest.ifPresent(
         signal ->
@@ -733,7 +742,7 @@ public final class StepTables {
   void copySignals(UUID from, UUID to) {
     database
         .sql(
-            "insert into task_signal (task_id, signal_key, arrival, name, signal_value) select cast(:to as uuid), signal_key, arrival, name, signal_value"
+            "insert into task_signal (task_id, signal_key, arrival, name, signal_value, from_java) select cast(:to as uuid), signal_key, arrival, name, signal_value, from_java"
                 + " from task_signal where task_id = :from and signal_value is not null")
         .param("to", to)
         .param("from", from)

@@ -48,6 +48,11 @@ final class RequestAudit {
       }
 
       @Override
+      public boolean isJava() {
+        return true;
+      }
+
+      @Override
       public void requireArguments() {
         // The permission to search covers them.
       }

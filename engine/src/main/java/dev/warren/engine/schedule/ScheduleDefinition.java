@@ -13,4 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param call the task of a tick, before the placeholders in its arguments are replaced
  */
 public record ScheduleDefinition(
-    String id, ObjectNode fields, Ticks ticks, SchedulePolicy policy, NewTask call) {}
+    String id, ObjectNode fields, Ticks ticks, SchedulePolicy policy, NewTask call) {
+
+  /** Returns the definition as a Java program has put it, if one has. */
+  ScheduleDefinition fromJavaIf(boolean isFromJava) {
+    return isFromJava
+        ? new ScheduleDefinition(
+            id, fields, ticks, policy, call.withOptions(call.options().fromJava()))
+        : this;
+  }
+}

@@ -70,7 +70,8 @@ public final class ScheduleReader {
    * that is not configured here, keeps its value.
    */
   public ScheduleDefinition stored(StoredSchedule stored) {
-    return read(stored.id(), Schedules.json(stored.definition().json()), true, new FieldErrors());
+    return read(stored.id(), Schedules.json(stored.definition().json()), true, new FieldErrors())
+        .fromJavaIf(stored.definition().isFromJava());
   }
 
   private ScheduleDefinition read(String id, JsonNode body, boolean isStored, FieldErrors errors) {

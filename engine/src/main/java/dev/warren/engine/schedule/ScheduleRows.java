@@ -21,16 +21,16 @@ final class ScheduleRows {
 
   static final String INSERT =
       """
-      insert into schedule (task, definition, time_zone_data, declared, build, declared_at, binding,
+      insert into schedule (task, definition, time_zone_data, from_java, declared, build, declared_at, binding,
         application, version, created_at, updated_at, status, note, next_tick, next_at, last_tick, fired,
         buffered, active_since, held_since, id)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
       on conflict do nothing
       """;
 
   static final String UPDATE =
       """
-      update schedule set task = ?, definition = ?, time_zone_data = ?, declared = ?, build = ?,
+      update schedule set task = ?, definition = ?, time_zone_data = ?, from_java = ?, declared = ?, build = ?,
         declared_at = ?, binding = ?, application = ?, version = ?, created_at = ?, updated_at = ?,
         status = ?, note = ?, next_tick = ?, next_at = ?, last_tick = ?, fired = ?, buffered = ?,
         active_since = ?, held_since = ?
@@ -60,6 +60,7 @@ final class ScheduleRows {
     Declaration declaration = schedule.declaration();
     Revision revision = schedule.revision();
     to.text(definition.task()).text(definition.json()).text(definition.timeZoneData());
+    to.flag(definition.isFromJava());
     to.text(declaration == null ? null : declaration.json());
     to.timestamp(declaration == null ? null : declaration.build());
     to.timestamp(declaration == null ? null : declaration.seenAt());
@@ -90,7 +91,8 @@ final class ScheduleRows {
         new Definition(
             TaskRows.text(row, "task"),
             TaskRows.text(row, "definition"),
-            TaskRows.text(row, "time_zone_data")),
+            TaskRows.text(row, "time_zone_data"),
+            row.getBoolean("from_java")),
         Status.valueOf(TaskRows.text(row, "status")),
         row.getString("note"),
         new Progress(

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -69,9 +70,9 @@ public final class Schedules {
    * @throws RefusalException {@code invalid-schedule}, {@code never-fires}, {@code
    *     precondition-failed} or {@code managed-by-code}
    */
-  public Put put(String id, JsonNode body, Precondition expected) {
+  public Put put(String id, JsonNode body, Precondition expected, boolean isFromJava) {
     Instant now = now();
-    ScheduleDefinition schedule = reader.read(id, body, now);
+    ScheduleDefinition given = reader.read(id, body, now);
     Put[] put = new Put[1];
     store.change(
         id,
@@ -83,12 +84,22 @@ public final class Schedules {
                 Refusal.MANAGED_BY_CODE,
                 "the code of workers declares this schedule with override = true; change it there");
           }
+          ScheduleDefinition schedule =
+              given.fromJavaIf(isFromJava || (before != null && keepsJavaArguments(before, given)));
           StoredSchedule after =
               before == null ? created(schedule, null, now) : replaced(before, schedule, now);
           put[0] = new Put(after, before == null);
           return after.equals(before) ? null : ScheduleChange.to(after);
         });
     return put[0];
+  }
+
+  /** An operator who changes only the times leaves the arguments those of a Java program. */
+  private static boolean keepsJavaArguments(StoredSchedule before, ScheduleDefinition next) {
+    JsonNode old = json(before.definition().json());
+    return before.definition().isFromJava()
+        && Stream.of("args", "kwargs")
+            .allMatch(name -> old.path(name).equals(next.fields().path(name)));
   }
 
   /** Counting reads all schedules, so it does not happen for each new one. */
@@ -125,7 +136,8 @@ public final class Schedules {
    */
   static StoredSchedule replaced(StoredSchedule before, ScheduleDefinition schedule, Instant now) {
     Definition definition = definition(schedule);
-    if (definition.json().equals(before.definition().json())) {
+    if (definition.json().equals(before.definition().json())
+        && definition.isFromJava() == before.definition().isFromJava()) {
       return before;
     }
     JsonNode old = json(before.definition().json());
@@ -142,7 +154,10 @@ public final class Schedules {
 
   private static Definition definition(ScheduleDefinition schedule) {
     return new Definition(
-        schedule.call().task(), schedule.fields().toString(), TimeZoneData.VERSION);
+        schedule.call().task(),
+        schedule.fields().toString(),
+        TimeZoneData.VERSION,
+        schedule.call().options().more().fromJava() != null);
   }
 
   public static JsonNode json(String text) {

@@ -63,8 +63,9 @@ public record StoredSchedule(
    * @param task the task's name
    * @param json all fields, a JSON object
    * @param timeZoneData the version of the time-zone data that {@code nextTick} was computed with
+   * @param isFromJava whether a Java program has put its call
    */
-  public record Definition(String task, String json, String timeZoneData) {}
+  public record Definition(String task, String json, String timeZoneData, boolean isFromJava) {}
 
   /**
    * How far a schedule is.

@@ -63,7 +63,8 @@ public final class TimeZoneData {
         isAhead && mayDiffer
             ? schedule.progress().after(now, reader.stored(schedule))
             : schedule.progress();
-    Definition current = new Definition(definition.task(), definition.json(), VERSION);
+    Definition current =
+        new Definition(definition.task(), definition.json(), VERSION, definition.isFromJava());
     return ScheduleChange.to(
         schedule.with(current).with(schedule.status(), schedule.note(), progress));
   }

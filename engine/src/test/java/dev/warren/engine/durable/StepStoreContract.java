@@ -442,7 +442,7 @@ public abstract class StepStoreContract {
   @Test
   protected void aSignalAfterTheDeadlineDoesNotUndoTheTimeOut() {
     awaitSignal();
-    at(LATER, machine -> machine.signal(task, UUID.randomUUID(), "go", "1"));
+    at(LATER, machine -> machine.signal(task, UUID.randomUUID(), "go", "1", false));
 
     assertThat(claim(1, 0).steps()).singleElement().matches(StepRecord::hasTimedOut);
   }

@@ -415,7 +415,7 @@ class ProblemWatchTest {
     StoredSchedule nightly =
         new StoredSchedule(
             "nightly",
-            new StoredSchedule.Definition("report", "{}", ""),
+            new StoredSchedule.Definition("report", "{}", "", false),
             StoredSchedule.Status.ACTIVE,
             null,
             new StoredSchedule.Progress(now, now, null, 0, 0, BEGIN, null),

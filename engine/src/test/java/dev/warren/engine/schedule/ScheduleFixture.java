@@ -57,7 +57,7 @@ final class ScheduleFixture {
 
   /** Creates or replaces a schedule; single quotes stand for double ones. */
   void put(String id, String body) {
-    schedules.put(id, json(body), Precondition.NONE);
+    schedules.put(id, json(body), Precondition.NONE, false);
   }
 
   static JsonNode json(String body) {

@@ -391,7 +391,7 @@ public abstract class SchedulesContract {
     StoredSchedule outdated =
         new StoredSchedule(
             right.id(),
-            new Definition("t", right.definition().json(), version),
+            new Definition("t", right.definition().json(), version, false),
             right.status(),
             null,
             new Progress(wrong, wrong, null, 0, 0, progress.activeSince(), null),

@@ -125,12 +125,13 @@ public final class StoreFixture {
                 "dev/warren/engine/migration-" + vendor(source) + "/V33_1__repair_index.sql"),
             new ClassPathResource("dev/warren/engine/migration/V34__values_and_streams.sql"),
             new ClassPathResource("dev/warren/engine/migration/V35__limits_of_keys.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration/V40__context_of_idempotency_keys.sql"),
             new ClassPathResource("dev/warren/engine/migration/V36__application_of_schedules.sql"),
             new ClassPathResource("dev/warren/engine/migration/V37__items_apart.sql"),
             new ClassPathResource(
-                "dev/warren/engine/migration/V41__waits_tries_and_undo_steps.sql")),
+                "dev/warren/engine/migration/V40__context_of_idempotency_keys.sql"),
+            new ClassPathResource(
+                "dev/warren/engine/migration/V41__waits_tries_and_undo_steps.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V43__values_from_java.sql")),
         source);
     return source;
   }

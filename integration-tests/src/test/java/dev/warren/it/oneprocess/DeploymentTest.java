@@ -2,11 +2,16 @@ package dev.warren.it.oneprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.Cron;
+import dev.warren.Signal;
 import dev.warren.StoredMap;
+import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
+import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
@@ -17,7 +22,9 @@ import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -41,6 +48,31 @@ class DeploymentTest {
   static class Old {
     record Order(long id) {}
 
+    enum Discount {
+      NONE
+    }
+
+    @Task("discount")
+    public String discount(Old.Discount discount) {
+      return discount.name();
+    }
+
+    @Task("order")
+    public Map<String, Object> order() {
+      return Map.of("id", 1, "coupon", "HALF");
+    }
+
+    @Durable("parent")
+    public long parent(TaskContext context) {
+      return context.apply("order", TaskRef.of("order", Old.Order.class).with()).id();
+    }
+
+    @Durable("receiver")
+    public long receiver(TaskContext context) {
+      context.awaitSignal("first", Signal.of("go", Boolean.class));
+      return context.awaitSignal("second", Signal.of("order", Old.Order.class)).id();
+    }
+
     final Queue<Long> billed = new ConcurrentLinkedQueue<>();
 
     @Task("bill")
@@ -63,6 +95,16 @@ class DeploymentTest {
 
   static class New {
     record Order(long id, @Nullable String coupon) {}
+
+    enum Discount {
+      NONE,
+      HALF
+    }
+
+    @Task("discount")
+    public String discount(New.Discount discount) {
+      return discount.name();
+    }
 
     @Task("bill")
     public String bill(New.Order order, @Nullable String note) {
@@ -89,24 +131,24 @@ class DeploymentTest {
     String map;
     try (Instance old = new Instance(database).start(Old.class)) {
       waiting =
-          old.tasks()
-              .enqueueAll(
-                  List.of(
-                      BILL.with(more),
-                      BILL.with(whole, "HALF"),
-                      BILL.with(whole).kwarg("note", "HALF"),
-                      BILL.with(more).key("k").inOrder(),
-                      BATCH.with(more),
-                      DURABLE.with(more)));
+          new ArrayList<>(
+              old.tasks()
+                  .enqueueAll(
+                      List.of(
+                          TaskRef.of("discount", String.class).with(New.Discount.HALF),
+                          BILL.with(more),
+                          BILL.with(whole, "HALF"),
+                          BILL.with(whole).kwarg("note", "HALF"),
+                          BILL.with(more).key("k").inOrder(),
+                          BATCH.with(more),
+                          DURABLE.with(more))));
+      old.tasks().schedules().put("daily", Cron.every(Duration.ofDays(1)), BILL.with(more));
+      waiting.add(TaskId.of(old.tasks().schedules().runNow("daily").toString(), BILL));
       StoredMap<String> items = old.tasks().map(BILL.with(), List.of(whole, more), 2);
       map = items.id();
 
       assertThat(old.result(old.tasks().enqueue(BILL.with(whole, null)))).isEqualTo("old");
-      // Each further try of a worker shows as a start.
-      Deadline.await(
-          "the old build has seen them all",
-          Deadline.TASK,
-          () -> waiting.stream().allMatch(id -> old.status(id).state() != TaskStatus.State.QUEUED));
+      waiting.forEach(id -> old.awaitState(id, TaskStatus.State.RETRYING));
       Deadline.await("the first item", Deadline.TASK, () -> items.status().done() == 1);
       assertThat(old.beans.getBean(Old.class).billed).containsExactly(1L, 1L);
     }
@@ -114,6 +156,7 @@ class DeploymentTest {
     try (Instance next = new Instance(database).start(New.class)) {
       for (TaskId<String> id : waiting) {
         assertThat(next.result(id)).isEqualTo("HALF");
+        assertThat(next.status(id).attempts()).as("one for each build").isLessThanOrEqualTo(2);
       }
       assertThat(next.tasks().findMap(map, BILL).orElseThrow().results().stream())
           .containsExactly("old", "HALF");
@@ -134,6 +177,37 @@ class DeploymentTest {
       UUID posted =
           old.ofEngine(TasksApi.class).submit(body, null, Duration.ZERO).stored().get().task().id();
       assertThat(old.result(TaskId.of(posted.toString(), BILL))).isEqualTo("old");
+    }
+  }
+
+  @Test
+  void aResultOrASignalFromJavaThatWouldLoseAFieldHoldsItsTaskButOneFromRestDoesNot()
+      throws Exception {
+    try (Instance old = new Instance(database).start(Old.class)) {
+      StoredTasks tasks = old.tasks();
+      TaskCall<Long> receiver = TaskRef.of("receiver", Long.class).with();
+      Signal<Boolean> go = Signal.of("go", Boolean.class);
+      Signal<New.Order> order = Signal.of("order", New.Order.class);
+      New.Order more = new New.Order(2, "HALF");
+      TaskId<Long> early = tasks.enqueue(receiver);
+      TaskId<Long> late = tasks.enqueue(receiver);
+      TaskId<Long> posted = tasks.enqueue(receiver);
+
+      tasks.signal(early, order, more);
+      List.of(early, late, posted).forEach(id -> tasks.signal(id, go, true));
+      Deadline.await("the second wait", Deadline.TASK, () -> tasks.steps(late).size() == 2);
+      tasks.enqueue(order.to(late, more));
+      old.ofEngine(TasksApi.class)
+          .signal(
+              ApiCaller.TEST, posted.uuid(), UUID.randomUUID(), "order", "{\"id\":3,\"more\":1}");
+
+      assertThat(old.result(posted)).isEqualTo(3);
+      for (var id : List.of(early, late, tasks.enqueue(TaskRef.of("parent", Long.class).with()))) {
+        Deadline.awaitAsserted(
+            "it is held",
+            Deadline.TASK,
+            () -> assertThat(old.status(id).failure()).hasMessageContaining("no field 'coupon'"));
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import dev.warren.Group;
 import dev.warren.Signal;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
+import dev.warren.TaskRef;
 import dev.warren.TaskStatus;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
@@ -52,6 +53,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -94,6 +96,7 @@ final class RunningSteps implements Steps {
 
   private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
   private final Supplier<OnceTransactions.OfTask> once;
+  private final Predicate<String> isOwnTask;
   private final Set<String> onceMarkers =
       new ConcurrentSkipListSet<>(); // of the steps passed so far
 
@@ -102,7 +105,9 @@ final class RunningSteps implements Steps {
       StepJournal journal,
       DurableRules rules,
       StepLine line,
-      Supplier<OnceTransactions.OfTask> once) {
+      Supplier<OnceTransactions.OfTask> once,
+      Predicate<String> isOwnTask) {
+    this.isOwnTask = isOwnTask;
     this.running = running;
     this.task = UUID.fromString(running.message().id());
     this.journal = journal;
@@ -346,12 +351,12 @@ final class RunningSteps implements Steps {
               step.error(),
               thrown == null
                   ? null
-                  : read(step.with(thrown), wire.mapper().constructType(JsonNode.class)),
+                  : read(step.with(thrown), wire.mapper().constructType(JsonNode.class), false),
               wire.mapper());
       journal.replayed(step, again);
       throw unchecked(again);
     }
-    return read(step, type);
+    return read(step, type, step.kind() == Kind.STEP);
   }
 
   /**
@@ -456,20 +461,24 @@ final class RunningSteps implements Steps {
 
   /** A value that cannot be read holds the task. */
   @SuppressWarnings("TypeParameterUnusedInFormals")
-  private <T extends @Nullable Object> T read(StepRecord step, JavaType type) {
+  private <T extends @Nullable Object> T read(StepRecord step, JavaType type, boolean isFromJava) {
     try {
-      if (step.kind() != Kind.STEP) { // it may come from REST or Celery, with extra fields
-        return readOrThrow(step, type);
-      }
-      List<DroppedFields.Dropped> dropped = new ArrayList<>();
-      T value = DroppedFields.<T>during(dropped::add, () -> readOrThrow(step, type));
-      if (!dropped.isEmpty()) {
-        throw journal.hold(valueOf(step.name()) + " does not fit: " + dropped.get(0).message());
-      }
-      return value;
+      return this.<T>inFullIf(isFromJava, step, () -> readOrThrow(step, type));
     } catch (EncodingException e) {
       throw journal.unreadable(e);
     }
+  }
+
+  /**
+   * Holds the task if this build has no place for a part of what Java code has written. REST and
+   * Celery may send more than a task needs.
+   */
+  private <T extends @Nullable Object> T inFullIf(
+      boolean isFromJava, StepRecord step, Supplier<T> reader) {
+    return isFromJava
+        ? DroppedFields.refusing(
+            why -> journal.hold(valueOf(step.name()) + " does not fit: " + why), reader)
+        : reader.get();
   }
 
   @SuppressWarnings({
@@ -707,8 +716,9 @@ final class RunningSteps implements Steps {
       Function<StepRecord, R> reader) {
     StepRecord step = await(name, begun, Kind.SIGNAL, places, condition);
     while (true) {
+      StepRecord ended = step;
       try {
-        return reader.apply(step);
+        return inFullIf(step.fromJava() != null, step, () -> reader.apply(ended));
       } catch (EncodingException e) {
         if (!values.canDecode(String.valueOf(step.value()))) {
           throw journal.unreadable(e);
@@ -768,9 +778,13 @@ final class RunningSteps implements Steps {
                 begun.name(), Kind.CHILD, started(begun.name(), calls.get(i)), wire.clock().now());
         fresh.add(step);
       }
+      TaskRef<R> called = calls.get(i).task();
       children.add(
           new StartedChild<>(
-              name, begun.name(), TaskId.of(String.valueOf(step.child()), calls.get(i).task())));
+              name,
+              begun.name(),
+              TaskId.of(String.valueOf(step.child()), called),
+              called.isTyped() || isOwnTask.test(called.name())));
     }
     journal.record(fresh);
     return Collections.unmodifiableList(children);
@@ -845,7 +859,7 @@ final class RunningSteps implements Steps {
               wire.clock().now());
       journal.record(List.of(choice));
     }
-    String winner = read(choice, wire.mapper().constructType(String.class));
+    String winner = read(choice, wire.mapper().constructType(String.class), true);
     return named(children, winner)
         .orElseThrow(
             () ->
@@ -858,8 +872,10 @@ final class RunningSteps implements Steps {
     private final String name;
     private final String recordedAs;
     private final TaskId<R> id;
+    private final boolean isInJava; // else a worker of Celery may run it
 
-    StartedChild(String name, String recordedAs, TaskId<R> id) {
+    StartedChild(String name, String recordedAs, TaskId<R> id, boolean isInJava) {
+      this.isInJava = isInJava;
       this.recordedAs = recordedAs;
       this.name = name;
       this.id = id;
@@ -886,7 +902,7 @@ final class RunningSteps implements Steps {
         journal.replayed(step, failure);
         throw failure;
       }
-      return read(step, id.resultType());
+      return read(step, id.resultType(), isInJava);
     }
   }
 }

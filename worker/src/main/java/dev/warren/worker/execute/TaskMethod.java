@@ -354,19 +354,7 @@ final class TaskMethod implements TaskHandler {
             named.remove(name);
           }
         });
-    List<DroppedFields.Dropped> dropped = new ArrayList<>();
-    try {
-      return DroppedFields.during(dropped::add, () -> bind(args.subList(0, known), named));
-    } finally {
-      requireNone(dropped);
-    }
-  }
-
-  /** A renamed field may also be why the arguments do not fit, so this comes first. */
-  private void requireNone(List<DroppedFields.Dropped> dropped) {
-    if (!dropped.isEmpty()) {
-      throw unreadable(dropped.get(0).message());
-    }
+    return DroppedFields.refusing(this::unreadable, () -> bind(args.subList(0, known), named));
   }
 
   private UnknownTaskException unreadable(String why) {

@@ -213,7 +213,8 @@ public final class TaskRegistry {
     build.add(owner);
     transactionsOfSteps.put(name, once);
     handlers.put(PlanFormat.FENCE, new FenceTask(transactionsOfSteps, payloads));
-    handlers.computeIfPresent(name, (task, method) -> new DurableMethod(method, its, once));
+    handlers.computeIfPresent(
+        name, (task, method) -> new DurableMethod(method, its, once, methods::containsKey));
   }
 
   /** Whether the task of this name has steps. */

@@ -64,6 +64,8 @@ final class TaskDelays {
     if (wait.isReportDue()) {
       String why = FailureLog.line(outcome.error());
       log.warn("task {} {} waits for a worker that knows it: {}", task.task(), task.id(), why);
+    }
+    if (wait.isReportDue() || delivery.hasClaimed()) { // each claim has shown the task as running
       replies.announce(
           delivery, task, new TaskReport(TaskStatus.RETRY, null, outcome.error(), null));
     }
