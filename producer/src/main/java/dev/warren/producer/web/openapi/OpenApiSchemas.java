@@ -71,6 +71,7 @@ final class OpenApiSchemas {
       reason.addProperty(count, new IntegerSchema().format("int64"));
     }
     reason.addProperty("signals", new ArraySchema().items(new StringSchema()));
+    reason.addProperty("laterSteps", new ArraySchema().items(new StringSchema()));
     reason.addProperty("progress", any());
     reason.addProperty("longest", new ArraySchema().items(any()));
   }
