@@ -94,7 +94,8 @@ public final class Signal<T> {
   }
 
   /**
-   * As above, to the task that holds the unique key of a call. If none does, the call starts it.
+   * As above, to the task that holds the unique key of a call. If none does, the call starts it. If
+   * the receiver succeeds without taking the signal, it is sent again, and starts the next one.
    *
    * @throws IllegalArgumentException if the call has no unique key
    */

@@ -18,7 +18,10 @@ import java.lang.annotation.Target;
  * <p>The task fails, and is undone, by {@link DoNotRetry}, by an exception of {@link #failOn}, or
  * by a child that has failed so. After any other exception it is <em>held</em>, once the retries
  * are used. A held task keeps all that it has, and goes on when another build is deployed or an
- * operator resumes it.
+ * operator resumes it; if it needs a {@link dev.warren.RepairChoice}, only then. A held task keeps
+ * its ordered key, but no permit. If a child's failure holds it, the builds that have held it must
+ * first leave its queue. The engine learns of builds only if {@code warren.producer.observe} is not
+ * {@code off}.
  *
  * <p>Add {@link Task} for further rules, such as isolation or a time limit. Its retries are those
  * of exceptions outside steps. A durable task must be a stored one, and its method must not be

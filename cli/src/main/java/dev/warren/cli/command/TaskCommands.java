@@ -344,10 +344,7 @@ public final class TaskCommands {
             EarlierRetry.warnings(api(), task)
                 .filter(advice -> EarlierRetry.of(api(), task).isEmpty())
                 .ifPresent(fact -> confirmation.askOrWarn(this, fact, "Run it all the same?"));
-            Answer retry = retry(task + "/retry", body);
-            TaskInspection.warnings(api(), "tasks/" + retry.json().path("id").asString())
-                .forEach(warning -> note("warning: " + warning));
-            return retry;
+            return retry(task + "/retry", body);
           });
     }
 

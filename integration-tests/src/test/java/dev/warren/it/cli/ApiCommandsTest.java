@@ -10,6 +10,9 @@ import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.worker.Durable;
+import dev.warren.worker.TaskContext;
+import dev.warren.worker.plain.Worker;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,6 +38,7 @@ class ApiCommandsTest {
 
   private static EmbeddedProducer producer;
   private static EmbeddedWorker worker;
+  private static String uri;
 
   /** What a command printed, and its exit code. */
   private record Result(int exitCode, String out, String err) {
@@ -46,7 +50,7 @@ class ApiCommandsTest {
 
   @BeforeAll
   static void start() {
-    String uri = TestBroker.shared().newVirtualHost(); // durable tasks need this store's intake
+    uri = TestBroker.shared().newVirtualHost(); // durable tasks need this store's intake
     worker = WorkerProcess.on(uri).queue(QUEUE).startEmbedded();
     producer = ProducerProcess.on(uri).queue(QUEUE).startEmbedded();
   }
@@ -133,6 +137,46 @@ class ApiCommandsTest {
         .as("cancel of a finished task")
         .isEqualTo(5);
     assertThat(run("task", "retry", first).exitCode()).isZero();
+  }
+
+  /** A task whose work fails twice under a lock. */
+  public static class Locked {
+    @Durable(value = "locked", tries = 1)
+    public void order(TaskContext context) {
+      context.step("lock", () -> {});
+      try {
+        context.step("work", Integer.class, () -> context.attempt() / (context.attempt() / 3));
+      } finally {
+        context.step("unlock", () -> {});
+      }
+    }
+  }
+
+  @Test
+  void aTaskThatNeedsAChoiceIsResumedOnlyWithOne() {
+    Worker locks = Worker.builder(uri).queue("locks").register(new Locked()).start();
+    try (locks) {
+      String id = run("task", "submit", "locked", "--queue", "locks").json().path("id").asString();
+      awaitChoice(id, 1);
+      assertThat(run("task", "resume", id).err()).contains("'unlock'", "--from STEP or --keep");
+      assertThat(run("task", "resume", "--from", "lokc", id).err()).contains("not 'lokc'");
+
+      assertThat(run("task", "resume", "--keep", id).exitCode()).isZero();
+      awaitChoice(id, 2);
+      run("bulk", "resume", "--from", "lock", "--search", "id:" + id, "--yes", "--wait");
+
+      assertThat(run("task", "wait", id, "--for", "30s").exitCode()).isZero();
+    }
+  }
+
+  private void awaitChoice(String id, int attempts) {
+    Deadline.await(
+        "the task needs a choice",
+        Deadline.TASK,
+        () -> {
+          JsonNode task = run("task", "get", id).json();
+          return task.path("attempts").asInt() == attempts && task.path("waitingFor").has("choice");
+        });
   }
 
   @Test

@@ -201,7 +201,7 @@ abstract class LongTasksContract extends DurableContract {
     heldFor(id);
     TaskId<Object> next = tasks.enqueue(ordered.apply(plain(c -> note("next"))));
     tasks.fail(id, true);
-    result(TaskId.of(get(id, "/steps").at("/steps/4/child/id").asString())); // the undo
+    result(TaskId.of(get(id, "/steps").at("/steps/3/child/id").asString())); // the undo
     DurableWork.deploy(ship, c -> note("ship"));
 
     result(tasks.retry(id));
@@ -400,24 +400,7 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
-  void theCommandLinePrintsTheWarningOfARetryFromAStep() throws Exception {
-    TaskId<Object> id =
-        tasks.enqueue(
-            strict(
-                c -> {
-                  List.of("lock", "work", "unlock").forEach(name -> c.step(name, () -> {}));
-                  return "done";
-                }));
-    result(id);
-
-    Printed retry = command("retry", id, "id", "--from=work");
-
-    assertThat(retry.err()).contains("warning: this retry keeps the steps up to 'lock'");
-    assertThat(result(TaskId.of(retry.out().strip()))).isEqualTo("done");
-  }
-
-  @Test
-  void theCommandLineWarnsOfAFallbackOnlyBeforeAPlainRetry() throws Exception {
+  void aRetryOnTheCommandLineKeepsAHandledFailure() throws Exception {
     TaskCall<Object> card = plain(c -> journal.contains("mended") ? 1 : Integer.parseInt("x"));
     Code code =
         c -> {
@@ -439,8 +422,6 @@ abstract class LongTasksContract extends DurableContract {
     Printed plain = command("retry", ids.get(0), "id");
     Printed fromStep = command("retry", ids.get(1), "id", "--from=work");
 
-    assertThat(plain.err()).contains("a plain retry runs again");
-    assertThat(fromStep.err()).doesNotContain("a plain retry");
     assertThat(result(TaskId.of(fromStep.out().strip()))).isEqualTo("done");
     awaitState(TaskId.of(plain.out().strip()), "SUCCEEDED");
   }
@@ -744,7 +725,7 @@ abstract class LongTasksContract extends DurableContract {
     heldFor(id);
     tasks.resume(id);
 
-    assertThat(result(id)).isEqualTo(2);
+    assertThat(result(id)).as("one resume, and a run for each failure").isEqualTo(3);
   }
 
   private static void failOnce(TaskContext c) {

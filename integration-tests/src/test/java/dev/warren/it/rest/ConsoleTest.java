@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What an operator does in the console, in a real browser. */
 @Tag(Ci.SLOW)
@@ -216,6 +217,57 @@ class ConsoleTest extends ConsoleSafeguards {
     browser.click("Resume held");
     browser.awaitText("Each held task goes on");
     browser.press(org.openqa.selenium.Keys.ESCAPE);
+  }
+
+  /** An order whose work fails under a lock. */
+  public static class Locked {
+    @Durable(value = "locked", tries = 1)
+    public void order(TaskContext context) {
+      context.step("lock", () -> {});
+      try {
+        context.step("work", Integer.class, () -> context.attempt() / (context.attempt() / 3));
+      } finally {
+        context.step("unlock", () -> {});
+      }
+    }
+  }
+
+  @Test
+  void aTaskThatHasRunAStepAfterItsFailureOffersBothChoices() {
+    String queue = QUEUE + "-orders";
+    Worker worker =
+        Worker.builder(TestBroker.shared().uri()).queue(queue).register(new Locked()).start();
+    try (worker) {
+      String id = post("tasks", Map.of("task", "locked", "queue", queue));
+      browser.open("tasks/" + id);
+      browser.awaitText("choose how to resume it");
+
+      browser.click("Resume and keep later steps");
+      browser.awaitText("do not run again: unlock");
+      browser.click("Resume it");
+      Deadline.await(
+          "the task is held again",
+          Deadline.TASK,
+          () -> {
+            JsonNode task = get("tasks/" + id);
+            return task.path("attempts").asInt() == 2 && task.path("waitingFor").has("choice");
+          });
+
+      browser.open("tasks?q=held:true task:locked");
+      browser.click("Resume all from a step");
+      browser.fill("from", "lokc");
+      browser.click("Resume them");
+      browser.awaitText("without that step");
+
+      browser.open("tasks/" + id);
+      browser.click("Resume from a step");
+      browser.fill("from", "lock");
+      browser.click("Resume it");
+      Deadline.await(
+          "the task succeeds",
+          Deadline.TASK,
+          () -> get("tasks/" + id).path("state").asString().equals("SUCCEEDED"));
+    }
   }
 
   /** An order whose refund fails. */
