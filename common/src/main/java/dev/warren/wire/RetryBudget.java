@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The retries that the caller of a stored task has asked for. A worker that gets one decides
+ * The retries of a stored task, with those that its caller has asked for. The worker decides
  * whether a failure is final, and says so in its reply. The store holds the task until the next
  * attempt.
  *

@@ -141,10 +141,8 @@ public record TaskMessages(
           .readTree(own)
           .forEachEntry((name, value) -> headers.putIfAbsent(name, CustomHeaders.plain(value)));
     }
-    if (task.isRetriedByStore()) {
-      headers.put(
-          RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
-    }
+    headers.put(
+        RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
     GroupPart part = task.part();
     if (part != null) {
       headers.put(ItemPlace.HEADER, new ItemPlace(task.id().toString(), part.done()).text());

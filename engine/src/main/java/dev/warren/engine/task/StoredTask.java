@@ -89,14 +89,6 @@ public record StoredTask(
     return state == TaskState.RETRYING && error != null && error.type().equals(TaskError.SNOOZE);
   }
 
-  /**
-   * Returns whether the store holds the task between its attempts, and not the broker. So a
-   * back-off holds no permit, and a chunk goes on from the item that has failed.
-   */
-  public boolean isRetriedByStore() {
-    return options.maxRetries() > 0 || takesTurns() || (part != null && part.items() > 1);
-  }
-
   /** When the first run of a durable task began; of any other, {@link #startedAt}. */
   public @Nullable Instant firstStartedAt() {
     Instant first = steps.durable().story().firstStartedAt();

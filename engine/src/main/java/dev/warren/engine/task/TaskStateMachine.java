@@ -237,9 +237,7 @@ public final class TaskStateMachine {
 
   /** Whether the failed attempt has already been followed by another one (I2). */
   private static boolean isOldFailure(StoredTask task, int attempt) {
-    if (!task.isRetriedByStore()) {
-      return false;
-    }
+
     boolean retrying =
         task.state() == TaskState.RETRYING && (task.retries() > 0 || task.isSnoozing());
     if (attempt == 0) {
