@@ -119,6 +119,7 @@ class ConsoleTest extends ConsoleSafeguards {
 
     String second = browser.page();
     browser.open("groups/" + first);
+    browser.awaitText("of 4 items");
     browser.click("Run failed items again");
     browser.click("Run them again");
     browser.awaitText("They have run again already");
