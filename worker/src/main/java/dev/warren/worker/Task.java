@@ -72,11 +72,9 @@ import java.lang.annotation.Target;
  *
  * <h2>Retries</h2>
  *
- * <p>A task waits for its retry on the broker, where only a running worker makes it due. A stored
- * task waits in the store instead if it is durable, or if its call has {@code maxRetries}, a key, a
- * limit, {@code debounce}, or {@code unique} with {@code Until.STARTED}. In a stored chunk, only
- * the caller's {@code maxRetries} is sure to apply. After the last retry, the dead letter has the
- * reason {@code retries-exhausted}, and the last five errors in the header {@code warren_errors}.
+ * <p>A direct task waits for its retry on the broker, where only a running worker makes it due. A
+ * stored task waits in the store. After the last retry, the dead letter has the reason {@code
+ * retries-exhausted}, and the last five errors in the header {@code warren_errors}.
  */
 @Documented
 @Target(ElementType.METHOD)
