@@ -152,7 +152,7 @@ class DurableModelTest extends UndoFixture {
     List<Node> nodes = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       boolean isTry = depth > 0 && random.nextInt(5) < 2;
-      Kind kind = Kind.values()[isTry ? 6 + random.nextInt(3) : random.nextInt(6)];
+      Kind kind = List.of(Kind.values()).get(isTry ? 6 + random.nextInt(3) : random.nextInt(6));
       String name = "s" + names++;
       if (isTry) {
         List<Node> body = block(1 + random.nextInt(2), depth - 1);

@@ -302,15 +302,6 @@ class MoneyTest {
     assertThat(probe.rehearse().findings()).isEmpty();
   }
 
-  private void guarded(TaskContext c, Runnable work) {
-    c.step("lock", () -> ledger.add("lock"));
-    try {
-      work.run();
-    } finally {
-      c.step("unlock", () -> ledger.add("unlock"));
-    }
-  }
-
   private void instalments(TaskContext c, boolean sendsReceipts) {
     for (int month = 0; month < 4; month++) {
       String receipt = "receipt-" + month;

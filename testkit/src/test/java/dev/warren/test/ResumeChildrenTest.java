@@ -451,6 +451,47 @@ class ResumeChildrenTest extends UndoFixture {
     assertThat(ledger).containsExactlyInAnyOrder("lock", "a", "unlock", "lock", "a", "unlock");
   }
 
+  @Test
+  void aResumeFromAStepTakesTheStrictKeyOfItsFailedChildAndCancelsRunningOnes() {
+    TaskId<Object> id =
+        hold(
+            c -> {
+              c.step("lock", () -> ledger.add("lock"));
+              Subtask<Object> slow = c.start("slow", late("slow"));
+              c.apply("a", strict("a"));
+              slow.get();
+            },
+            "a");
+    tasks.enqueue(strict("next"));
+    broken = List.of();
+    ledger.clear();
+
+    tasks.resume(id, RepairChoice.from("lock"));
+    probe.advance(DELAY.multipliedBy(2));
+
+    assertThat(ledger).containsExactly("lock", "a", "next", "slow");
+    assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
+  void aHeldTaskThatIsCancelledIsReplayedAndUndoneInsideItsOrderedKey() {
+    broken = List.of("a");
+    innerCode =
+        c -> {
+          c.undoWith("refund", BOOK.with("refund"));
+          getAll(c, "a");
+        };
+    TaskId<Object> id = tasks.enqueue(INNER.with().key("account").inOrder());
+    tasks.enqueue(BOOK.with("next").key("account").inOrder());
+    probe.advance(DELAY);
+
+    tasks.cancel(id);
+    probe.drain();
+
+    assertThat(ledger).containsExactly("a", "refund", "next");
+    assertThat(warnings(id)).isEmpty();
+  }
+
   private void keepLaterSteps(TaskId<Object> id) {
     broken = List.of();
     ledger.clear();

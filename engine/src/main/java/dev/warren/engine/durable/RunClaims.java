@@ -37,14 +37,11 @@ final class RunClaims {
   private final StepTables tables;
   private final StepMachine steps;
 
-  private final Instant now;
   private final Map<UUID, Locked> held = new HashMap<>();
 
   RunClaims(StepTables tables, CallRules calls, Instant now) {
     this.tables = tables;
     this.steps = new StepMachine(tables, calls, now, this::keep);
-
-    this.now = now;
   }
 
   /** Returns the answers in the order of the requests. */

@@ -343,10 +343,6 @@ public abstract class StepStoreContract {
     assertThat(state(child(task, "a"))).isEqualTo(TaskState.REVOKED);
   }
 
-  private List<String> warnings() {
-    return tasks.find(task).orElseThrow().steps().durable().warnings();
-  }
-
   private void handBack(UUID id) {
     reply(id, new Ticket(0, 0), TaskStatus.RETRY, TaskError.WORKER_SHUTDOWN);
   }

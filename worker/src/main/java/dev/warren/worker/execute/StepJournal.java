@@ -239,7 +239,7 @@ final class StepJournal {
     StepRecord step = history.get(name);
     // A look at the stack is slow, and a recorded step that is not loose needs none.
     boolean isOrdered =
-        step != null && !history.isLoose(name) ? state.isOwnThread() : state.isOrdered();
+        (step != null && !history.isLoose(name)) ? state.isOwnThread() : state.isOrdered();
     if (!history.ask(name, isOrdered && !name.startsWith(StepRecord.SINCE))) {
       throw hold(repeatedName(name));
     }

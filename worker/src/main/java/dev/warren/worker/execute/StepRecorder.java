@@ -219,7 +219,7 @@ final class StepRecorder {
             news,
             failedTries.values().stream().filter(one -> sent.contains(one.step())).toList(),
             later,
-            condition != null && !state.isOrdered() ? Boolean.TRUE : null);
+            (condition != null && !state.isOrdered()) ? Boolean.TRUE : null);
     StepRequest request =
         new StepRequest(
             verb,

@@ -49,7 +49,7 @@ final class UndoCalls {
     }
     if (first == null
         || first.kind() != Kind.UNDO
-        || (first.undoOf() == null && !history.followsSkippedStep(first))) {
+        || (first.undoOf() == null && !(history.followsSkippedStep(first) && state.isOrdered()))) {
       return name;
     }
     // A rehearsal gets here too, and must not make a codec write.
