@@ -456,7 +456,7 @@ class ResumeChildrenTest extends UndoFixture {
     TaskId<Object> id =
         hold(
             c -> {
-              c.step("lock", () -> ledger.add("lock"));
+              c.apply("lock", strict("lock"));
               Subtask<Object> slow = c.start("slow", late("slow"));
               c.apply("a", strict("a"));
               slow.get();

@@ -109,6 +109,20 @@ record ChildRetries(StepTables tables, Instant now) {
     }
   }
 
+  /**
+   * Notes which children will repeat the failed ones that a resume from a step drops. They then
+   * take over the keys that those have stopped.
+   */
+  void linkToNextRound(List<StepRecord> dropped, UUID scope) {
+    for (StepRecord step : dropped) {
+      UUID failed = step.error() == null ? null : step.child();
+      if (failed != null) {
+        StoredTask last = latest(failed);
+        tables.retried(last == null ? failed : last.id(), StepRecord.childId(scope, step.name()));
+      }
+    }
+  }
+
   private boolean isSameCall(UUID one, UUID other) {
     List<StoredTask> both = tables.find(List.of(one, other));
     return both.size() == 2

@@ -154,9 +154,10 @@ public final class Repairs {
     new StepEnds(tables, now).cancelChildren(dropped);
     dropped.forEach(step -> tables.remove(task.id(), step.name()));
     tables.keepMarkers(task.id(), task.scope(), List.copyOf(staying));
-    DurableState durable = task.steps().durable();
+    DurableState durable = task.steps().durable().nextRound();
+    new ChildRetries(tables, now).linkToNextRound(dropped, task.with(durable).scope());
     TaskStory story = durable.story().keyed(from.keys(staying));
-    return durable.nextRound().with(story.repaired(RepairState.after(staying, false)));
+    return durable.with(story.repaired(RepairState.after(staying, false)));
   }
 
   static StoredTask resumed(StoredTask task, Instant now) {

@@ -9,6 +9,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.StepRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -69,6 +70,9 @@ final class KeyTakeovers {
           return isSameStep ? Takeover.REPLACES : isHandled ? Takeover.WAITS : Takeover.PASSES;
         }
       }
+      if (!isHandled && ofChild.stream().anyMatch(above -> hasDropped(above.task, earlier))) {
+        return Takeover.PASSES;
+      }
       if (undone.stream()
           .anyMatch(one -> one.task.id().equals(earlier.task.id()) || isRetry(one, earlier))) {
         return Takeover.PASSES;
@@ -99,6 +103,15 @@ final class KeyTakeovers {
       }
     }
     return all;
+  }
+
+  /** Returns whether a task was resumed from a step before this child, and so is its own retry. */
+  private boolean hasDropped(StoredTask task, Ancestor child) {
+    ParentStep step = child.parent;
+    return step != null
+        && step.task().equals(task.id())
+        && !PlanFormat.is(task.task())
+        && retries(child.task.id()).contains(StepRecord.childId(task.scope(), step.step()));
   }
 
   private boolean isRetry(Ancestor later, Ancestor earlier) {
