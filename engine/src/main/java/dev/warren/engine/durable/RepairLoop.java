@@ -6,6 +6,7 @@ import dev.warren.engine.worker.WorkerRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -14,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resumes a held task once a worker could run it whose build has not held it yet, unless it needs a
- * choice. One thread in each engine; it resumes at most {@value #MOST} tasks a second, so that a
- * deployment causes no rush.
+ * Resumes a held task once a worker could run it whose build has not held it yet, or the build that
+ * has failed its child is replaced; unless it needs a choice. One thread in each engine; it resumes
+ * at most {@value #MOST} tasks a second, so that a deployment causes no rush.
  */
 public final class RepairLoop implements AutoCloseable {
   private static final int MOST = 100;
@@ -38,6 +39,7 @@ public final class RepairLoop implements AutoCloseable {
   private Set<WorkerBuild> seen = Set.of();
   private Instant since = Instant.EPOCH;
   private UUID after = FIRST;
+  private final Set<UUID> resumedForThem = new HashSet<>(); // a run may end before its child
 
   public RepairLoop(Repairs repairs, WorkerRegistry workers, Clock clock) {
     this.repairs = repairs;
@@ -55,21 +57,27 @@ public final class RepairLoop implements AutoCloseable {
     if (!seen.equals(able)) {
       since = Instant.EPOCH;
       after = FIRST;
+      resumedForThem.clear();
     }
     seen = able;
     if (able.isEmpty()) {
       return;
     }
     Instant now = clock.instant();
+    Set<String> replaced = WorkerBuild.replaced(workers, able);
     Predicate<StoredTask> mayGoOn =
         task ->
-            task.undecided() == null && WorkerBuild.mayRepair(able, task, repairs::restartsChild);
+            task.undecided() == null
+                && (WorkerBuild.mayRepair(able, task, repairs::restartsChild)
+                    || (!resumedForThem.contains(task.id())
+                        && repairs.restartsChildOf(task, replaced)));
     List<Repairs.HeldTask> held = repairs.heldAfter(since, after, MOST_READ);
     List<Repairs.HeldTask> chosen =
         held.stream().filter(one -> mayGoOn.test(one.task())).limit(MOST).toList();
     if (!chosen.isEmpty()) {
       int resumed =
           repairs.resumeIf(chosen.stream().map(one -> one.task().id()).toList(), mayGoOn, now);
+      chosen.forEach(one -> resumedForThem.add(one.task().id()));
       log.info("Resumed {} held tasks, because a worker has another build", resumed);
     }
     Repairs.HeldTask last =

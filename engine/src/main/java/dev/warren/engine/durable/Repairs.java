@@ -266,6 +266,19 @@ public final class Repairs {
     return database.read(() -> database.exists(sql, held.id()));
   }
 
+  /** As above, for a child that has failed on one of these workers. */
+  boolean restartsChildOf(StoredTask held, Set<String> workers) {
+    return !workers.isEmpty()
+        && database
+            .standalone(
+                "select t.worker from task_step s join task t on t.id = s.child_id where s.task_id = ? and s.kind = 'ATTEMPT' and s.step_value is null and t.worker is not null")
+            .param(held.id())
+            .query(String.class)
+            .list()
+            .stream()
+            .anyMatch(workers::contains);
+  }
+
   /** Whether a plain retry of a finished task goes on behind recorded steps. */
   public boolean keepsSteps(StoredTask task) {
     return task.steps().isDurable()

@@ -36,6 +36,21 @@ record WorkerBuild(String build, Set<String> queues, Set<String> tasks) {
     return online;
   }
 
+  /** Returns the names of the workers whose build has left, and whose queues another has taken. */
+  static Set<String> replaced(WorkerRegistry workers, Set<WorkerBuild> online) {
+    return workers.all().stream()
+        .filter(
+            worker -> {
+              JsonNode build = worker.event().warren(CodeVersion.ANNOUNCED).path("build");
+              return build.isString()
+                  && online.stream().noneMatch(one -> one.build.equals(build.stringValue()))
+                  && worker.event().queues().keySet().stream()
+                      .anyMatch(queue -> !consuming(online, queue).isEmpty());
+            })
+        .map(KnownWorker::name)
+        .collect(Collectors.toSet());
+  }
+
   /** Returns the names of the builds that consume a queue. */
   static List<String> consuming(Set<WorkerBuild> builds, String queue) {
     return builds.stream()
@@ -45,8 +60,8 @@ record WorkerBuild(String build, Set<String> queues, Set<String> tasks) {
   }
 
   /**
-   * Whether a new build could run a held task. Children and the calls of an undo do not say which
-   * build has failed them, so they start again only when all earlier builds have left the queue.
+   * Whether a new build could run a held task. Any build may get its children and the calls of an
+   * undo, so they start again only when all earlier builds have left the queue.
    */
   static boolean mayRepair(
       Set<WorkerBuild> builds, StoredTask task, Predicate<StoredTask> restartsChild) {

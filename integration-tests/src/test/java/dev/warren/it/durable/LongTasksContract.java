@@ -187,6 +187,29 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
+  void aChildThatTheOldBuildHasFailedStartsAgainAlthoughItsParentWasOnTheNewOne() throws Exception {
+    TaskCall<Object> child = plain(c -> Integer.parseInt(note("child"))).onQueue("children");
+    UnaryOperator<WorkerProcess.Spec> forChildren =
+        spec -> spec.set("warren.worker.queues", "children");
+    TaskId<Object> parent;
+    AutoCloseable old = forChildren.apply(worker("child-fails")).startEmbedded();
+    try (old) {
+      parent = tasks.enqueue(strict(c -> c.apply("child", child)));
+      heldFor(parent);
+    }
+    DurableWork.deploy(child, c -> note("mended"));
+
+    AutoCloseable mended =
+        forChildren
+            .apply(worker("child-mended"))
+            .set("warren.worker.name", "mended")
+            .startEmbedded();
+    try (mended) {
+      assertThat(result(parent)).isEqualTo("mended");
+    }
+  }
+
+  @Test
   void anUndoAndARetryUseTheKeyThatTheirChildHasStopped() throws Exception {
     UnaryOperator<TaskCall<Object>> ordered = call -> call.key("stopped").strictlyInOrder();
     TaskCall<Object> ship = plain(c -> Integer.parseInt("x"));
