@@ -44,7 +44,8 @@ const THESE = {
 /** Requeues or drops what the search finds, also behind the end of this page. It counts first, and takes only what it has counted. */
 async function changeThese(page, done) {
   const { verb, text, danger, call } = THESE[done];
-  const { queue, reason, task } = Object.fromEntries(page.query);
+  const queue = page.query.get("queue");
+  const { reason, task } = Object.fromEntries(new FormData(document.querySelector("form.filters"))); // also if not yet submitted
   const find = (name) => get("dead-letters", { queue: name, reason, task, limit: MOST });
   let found;
   if (!(await attempt(null, async () => { found = (await find(queue)).messages; }))) return;
@@ -56,7 +57,7 @@ async function changeThese(page, done) {
   const sum = { requeued: 0, dropped: 0, skipped: {} };
   await change(page, {
     title: `${verb} ${total < MOST ? "" : "the oldest "}${count(total, "dead letter")}?`,
-    text: html`<span class="muted">Filter:</span> <code>${scope || `all of ${[...left].join(", ")}`}</code><br />${text}`,
+    text: html`<span class="muted">Filter:</span> <code>${scope || `none; these are all dead letters of the queue ${[...left].join(", ")}`}</code><br />${text}`,
     confirm: `${verb} them`,
     danger,
   }, async () => {

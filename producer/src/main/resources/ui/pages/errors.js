@@ -27,8 +27,17 @@ export async function load(page) {
   return { errors, total };
 }
 
+/** A row holds still while it is pointed at, so it may lack the latest failures. */
+async function requireSeen(error) {
+  const now = error.example && (await get("errors", { of: error.example.id })).errors[0];
+  if (now && now.count > error.count) throw new Error(`Not resolved: ${error.type} has happened again since the page showed it.`);
+}
+
 const decide = (page, error, action, done) =>
-  attempt(`${done}: ${error.type}`, () => post(["errors", error.fingerprint, action], {})).then(page.refresh);
+  attempt(`${done}: ${error.type}${error.example ? ` in ${error.example.task}` : ""}`, async () => {
+    if (action === "resolve") await requireSeen(error);
+    await post(["errors", error.fingerprint, action], {});
+  }).then(page.refresh);
 
 const ignore = (page, error) =>
   ask({

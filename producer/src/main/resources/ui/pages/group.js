@@ -24,10 +24,11 @@ async function failures(page, id) {
 export async function load(page) {
   const id = page.path[1];
   const from = Number(page.query.get("from") ?? 0);
-  const [group, results, parts, failed] = await Promise.all([
+  const [group, results, parts, failed, open] = await Promise.all([
     get(["groups", id]), get(["groups", id, "results"], { from, limit: 100 }), get("tasks", { group: id, limit: 10 }), failures(page, id),
+    get("tasks", { group: id, state: "FAILED,EXPIRED,REVOKED", q: "-is:retried", limit: 1 }),
   ]);
-  return { group, results, from, parts, failed };
+  return { group, results, from, parts, failed, hasRunAgain: group.failed > 0 && !open.tasks.length };
 }
 
 const cancel = (page, group) =>
@@ -46,16 +47,17 @@ const PART = {
   items: { label: "Items", kind: "number", cell: ({ group }) => `${number(group.first)} to ${number(group.first + group.items - 1)}` },
 };
 
-export function view(page, { group, results, from, parts, failed }) {
+export function view(page, { group, results, from, parts, failed, hasRunAgain }) {
   const last = results.at(-1)?.index ?? from;
   return html`
     <div class="head">
       <div><p class="crumb"><a href="#/groups">Groups</a></p><h1>${group.task}</h1></div>
       ${chip(group.state)}
       <div class="actions">${group.finishedAt || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, group)}>Cancel</button>`}
-        ${group.finishedAt && group.failed && page.may("submit")
+        ${group.finishedAt && group.failed && !hasRunAgain && page.may("submit")
           ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runFailedAgain(group)}>Run failed items again</button>` : nothing}</div>
     </div>
+    ${group.finishedAt && hasRunAgain ? html`<div class="notice"><span>Its failed items have run again, in <a href="#/groups">a later group</a>.</span></div>` : nothing}
     <section class="card"><div class="body grid">
       <p class="outcomes"><span><b>${number(group.done - group.failed)}</b> succeeded</span>
         ${group.failed > group.cancelled ? html`<span class="bad"><b>${number(group.failed - group.cancelled)}</b> failed</span>` : nothing}

@@ -1,6 +1,7 @@
 // One schedule: next ticks, past runs, pause, run now.
 import { html, nothing } from "../lib/lit-html.js";
 import { change, get, post, remove } from "../api.js";
+import { UNFINISHED } from "../parts/bulk.js";
 import { ask, attempt, say } from "../parts/dialogs.js";
 import { card, chip, code, count, empty, exactTime, facts, json, time, tone, word } from "../parts/format.js";
 import { definition, edit } from "../parts/schedule-form.js";
@@ -27,13 +28,13 @@ const pause = (page, { id }) =>
   ask({ title: `Pause ${id}?`, text: "Its ticks do not fire until you resume it.", confirm: "Pause", fields: [{ name: "note", label: "Reason (others see it)" }],
     action: ({ note }) => post(["schedules", id, "pause"], note ? { note } : {}) }).then(after(page));
 
-const runNow = async (page, { id }) => {
-  await attempt(null, async () => {
-    const { value: task, isReplayed } = await change("POST", ["schedules", id, "run"]);
-    say(`Task …${task.id.slice(-6)} ${isReplayed ? "had been submitted by your last try" : "is submitted"}`);
-  });
-  page.refresh();
-};
+const runNow = (page, { id }, runs) =>
+  ask({ title: `Run ${id} now?`, confirm: "Run it",
+    text: runs.some((run) => UNFINISHED.includes(run.state)) ? "An earlier run has not finished. This one runs beside it." : "This run is in addition to its ticks.",
+    action: async () => {
+      const { value: task, isReplayed } = await change("POST", ["schedules", id, "run"]);
+      say(`Task …${task.id.slice(-6)} ${isReplayed ? "had been submitted by your last try" : "is submitted"}`);
+    } }).then(after(page));
 
 const drop = (page, { id }) =>
   ask({ title: `Delete ${id}?`, text: "Tasks that it has submitted stay.", confirm: "Delete", danger: true, action: () => remove(["schedules", id]) })
@@ -71,7 +72,7 @@ export function view(page, { schedule, runs }) {
     <div class="head">
       <div><p class="crumb"><a href="#/schedules">Schedules</a></p><h1>${schedule.id}</h1></div>${condition(schedule)}
       <div class="actions">
-        ${page.may("operate", "submit") ? html`<button @click=${() => runNow(page, schedule)}>Run now</button>
+        ${page.may("operate", "submit") ? html`<button @click=${() => runNow(page, schedule, runs)}>Run now</button>
           <button @click=${() => backfill(page, schedule)}>Run past ticks</button>
           <button ?disabled=${schedule.redacted} title=${schedule.redacted ? "Your key needs the scope read-args" : nothing}
             @click=${() => attempt(null, () => edit(page, schedule.id))}>Edit</button>` : nothing}

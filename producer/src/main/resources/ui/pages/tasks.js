@@ -86,12 +86,15 @@ export async function load(page) {
 
 const counted = (entry) => (entry ? html` <small>${tally(entry)}</small>` : nothing);
 
+const isFiltered = (page) => ["q", "task", "queue", "group"].some((name) => page.query.get(name));
+
+/** The numbers are of all tasks, so a search hides them. */
 function tabs(page, counts) {
   const state = page.query.get("state") ?? "";
   const href = (value) => page.link({ state: value, cursor: "", waiting: "", children: hasChildren(page) ? "on" : "off" });
   return html`<nav class="tabs states" aria-label="States" aria-live="polite" title="The numbers include children">
     <a href=${href("")} aria-current=${state ? nothing : "true"}>all</a>
-    ${STATES.map((one) => html`<a href=${href(one)} aria-current=${state === one ? "true" : nothing}>${word(one)}${counted(counts[one])}</a>`)}
+    ${STATES.map((one) => html`<a href=${href(one)} aria-current=${state === one ? "true" : nothing}>${word(one)}${counted(!isFiltered(page) && counts[one])}</a>`)}
   </nav>`;
 }
 
@@ -120,7 +123,7 @@ function filters(page) {
     ${source(page)}
     <button>Search</button>
     <button type="button" class="quiet" @click=${help}>Examples</button>
-    ${["q", "task", "queue", "group"].some((name) => page.query.get(name))
+    ${isFiltered(page)
       ? html`<button type="button" class="quiet" @click=${() => page.search({ q: "", task: "", queue: "", group: "", cursor: "" })}>Clear</button>`
       : nothing}
   </form>`;

@@ -15,7 +15,7 @@ const ACTIONS = {
   fail: { label: "Fail all", verb: "Fail", after: "", text: "Each held task fails, and its undo calls run.", scopes: ["operate", "cancel"], danger: true, isRepair: true },
   abandon: { label: "Fail all without undo", verb: "Fail", after: " without undo", text: "Each held task fails, and no undo call runs.", scopes: ["operate", "cancel"], danger: true, isRepair: true },
 };
-const UNFINISHED = ["SCHEDULED", "QUEUED", "STARTED", "RETRYING"];
+export const UNFINISHED = ["SCHEDULED", "QUEUED", "STARTED", "RETRYING"];
 
 export const title = ({ action, filter }) => `${ACTIONS[action].verb}${ACTIONS[action].after}: ${filter || "all tasks"}`;
 
@@ -41,10 +41,15 @@ export async function start(action, filter) {
   const { value, exact } = found.matches;
   if (!value && exact && action !== "erase") return say(`${label}: no stored task matches${action === "retry" ? ", or all have run again" : ""}`);
   const tasks = value || exact ? `${exact ? "" : "more than "}${count(value, "task")}` : "all tasks that a longer search finds";
+  const outcomes = found.forecast?.outcomes ?? {};
+  const ofGroups = outcomes["part-of-group"] ? "Failed items run again on the page of their group." : "";
+  if (action === "retry" && found.forecast?.exact && !outcomes.resumed && !outcomes.anew) {
+    return ask({ title: "None of these tasks can run again here", text: `${found.forecast.text} ${ofGroups}` });
+  }
   const operation = await ask({
     title: `${verb} ${tasks}${after}?`,
     text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text} This applies only to stored tasks.
-      ${found.forecast ? html`<p><b>${found.forecast.text}</b></p>` : nothing}
+      ${found.forecast ? html`<p><b>${found.forecast.text}</b> ${ofGroups}</p>` : nothing}
       ${value > 100 ? `This takes ${exact ? "about" : "more than"} ${duration(value / 100)}; you can stop it.` : nothing}`,
     confirm: `${verb} them${after}`,
     danger,

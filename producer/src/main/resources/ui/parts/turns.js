@@ -65,20 +65,26 @@ export const skip = (id, key) =>
     action: () => post(["tasks", id, "skip"]),
   });
 
-const WARNING_HOLDS = 60_000;
+/** @type {WeakMap<object, Set<string>>} the tasks of which a dialog has said that they have run again */
+const warnings = new WeakMap();
 
-/** @type {Map<string, number>} when the user was told that a task has run again */
-const warned = new Map();
+/** A warning counts only while its dialog is open. */
+function warned() {
+  const dialog = document.querySelector("dialog") ?? {};
+  const ids = warnings.get(dialog) ?? new Set();
+  warnings.set(dialog, ids);
+  return ids;
+}
 
 /**
- * Explains that a task has run again already. The next try within a minute repeats it.
+ * Explains that a task has run again already. The next try in the same dialog repeats it.
  *
  * @param {string} id
  * @param {string} retriedAs
  */
 function earlierRetry(id, retriedAs) {
   const advice = "Confirm again to repeat it all the same.";
-  warned.set(id, Date.now());
+  warned().add(id);
   return Object.assign(new Error(`It has run again already. ${advice}`), {
     words: html`It has run again already, as <a href=${`#/tasks/${retriedAs}`}>another task</a>. ${advice}`,
   });
@@ -91,8 +97,7 @@ function earlierRetry(id, retriedAs) {
  * @param {string} [body] other arguments
  */
 export async function retry(id, body) {
-  const isConfirmed = Date.now() - (warned.get(id) ?? 0) < WARNING_HOLDS;
-  warned.delete(id);
+  const isConfirmed = warned().delete(id);
   try {
     return await post(["tasks", id, "retry"], body, { parameters: isConfirmed ? {} : { unlessRetried: true } });
   } catch (e) {

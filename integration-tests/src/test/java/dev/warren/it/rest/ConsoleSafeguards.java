@@ -63,6 +63,27 @@ abstract class ConsoleSafeguards extends ConsolePages {
     Deadline.await("the new row shows", Deadline.TASK, () -> browser.count("tbody tr") == 2);
   }
 
+  @Test
+  void anErrorIsNotResolvedWithAFailureThatTheOperatorHasNotSeen() {
+    Map<String, ?> call = Map.of("task", "demo.fail", "args", List.of("unseen"), "queue", QUEUE);
+    String first = post("tasks?wait=30s", call);
+    String error = get("errors?of=" + first).at("/errors/0/fingerprint").asString();
+    browser.open("errors");
+    browser.awaitText("unseen");
+    String row = "tr:has(a[href$='" + error + "'])";
+    browser.pointAt(row);
+    awaitSign("held");
+    post("tasks?wait=30s", call);
+
+    browser.inject(
+        "[...document.querySelectorAll(\"%s button\")].find(one => one.textContent == 'Resolve').click()"
+            .formatted(row));
+
+    browser.awaitText("has happened again");
+    assertThat(get("errors?of=" + first).at("/errors/0/status").asString())
+        .isNotEqualTo("RESOLVED");
+  }
+
   private static void awaitSign(String word) {
     Deadline.await(
         "the sign says " + word, Deadline.TASK, () -> browser.text(".pulse").equals(word));
@@ -72,7 +93,8 @@ abstract class ConsoleSafeguards extends ConsolePages {
   void aScheduleRunsOnceAfterADoubleClickAndOnceAfterALostAnswer() {
     put("schedules/once", Map.of("task", "demo.sleep", "args", List.of(0), "when", YEARLY));
     browser.open("schedules/once");
-    browser.doubleClick("Run now");
+    browser.click("Run now");
+    browser.doubleClick("Run it");
     browser.awaitText("run by hand");
     assertThat(get("schedules/once/runs").path("runs")).hasSize(1);
 
@@ -87,8 +109,9 @@ abstract class ConsoleSafeguards extends ConsolePages {
           } }
         """);
     browser.click("Run now");
+    browser.click("Run it");
     browser.awaitText("may have taken effect");
-    browser.click("Run now");
+    browser.click("Run it");
 
     browser.awaitText("had been submitted");
     assertThat(get("schedules/once/runs").path("runs")).hasSize(2);

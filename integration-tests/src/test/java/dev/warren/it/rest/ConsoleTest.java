@@ -117,15 +117,9 @@ class ConsoleTest extends ConsoleSafeguards {
     browser.awaitText("1000000: -7");
     browser.awaitText("1000000: -8");
 
-    String second = browser.page();
     browser.open("groups/" + first);
-    browser.awaitText("of 4 items");
-    browser.click("Run failed items again");
-    browser.click("Run them again");
-    browser.awaitText("They have run again already");
-    browser.click("another group");
-    browser.awaitText("of 2 items");
-    assertThat(browser.page()).isEqualTo(second);
+    browser.awaitText("Its failed items have run again");
+    assertThat(browser.text()).doesNotContain("Run failed items again");
   }
 
   @Test
@@ -639,6 +633,10 @@ class ConsoleTest extends ConsoleSafeguards {
     browser.awaitText("Run again");
     post("tasks/" + id + "/retry", Map.of());
 
+    browser.click("Run again");
+    browser.click("Run again");
+    browser.awaitText("It has run again already, as another task");
+    browser.click("Cancel"); // withdraws the consent
     browser.click("Run again");
     browser.click("Run again");
     browser.awaitText("It has run again already, as another task");
