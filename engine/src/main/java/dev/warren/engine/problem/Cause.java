@@ -59,6 +59,7 @@ public enum Cause {
   LONG_TURN(
       Level.WARN, "queue", "Raise the limit, or end the task that holds the key", "limit keys"),
   QUEUE_UNSERVED(Level.WARN, "queue", "Start a worker with this queue before they are due"),
+  UPGRADE_UNFINISHED(Level.WARN, "producer", "Stop the engines of the earlier release"),
   OUTBOX_LAG(Level.WARN, "outbox", "Look for a full queue", "queue list"),
   INTAKE_BACKLOG(Level.WARN, "intake", "Check the speed of the database"),
   JOB_STALLED(

@@ -3,6 +3,7 @@ package dev.warren.engine.problem;
 import dev.warren.WarrenException;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.Periodic;
+import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.WorkerDeclarations;
@@ -58,6 +59,7 @@ public final class ProblemList implements AutoCloseable {
   private final StoredProblems store;
   private final WorkerDeclarations declarations;
   private final WriteCheck writes;
+  private final EngineLease lease;
   private final ProblemMeters meters;
   private final Database database;
   private final Clock clock;
@@ -77,6 +79,7 @@ public final class ProblemList implements AutoCloseable {
       StoredProblems store,
       WorkerDeclarations declarations,
       Optional<WriteCheck> writes,
+      EngineLease lease,
       ProblemMeters meters,
       Database database,
       Clock clock) {
@@ -84,6 +87,7 @@ public final class ProblemList implements AutoCloseable {
     this.store = store;
     this.declarations = declarations;
     this.writes = writes.orElse(new WriteCheck(() -> null));
+    this.lease = lease;
     this.meters = meters;
     this.database = database;
     this.clock = clock;
@@ -112,6 +116,10 @@ public final class ProblemList implements AutoCloseable {
     StoredProblems.Reading reading = stored;
     List<FoundProblem> known = new ArrayList<>(reading == null ? List.of() : reading.problems());
     known.addAll(unknownScheduledTasks);
+    if (lease.awaitsOtherRelease()) {
+      String detail = "This engine runs no task while those of another release do";
+      known.add(new FoundProblem(Cause.UPGRADE_UNFINISHED, null, 1, detail, now));
+    }
     if (hasFailed) {
       String detail = "The search for stuck tasks has failed, so this list may lack some";
       known.add(new FoundProblem(Cause.DATABASE_UNREAD, null, 1, detail, now));

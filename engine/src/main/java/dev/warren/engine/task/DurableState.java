@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a durable task keeps from run to run. The store has this record as JSON, so its components
@@ -52,7 +53,14 @@ public record DurableState(
   }
 
   public @Nullable String text() {
-    return equals(NONE) ? null : JsonMapper.shared().writeValueAsString(this);
+    if (equals(NONE)) {
+      return null;
+    }
+    ObjectNode json = JsonMapper.shared().valueToTree(this);
+    if (json.get("code") instanceof ObjectNode its) {
+      its.put("isStrict", true); // the format requires it, and both releases read it in a rollout
+    }
+    return json.toString();
   }
 
   /** Whether a method with steps has run the task, so only that or an operator can fail it. */
