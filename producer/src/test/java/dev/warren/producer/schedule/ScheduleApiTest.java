@@ -129,10 +129,10 @@ class ScheduleApiTest {
     assertThat(paused.json().path("status").asString()).isEqualTo("PAUSED");
     assertThat(paused.json().path("note").asString()).isEqualTo("maintenance");
     assertThat(paused.json().path("lastRun").path("outcome").asString()).isEqualTo("FIRED");
-    String nextTick = paused.json().path("nextTick").asString();
-    Await.until(
-        "a tick passes", () -> Instant.now().isAfter(Instant.parse(nextTick).plusSeconds(1)));
-    assertThat(http.get(PATH + id).json().path("nextTick").asString()).isEqualTo(nextTick);
+    assertThat(paused.json().path("nextTick").isNull()).isTrue();
+    Instant later = Instant.now().plusSeconds(2);
+    Await.until("a tick passes", () -> Instant.now().isAfter(later));
+    assertThat(http.get(PATH + id).json().path("fired")).isEqualTo(paused.json().path("fired"));
 
     Answer resumed = post("/resume", "");
 
