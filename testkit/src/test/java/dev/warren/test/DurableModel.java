@@ -38,7 +38,7 @@ final class DurableModel {
     AGAIN
   }
 
-  /** A failure, with the number of ordered steps before it; or a cancel, without a step. */
+  /** A failure, with the number of steps up to it; or a cancel, without a step. */
   private record Thrown(String step, int place) {}
 
   private static final Thrown NOTHING = new Thrown("", 0);
@@ -49,7 +49,7 @@ final class DurableModel {
   String cancelAfter = "";
   private boolean isUndecided;
   private final Map<String, State> steps = new LinkedHashMap<>(); // in the order of recording
-  private final List<String> ordered = new ArrayList<>(); // that this run has asked for
+  private final List<Node> asked = new ArrayList<>(); // by this run
 
   boolean isUndecided() {
     return isUndecided;
@@ -61,13 +61,19 @@ final class DurableModel {
     Set<String> covered = new HashSet<>(named(State.FAILED));
     isUndecided = false;
     while (true) {
-      ordered.clear();
+      asked.clear();
       Thrown thrown = run(program);
       if (thrown.step.isEmpty()) {
         return thrown.equals(CANCEL) ? End.CANCELLED : End.SUCCEEDED;
       }
       steps.put(thrown.step, State.AGAIN);
-      List<String> later = ordered.subList(thrown.place, ordered.size());
+      boolean isOwn = asked.get(thrown.place - 1).kind != Kind.THREAD;
+      List<String> later =
+          asked.stream()
+              .skip(thrown.place)
+              .filter(node -> isOwn || node.kind != Kind.THREAD)
+              .map(Node::name)
+              .toList();
       if (!covered.remove(thrown.step) || !kept.containsAll(later)) {
         isUndecided = !later.isEmpty();
         return isUndecided ? End.NEEDS_CHOICE : End.HELD;
@@ -93,8 +99,8 @@ final class DurableModel {
   }
 
   private Thrown call(Node node) {
-    if (node.kind != Kind.THREAD && node.kind != Kind.SLEEP) {
-      ordered.add(node.name);
+    if (node.kind != Kind.SLEEP) {
+      asked.add(node);
     }
     boolean runs = steps.getOrDefault(node.name, State.AGAIN) == State.AGAIN;
     if (runs && broken.contains(node.name)) {
@@ -105,7 +111,7 @@ final class DurableModel {
       effects.addAll(node.kind == Kind.SLEEP ? List.of() : List.of(node.name));
     }
     if (steps.get(node.name) == State.FAILED) {
-      return new Thrown(node.name, ordered.size());
+      return new Thrown(node.name, asked.size());
     }
     return runs && node.name.equals(cancelAfter) ? CANCEL : NOTHING;
   }

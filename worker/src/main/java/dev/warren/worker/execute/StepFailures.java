@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>F1: the failures that have left the method are those among the exception's causes. If there
  *       are none, they are those that no step has followed. Only these run again.
- *   <li>F2: if the task's thread has begun a step since it got one of them, a person chooses.
+ *   <li>F2: if a step has begun since one of them, a person chooses. One of the two must be of the
+ *       task's own thread, because other threads have no order among themselves.
  *   <li>F3: if the latest repair covers them all, the next run follows instead of a hold.
  * </ul>
  */
@@ -38,7 +39,7 @@ final class StepFailures {
    *
    * @param place how many steps the run had asked for then
    */
-  private record Failure(StepRecord step, int place) {}
+  private record Failure(StepRecord step, int place, boolean isOfOwnThread) {}
 
   private final StepHistory history;
   private final StepRecorder recorder;
@@ -61,7 +62,9 @@ final class StepFailures {
 
   /** Notes that the code gets the recorded failure of a step or a child. */
   void thrown(StepRecord step, Exception exception) {
-    thrown.put(exception, new Failure(step, awaitedAt.getOrDefault(step.name(), history.place())));
+    thrown.put(
+        exception,
+        new Failure(step, awaitedAt.getOrDefault(step.name(), history.place()), state.isOrdered()));
   }
 
   /** Returns whether an exception stems from a recorded failure. */
@@ -141,9 +144,10 @@ final class StepFailures {
   private boolean repeat(List<Failure> out, RepairState repair, boolean mayGoOn) {
     Failure first = out.stream().min(Comparator.comparingInt(Failure::place)).orElseThrow();
     List<String> since = history.askedSince(first.place);
+
     List<StepRecord> later =
         since.stream()
-            .filter(history::isAskedInOrder)
+            .filter(name -> first.isOfOwnThread || history.isAskedInOrder(name))
             .map(history::get)
             .filter(step -> step != null && step.mayHaveEffect())
             .toList();

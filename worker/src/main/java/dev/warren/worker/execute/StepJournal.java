@@ -277,7 +277,7 @@ final class StepJournal {
     StepRecord missed = checksOrder ? history.missed() : null;
     if (missed != null) {
       throw hold(
-          "step '%s' is no longer asked for, and '%s' would begin in its place; declare the change with renamed, dropped or since"
+          "step '%s' is no longer asked for, and '%s' would begin in its place; declare the change with renamed, dropped or since. If an exception has led to that step, resume from an earlier one"
               .formatted(missed.name(), name));
     }
     if (line instanceof RehearsalLine rehearsal) {
