@@ -72,7 +72,7 @@ final class ChunkSizing {
 
   /** Returns for how long a full window may be silent before it grows. */
   Duration patience() {
-    return Duration.ofNanos(4 * targetNanos << stallsWithBacklog);
+    return Duration.ofNanos((4 * targetNanos) << stallsWithBacklog);
   }
 
   /** Lets all later chunks have one item. */

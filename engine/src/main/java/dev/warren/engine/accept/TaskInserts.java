@@ -240,7 +240,7 @@ public final class TaskInserts {
     for (NewRow row : rows) {
       Earlier earlier = repeated.contains(row) ? known.get(key(row).key()) : null;
       if (repeated.contains(row)
-          && (earlier == null || earlier.task() == null && !earlier.accepted())) {
+          && (earlier == null || (earlier.task() == null && !earlier.accepted()))) {
         throw withdrawn();
       }
       all.add(earlier);
