@@ -16,13 +16,14 @@ public enum MapVerb {
    */
   ADD,
   /**
-   * As ADD, for the next items of the map {@code source} that have no result, {@code from} an
-   * index. Answers with the {@code items} so far, and the {@code next} index unless none is left.
+   * Copies the next items of the map {@code source} that have no result, and lets them run after
+   * the last page. Answers with {@code items} and {@code next}, which the following request
+   * repeats, and at last with the {@code id} of the map that runs them.
    */
-  COPY,
+  RETRY,
   /**
    * Lets a map of so many {@code items} run. Its {@code id}, or that of the map with its {@code
-   * key}. With a {@code source}, the failures of that map count as run again.
+   * key}.
    */
   SEAL,
   /** The members of {@link dev.warren.StoredMap.Status}. */

@@ -166,21 +166,18 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     }
   }
 
+  /** Asks page by page, so that no request outlasts its timeout. */
   private String retryFailed(String source) {
     UUID id = TaskIds.at(System.currentTimeMillis(), 7);
-    Map<String, Object> key = Map.of("key", MapVerb.keyOfRetry(source), "source", source);
-    String earlier = mapOfKey(id, key);
-    if (earlier != null) {
-      return earlier;
+    JsonNode at = ask(MapVerb.RETRY, id, Map.of("source", source));
+    while (!at.hasNonNull("id")) {
+      at =
+          ask(
+              MapVerb.RETRY,
+              id,
+              Map.of("source", source, "items", at.path("items"), "next", at.path("next")));
     }
-    int items = 0;
-    for (int from = 0; from >= 0; ) {
-      JsonNode copied =
-          ask(MapVerb.COPY, id, Map.of("source", source, "from", from, "first", items));
-      items = copied.path("items").asInt();
-      from = copied.path("next").asInt(-1);
-    }
-    return seal(id, key, items);
+    return at.path("id").asString();
   }
 
   <R> Optional<StoredMap<R>> find(String id, TaskRef<R> task) {

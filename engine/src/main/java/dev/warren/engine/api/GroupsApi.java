@@ -142,22 +142,50 @@ public record GroupsApi(
   }
 
   /**
-   * How far a copy is.
+   * How far the retry of a group is.
    *
-   * @param items how many the new map has now
-   * @param next the index in the source at which to go on; -1 at its end
+   * @param items how many the new group has now
+   * @param next the index in the source at which to go on
+   * @param id the group that runs the items, which may be an earlier one; null until all are copied
    */
-  public record Copied(int items, int next) {}
+  public record RetryProgress(int items, int next, @Nullable UUID id) {
+    static final RetryProgress START = new RetryProgress(0, 0, null);
+  }
 
   /**
-   * Adds the next failed items of a finished group to a map, as a page whose first item has an
-   * index.
+   * Copies the next page of a finished group's failed items, and lets them run after the last page.
+   * May be repeated. A group is retried once.
+   *
+   * @param mayBeEmpty whether a group without such items gets an empty retry, and no refusal
    */
-  public Copied copyFailed(TaskGroup source, int from, UUID id, int first) {
+  public RetryProgress retryNextPage(
+      TaskGroup source, UUID id, RetryProgress at, boolean mayBeEmpty) {
     if (!source.isFinished()) {
-      throw new IllegalArgumentException(
-          "map %s has not finished; await or cancel it first".formatted(source.id()));
+      throw new RefusalException(
+          Refusal.NOT_TERMINAL, "the group has not finished; await or cancel it first");
     }
+    Idempotency key = Idempotency.ofMap(MapVerb.keyOfRetry(source.id().toString()));
+    UUID retry = holder(key).orElse(null);
+    if (retry == null) {
+      GroupItems.Page<JsonNode> page = copyFailed(source, at.next(), id, at.items());
+      int items = at.items() + page.items().size();
+      if (!page.isLast()) {
+        return new RetryProgress(items, page.next(), null);
+      }
+      if (items == 0 && !mayBeEmpty) {
+        lifecycle.drop(id);
+        throw new RefusalException(
+            Refusal.ALREADY_RETRIED, "each item has succeeded, has run again, or is erased");
+      }
+      retry = seal(id, items, key);
+    } else {
+      lifecycle.drop(id); // another caller may have overtaken this one
+    }
+    markRetried(source.id(), retry);
+    return new RetryProgress(at.items(), at.next(), retry);
+  }
+
+  private GroupItems.Page<JsonNode> copyFailed(TaskGroup source, int from, UUID id, int first) {
     GroupItems.Failed found = new GroupItems(store).failed(source.id(), from);
     StoredTask part = found.part();
     NewGroup group =
@@ -167,9 +195,8 @@ public record GroupsApi(
             part == null ? TaskOptions.NONE : Resubmission.untimed(part.options(), TaskOrigin.CALL),
             part != null && Objects.requireNonNull(part.part()).star(),
             source.chunkSize());
-    GroupItems.Page<JsonNode> failed = found.page();
-    add(id, group, first, failed.items());
-    return new Copied(first + failed.items().size(), failed.isLast() ? -1 : failed.next());
+    add(id, group, first, found.page().items());
+    return found.page();
   }
 
   /**
@@ -179,25 +206,15 @@ public record GroupsApi(
    */
   public record Retry(TaskGroup group, boolean isEarlier) {}
 
-  /** Runs the items of a finished group again that have no result. A group is retried once. */
+  /** Runs the items of a finished group again that have no result, in one call. */
   public Retry retryFailed(TaskGroup source) {
-    if (!source.isFinished()) {
-      throw new RefusalException(
-          Refusal.NOT_TERMINAL, "the group has not finished; await or cancel it first");
-    }
-    Idempotency key = Idempotency.ofMap(MapVerb.keyOfRetry(source.id().toString()));
     UUID id = StoreIds.next(clock.millis());
-    UUID retry = holder(key).orElseGet(() -> seal(id, copyAllFailed(source, id), key));
-    markRetried(source.id(), retry);
-    return new Retry(find(retry).orElseThrow(), !retry.equals(id));
-  }
-
-  private int copyAllFailed(TaskGroup source, UUID id) {
-    Copied copied = new Copied(0, 0);
+    RetryProgress at = RetryProgress.START;
     try {
-      while (copied.next() >= 0) {
-        copied = copyFailed(source, copied.next(), id, copied.items());
+      while (at.id() == null) {
+        at = retryNextPage(source, id, at, false);
       }
+      return new Retry(find(at.id()).orElseThrow(), !at.id().equals(id));
     } catch (IllegalArgumentException e) {
       lifecycle.drop(id);
       if (e.getCause() instanceof NotAcceptedException full) {
@@ -205,16 +222,10 @@ public record GroupsApi(
       }
       throw new RefusalException(Refusal.ARGUMENTS_REMOVED, String.valueOf(e.getMessage()));
     }
-    if (copied.items() == 0) {
-      lifecycle.drop(id);
-      throw new RefusalException(
-          Refusal.ALREADY_RETRIED, "each item has succeeded, has run again, or is erased");
-    }
-    return copied.items();
   }
 
   /** Records that a group runs the failed items of another, whose failures are then not open. */
-  public void markRetried(UUID source, UUID retry) {
+  private void markRetried(UUID source, UUID retry) {
     // The failure of a strict item stops its key until that item is retried or skipped.
     if (store.parts(source, 0, 1).stream()
         .noneMatch(part -> part.options().flow().order() == Flow.Order.STRICT)) {

@@ -36,14 +36,14 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
           Optional.of(
               key(request).flatMap(groups::holder).map(MapRequests::named).orElse(Map.of()));
       case ADD -> Optional.of(Map.of("chunkSize", add(id, request)));
-      case COPY ->
-          groups
-              .find(ClientRequests.id(request.path("source")))
-              .map(
-                  source ->
-                      groups.copyFailed(
-                          source, index(request, "from"), id, index(request, "first")));
-      case SEAL -> Optional.of(named(seal(id, request)));
+      case RETRY -> {
+        var at = new GroupsApi.RetryProgress(index(request, "items"), index(request, "next"), null);
+        yield groups
+            .find(ClientRequests.id(request.path("source")))
+            .map(source -> groups.retryNextPage(source, id, at, true));
+      }
+      case SEAL ->
+          Optional.of(named(groups.seal(id, index(request, "items"), key(request).orElse(null))));
       case STATUS -> groups.find(id).map(TaskGroup::status);
       case RESULTS -> results(id, index(request, "from"));
       case CANCEL ->
@@ -64,14 +64,6 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
         .put("chunkSize", request.path("chunkSize").asInt(0));
     return groups.addPage(
         id, call, trace, index(request, "first"), request.path("items").valueStream().toList());
-  }
-
-  private UUID seal(UUID id, JsonNode request) {
-    UUID map = groups.seal(id, index(request, "items"), key(request).orElse(null));
-    if (request.has("source")) {
-      groups.markRetried(ClientRequests.id(request.path("source")), map);
-    }
-    return map;
   }
 
   private static Map<String, String> named(UUID id) {
