@@ -4,7 +4,7 @@
  * <h2>The path of a stored task from REST</h2>
  *
  * <pre>{@code
- * 1 TasksApi → StoredSubmissions: row and outbox mark (publish_at) in one transaction, shared with concurrent requests
+ * 1 TasksApi → StoredSubmissions → Acceptor: row and outbox mark (publish_at) in one transaction, shared with concurrent requests
  * 2 FirstPublish → TaskPublisher ───► <queue>; the broker's answer
  *                                     accepted: 202, and PublishedMarker clears the outbox mark afterwards
  *                                     full, no queue: the row is removed and that is committed, then 429 or 503

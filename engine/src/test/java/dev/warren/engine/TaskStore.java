@@ -18,6 +18,9 @@ import dev.warren.engine.runtime.TaskQueries;
 import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.search.TaskQuery;
+import dev.warren.engine.submit.Arrival;
+import dev.warren.engine.submit.ArrivalRows;
+import dev.warren.engine.submit.Verdict;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Attempt;
 import dev.warren.engine.task.Claim;
@@ -103,7 +106,10 @@ public final class TaskStore implements QueryStore {
   }
 
   public List<@Nullable Earlier> add(List<NewRow> rows) {
-    return inserts.add(rows);
+    return new ArrivalRows(database, inserts, results, retention)
+        .add(rows.stream().map(Arrival::of).toList(), Instant.now()).stream()
+            .map(Verdict::earlier)
+            .toList();
   }
 
   public Set<UUID> withdraw(Collection<UUID> ids) {

@@ -237,6 +237,7 @@ class ArchitectureTest {
           "result",
           "durable",
           "retention",
+          "submit",
           "group",
           "schedule",
           "bulk",

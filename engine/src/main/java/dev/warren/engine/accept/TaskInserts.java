@@ -1,6 +1,5 @@
 package dev.warren.engine.accept;
 
-import dev.warren.engine.FailPoint;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.ParameterBinder;
@@ -36,7 +35,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -85,39 +83,33 @@ public final class TaskInserts {
   }
 
   /**
-   * Adds tasks. A row whose idempotency key is already known is skipped; the others are added.
+   * Adds tasks, within a transaction. Skips a row whose idempotency key or unique key is taken.
    *
    * @return for each row, in the same order: the earlier request with its key, or null if the row
    *     was added
    */
-  public List<@Nullable Earlier> add(List<NewRow> rows) {
-    Supplier<List<@Nullable Earlier>> work =
-        () -> {
-          List<@Nullable Earlier> earlier = addNow(rows);
-          FailPoint.S1_BEFORE_COMMIT.hit();
-          return earlier;
-        };
-    // A caller whose connection to the database has died must learn that its task is refused.
-    return database.tryOptimistically(work, false).orElseGet(() -> database.write(work));
-  }
-
-  /** As {@link #add}, within a transaction. */
   public List<@Nullable Earlier> addNow(List<NewRow> rows) {
     Set<NewRow> repeated = repeated(rows);
     List<NewRow> added = rows.stream().filter(row -> !repeated.contains(row)).toList();
     Map<UUID, UUID> duplicates = insert(added);
     List<@Nullable Earlier> earlier = earlier(rows, repeated);
-    for (int i = 0; i < rows.size() && !duplicates.isEmpty(); i++) {
+    if (duplicates.isEmpty()) {
+      return earlier;
+    }
+    Map<UUID, StoredTask> holders = new HashMap<>();
+    reads.findAll(Set.copyOf(duplicates.values())).forEach(task -> holders.put(task.id(), task));
+    for (int i = 0; i < rows.size(); i++) {
       UUID holder = duplicates.get(rows.get(i).task().id());
       if (holder != null) {
-        earlier.set(i, duplicate(rows.get(i), holder));
+        redirectKey(rows.get(i), holder);
+        earlier.set(i, new Earlier(Earlier.DUPLICATE, holder, holders.get(holder), true));
       }
     }
     return earlier;
   }
 
   /** A repeated request finds the same task. A refused retry may be repeated later. */
-  private Earlier duplicate(NewRow row, UUID holder) {
+  private void redirectKey(NewRow row, UUID holder) {
     Idempotency key = row.idempotency();
     if (key != null && row.task().options().origin().retryOf() != null) {
       database.sql("delete from idempotency where request_key = ?").param(key.key()).update();
@@ -127,7 +119,6 @@ public final class TaskInserts {
           .params(holder, key.key())
           .update();
     }
-    return new Earlier(Earlier.DUPLICATE, holder, reads.find(holder).orElse(null), true);
   }
 
   /**
@@ -393,7 +384,7 @@ public final class TaskInserts {
     }
 
     /** Whether a request repeats this one. */
-    boolean isSame(NewRow row) {
+    public boolean isSame(NewRow row) {
       return row.idempotency() == null || fingerprint.equals(row.idempotency().fingerprint());
     }
 

@@ -222,7 +222,7 @@ public final class GroupLifecycle {
 
   /** Adds parts to an open group. */
   public void add(List<NewRow> parts) {
-    intake.add(parts);
+    database.write(() -> intake.addNow(parts));
   }
 
   /** Releases groups that were sealed by a producer that died. */

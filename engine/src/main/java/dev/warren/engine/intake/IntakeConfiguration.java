@@ -27,7 +27,6 @@ import org.springframework.context.annotation.Import;
   CeleryRevocations.class,
   ClientActions.class,
   ClientWatches.class,
-  EagerStart.class,
   LimitActions.class,
   MapRequests.class,
   OutputRequests.class,

@@ -8,6 +8,7 @@ import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.result.ResultQueue;
+import dev.warren.engine.submit.ArrivalRows;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.ChannelErrors;
@@ -45,7 +46,7 @@ public final class IntakeConsumers implements AutoCloseable {
   private final ResultQueue results;
   private final IntakeBarrier barrier;
   private final OwnEngine own;
-  private final IntakeRows rows;
+  private final ArrivalRows rows;
   private final Function<String, List<BatchConsumer<?>>> consumers;
   private final ScheduledExecutorService starter = Threads.scheduler("warren-intake-start");
   private List<BatchConsumer<?>> running = List.of(); // guarded by this, as are the next two
@@ -59,7 +60,7 @@ public final class IntakeConsumers implements AutoCloseable {
       ProducerProperties properties,
       ResultQueue results,
       IntakeBarrier barrier,
-      IntakeRows rows,
+      ArrivalRows rows,
       IntakeWriter writer,
       ClientRequests requests) {
     this.intake = broker.settings().intake();

@@ -1,5 +1,7 @@
 package dev.warren.engine.intake;
 
+import dev.warren.engine.accept.IntakeBarrier;
+import dev.warren.engine.submit.Arrival;
 import dev.warren.wire.IntakeFormat;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ record Offer(
     UUID id,
     byte[] entry,
     @Nullable Recipient message,
-    @Nullable Recipient recipient,
+    Arrival.@Nullable ReplyTo recipient,
     @Nullable String fault,
     boolean fromCelery) {
   /** Creates the offer of a Java client. */
@@ -26,7 +28,7 @@ record Offer(
       UUID id,
       byte[] entry,
       @Nullable Recipient message,
-      @Nullable Recipient recipient,
+      Arrival.@Nullable ReplyTo recipient,
       @Nullable String fault) {
     this(id, entry, message, recipient, fault, false);
   }

@@ -2,6 +2,7 @@ package dev.warren.engine.intake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.warren.engine.submit.Arrival;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
@@ -51,8 +52,10 @@ final class OfferReader {
       return entries(message, sender);
     }
     UUID id = storable(WireFormat.taskId(message));
-    Recipient recipient =
-        Boolean.TRUE.equals(message.headers().get("ignore_result")) ? null : sender;
+    Arrival.ReplyTo recipient =
+        sender == null || Boolean.TRUE.equals(message.headers().get("ignore_result"))
+            ? null
+            : new Arrival.ReplyTo(sender.queue(), sender.correlationId());
     try {
       return List.of(new Offer(id, entry(id, message), null, recipient, null, true));
     } catch (RuntimeException e) {

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.Signal;
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.accept.TaskReader;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.StepMachine;
-import dev.warren.engine.intake.IntakeRows.Arrival;
+import dev.warren.engine.submit.Arrival;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoreIds;
@@ -24,7 +26,6 @@ import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.StrictJson;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.PlanFormat;
@@ -37,6 +38,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -46,7 +49,6 @@ import tools.jackson.databind.node.StringNode;
 /** Applies the rules of all doors to the calls from the intake. Thread-safe. */
 final class OfferRules implements StepMachine.CallRules {
 
-  private static final String UNREADABLE = "unreadable";
   private static final int LONGEST_NAME = 255;
 
   /** The headers and the frame of a message, beside its arguments. */
@@ -55,6 +57,8 @@ final class OfferRules implements StepMachine.CallRules {
   /** Reading it loads the classes of the validator, and of the constraints of most calls. */
   private static final String WARM_UP =
       "{\"task\":\"warm-up\",\"args\":[],\"kwargs\":{},\"options\":{\"priority\":0}}";
+
+  private static final Logger log = LoggerFactory.getLogger(OfferRules.class);
 
   private final TaskReader reader;
   private final Broker broker;
@@ -76,7 +80,14 @@ final class OfferRules implements StepMachine.CallRules {
    *     queue
    */
   Arrival judge(Offer offer, Instant now, Set<String> absent) {
-    return judge(offer, now, queue -> discover(queue, absent));
+    try {
+      return judge(offer, now, queue -> discover(queue, absent));
+    } catch (StoreUnavailableException | BrokerUnavailableException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      log.error("Failed to read task {}; it is refused", offer.id(), e);
+      return refused(offer, null, "the engine cannot read this call; see its log", now);
+    }
   }
 
   /**
@@ -133,7 +144,7 @@ final class OfferRules implements StepMachine.CallRules {
           (offer.fromCelery() ? task : task.withOptions(task.options().fromJava()))
               .row(offer.id(), now, json);
       requireSmall(row.content());
-      return new Arrival(row, offer.recipient(), null);
+      return new Arrival(row, true, offer.recipient(), null);
     } catch (RefusalException e) {
       return refused(offer, body, Objects.requireNonNullElse(offer.fault(), e.inWords()), now);
     }
@@ -199,6 +210,7 @@ final class OfferRules implements StepMachine.CallRules {
             task,
             json.writeValueAsString(args),
             isWhole ? json.writeValueAsString(sealed.path("kwargs")) : "{}"),
+        true,
         offer.recipient(),
         OneLine.of(why));
   }
@@ -215,25 +227,6 @@ final class OfferRules implements StepMachine.CallRules {
 
   private static String name(JsonNode given) {
     String name = given.isString() ? given.asString() : "";
-    return Json.isName(name) && name.length() <= LONGEST_NAME ? name : UNREADABLE;
-  }
-
-  /** Returns why a call is not the one that the store has under its id; null if it may be. */
-  @Nullable String difference(Arrival call, IntakeRows.Known known) {
-    if (!isSame(call.row(), known)) {
-      return "its id, or its idempotency key, is that of another call, with another task or other arguments: "
-          + call.id();
-    }
-    return call.key().hasOtherContext(known.context())
-        ? "its id, or its idempotency key, is that of a call with other headers or another key. All callers share these keys, so put the tenant into it; and give a repeat the same context as the first call"
-        : null;
-  }
-
-  private static boolean isSame(NewRow row, IntakeRows.Known known) {
-    Content content = known.content();
-    return (known.task().isEmpty() || known.task().equals(row.task().task()))
-        && (content == null
-            || Envelope.mayBeEqual(
-                content.asMeant(known.task()), row.content().asMeant(known.task())));
+    return Json.isName(name) && name.length() <= LONGEST_NAME ? name : Arrival.UNREADABLE;
   }
 }

@@ -4,6 +4,7 @@ import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.intake.ClientRequests.Request;
 import dev.warren.engine.result.ResultConsumer;
+import dev.warren.engine.submit.EagerStart;
 import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;

@@ -11,8 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,28 +38,6 @@ public final class Recipients {
 
   public Recipients(Database database) {
     this.database = database;
-  }
-
-  /** The caller of a duplicate gets the reply of the task that exists. */
-  static void add(
-      Database database, List<IntakeRows.Arrival> arrivals, Map<UUID, UUID> duplicates) {
-    List<IntakeRows.Arrival> awaited =
-        arrivals.stream().filter(one -> one.recipient() != null).toList();
-    database.batch(
-        "insert into task_recipient (task_id, reply_to, correlation_id) values (?, ?, ?) on conflict do nothing",
-        awaited,
-        (to, one) -> {
-          Recipient recipient = Objects.requireNonNull(one.recipient());
-          to.id(duplicates.getOrDefault(one.id(), one.id()))
-              .text(recipient.queue())
-              .text(recipient.correlationId());
-        });
-    database.batch(
-        MOVE,
-        awaited,
-        (to, one) ->
-            to.timestamp(one.row().task().submittedAt())
-                .id(duplicates.getOrDefault(one.id(), one.id())));
   }
 
   /** Claims replies, which no other engine sends before the lease ends. */

@@ -6,6 +6,7 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.intake.ClientRequests.Request;
+import dev.warren.engine.submit.EagerStart;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;

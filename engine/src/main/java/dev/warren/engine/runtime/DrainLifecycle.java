@@ -1,6 +1,6 @@
 package dev.warren.engine.runtime;
 
-import dev.warren.engine.accept.StoredSubmissions;
+import dev.warren.engine.submit.StoredSubmissions;
 import org.springframework.context.SmartLifecycle;
 
 /** Refuses new tasks at shutdown, before the web server waits for open requests. */

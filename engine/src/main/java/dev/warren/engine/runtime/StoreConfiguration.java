@@ -20,7 +20,6 @@ import dev.warren.engine.history.AuditTrail;
 import dev.warren.engine.history.ErrorGroups;
 import dev.warren.engine.history.TaskCounts;
 import dev.warren.engine.history.TaskSeries;
-import dev.warren.engine.intake.IntakeRows;
 import dev.warren.engine.intake.Recipients;
 import dev.warren.engine.load.Backlogs;
 import dev.warren.engine.observe.ObservedTasks;
@@ -38,6 +37,7 @@ import dev.warren.engine.search.BriefArguments;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.KnownValues;
 import dev.warren.engine.search.RelatedTasks;
+import dev.warren.engine.submit.ArrivalRows;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskReads;
@@ -66,7 +66,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
   ErrorGroups.class,
   FlowReads.class,
   GroupLifecycle.class,
-  IntakeRows.class,
+  ArrivalRows.class,
   KeyLimits.class,
   KnownSecrets.class,
   KnownValues.class,

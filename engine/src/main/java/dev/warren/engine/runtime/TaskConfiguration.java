@@ -7,11 +7,8 @@ import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.TaskProperties;
-import dev.warren.engine.accept.AsyncSubmissionStore;
 import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.accept.ChangedRetry;
-import dev.warren.engine.accept.FirstPublish;
-import dev.warren.engine.accept.StoredSubmissions;
 import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.bulk.BulkOperations;
 import dev.warren.engine.db.Database;
@@ -44,7 +41,11 @@ import dev.warren.engine.retention.FinishedBytes;
 import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.retention.TaskRetention;
-import dev.warren.engine.search.QueryStore;
+import dev.warren.engine.submit.Acceptor;
+import dev.warren.engine.submit.EagerStart;
+import dev.warren.engine.submit.FirstDispatch;
+import dev.warren.engine.submit.FirstPublish;
+import dev.warren.engine.submit.StoredSubmissions;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskReads;
@@ -83,6 +84,10 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({ProducerProperties.class, TaskProperties.class})
 @Import({
+  Acceptor.class,
+  FirstDispatch.class,
+  EagerStart.class,
+  StoredSubmissions.Store.class,
   PublishedMarker.class,
   DurableTasks.class,
   Repairs.class,
@@ -223,25 +228,15 @@ class TaskConfiguration {
 
   /** Closed by {@link StoredSubmissions}, in its order. */
   @Bean(destroyMethod = "")
-  AsyncSubmissionStore asyncSubmissionStore(
-      TaskInserts store,
-      QueryStore queries,
-      TaskCapacity capacity,
-      ExecutorService blockingExecutor) {
-    return new AsyncSubmissionStore(store, queries, capacity, blockingExecutor);
-  }
-
-  /** Closed by {@link StoredSubmissions}, in its order. */
-  @Bean(destroyMethod = "")
   FirstPublish firstPublish(
       Broker broker,
       TaskPublisher publisher,
       PublishedMarker marker,
-      AsyncSubmissionStore async,
+      TaskInserts inserts,
       TaskCounts counts,
       Clock clock) {
     return new FirstPublish(
-        publisher, marker, async, queue -> redeclare(broker, queue), counts, clock);
+        publisher, marker, inserts, queue -> redeclare(broker, queue), counts, clock);
   }
 
   @Bean(destroyMethod = "close")
@@ -250,7 +245,7 @@ class TaskConfiguration {
       WireFormat wire,
       TaskPublisher publisher,
       FirstPublish firstPublish,
-      AsyncSubmissionStore async,
+      StoredSubmissions.Store store,
       StoreKeeps keeps,
       Clock clock,
       ObjectProvider<CallerTrace> trace) {
@@ -258,7 +253,7 @@ class TaskConfiguration {
         broker::state,
         publisher,
         firstPublish,
-        async,
+        store,
         keeps::tasksOf,
         wire.mapper(),
         clock,

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.intake.IntakeRows;
 import dev.warren.engine.load.Backlog;
 import dev.warren.engine.load.Backlogs;
+import dev.warren.engine.submit.Arrival;
+import dev.warren.engine.submit.ArrivalRows;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
@@ -542,8 +543,8 @@ public abstract class AdmissionContract extends FlowFixture {
 
   private UUID refuse(String options) {
     NewRow row = call("t", "[]", options);
-    new IntakeRows(store.database, store.inserts, store.results, store.retention)
-        .add(List.of(new IntakeRows.Arrival(row, null, "planned")), clock.instant());
+    new ArrivalRows(store.database, store.inserts, store.results, store.retention)
+        .add(List.of(new Arrival(row, true, null, "planned")), clock.instant());
     return row.task().id();
   }
 

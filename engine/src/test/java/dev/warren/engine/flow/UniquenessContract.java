@@ -3,10 +3,11 @@ package dev.warren.engine.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.engine.intake.IntakeRows;
 import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.search.RelatedTasks;
+import dev.warren.engine.submit.Arrival;
+import dev.warren.engine.submit.ArrivalRows;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
 import dev.warren.schedule.Hash;
@@ -229,11 +230,11 @@ public abstract class UniquenessContract extends FlowFixture {
 
   @Test
   void theIdOfADuplicateLeadsToTheTaskAndItsSecondDeliveryChangesNothing() {
-    IntakeRows intake =
-        new IntakeRows(store.database, store.inserts, store.results, store.retention);
-    List<IntakeRows.Arrival> calls =
+    ArrivalRows intake =
+        new ArrivalRows(store.database, store.inserts, store.results, store.retention);
+    List<Arrival> calls =
         Stream.of("[1]", "[2]", "[3]")
-            .map(args -> new IntakeRows.Arrival(call("t", args, SERIES), null, null))
+            .map(args -> new Arrival(call("t", args, SERIES), true, null, null))
             .toList();
     UUID first = calls.get(0).id();
     intake.add(calls, clock.instant());
@@ -314,11 +315,11 @@ public abstract class UniquenessContract extends FlowFixture {
 
   @Test
   void theIdAndTheBlobsOfADuplicateLastAsLongAsItsTask() {
-    List<IntakeRows.Arrival> calls =
+    List<Arrival> calls =
         Stream.of("[1]", "[2]")
-            .map(args -> new IntakeRows.Arrival(call("t", args, SERIES), null, null))
+            .map(args -> new Arrival(call("t", args, SERIES), true, null, null))
             .toList();
-    new IntakeRows(store.database, store.inserts, store.results, store.retention)
+    new ArrivalRows(store.database, store.inserts, store.results, store.retention)
         .add(calls, clock.instant());
     List<UUID> newest = List.of(calls.get(1).id());
 

@@ -1,11 +1,19 @@
-package dev.warren.engine.accept;
+package dev.warren.engine.submit;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.NewTask;
+import dev.warren.engine.accept.Submissions;
+import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.GroupCommit;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.TaskPublisher;
+import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
@@ -13,8 +21,11 @@ import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Gathering;
+import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Instant;
@@ -22,6 +33,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -30,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Accepts tasks: stores them, publishes them, answers.
+ * The door from REST to the {@link Acceptor}. Concurrent callers share a transaction, and a caller
+ * learns whether the broker has room for its task.
  *
  * <ol>
  *   <li><b>I1</b> A task is committed, with its place in the outbox, before it is published (G1).
@@ -46,14 +59,28 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class StoredSubmissions implements Submissions, AutoCloseable {
 
+  private static final int BATCH = 500;
   private static final long REPEATED_NANOS = FirstPublish.TIMEOUT.toNanos() / 2;
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
+  /**
+   * The store as this door needs it.
+   *
+   * @param blockingExecutor runs what blocks for the database
+   */
+  public record Store(
+      Acceptor acceptor,
+      TaskInserts inserts,
+      QueryStore queries,
+      TaskCapacity capacity,
+      ExecutorService blockingExecutor) {}
+
   private final Supplier<Broker.State> broker;
   private final TaskPublisher publisher;
   private final FirstPublish firstPublish;
-  private final AsyncSubmissionStore store;
+  private final Store store;
+  private final GroupCommit<Arrival, Verdict> adding;
   private final Predicate<String> isPaused;
   private final JsonMapper json;
   private final Clock clock;
@@ -67,7 +94,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
       Supplier<Broker.State> broker,
       TaskPublisher publisher,
       FirstPublish firstPublish,
-      AsyncSubmissionStore store,
+      Store store,
       Predicate<String> isPaused,
       JsonMapper json,
       Clock clock,
@@ -76,6 +103,13 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     this.publisher = publisher;
     this.firstPublish = firstPublish;
     this.store = store;
+    this.adding =
+        new GroupCommit<>(
+            "warren-store-add",
+            BATCH,
+            call -> (long) call.row().args().length() + call.row().kwargs().length(),
+            Gathering.FOR_CALLERS,
+            calls -> store.acceptor.accept(calls, false));
     this.isPaused = isPaused;
     this.json = json;
     this.clock = clock;
@@ -100,7 +134,8 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
 
   @Override
   public CompletableFuture<Boolean> knows(Idempotency request) {
-    return store.knows(request);
+    return CompletableFuture.supplyAsync(
+        () -> store.inserts.knows(request), store.blockingExecutor);
   }
 
   /** From now on no task is accepted. */
@@ -112,7 +147,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   @Override
   public void close() {
     draining = true;
-    store.close();
+    adding.close();
     firstPublish.close();
   }
 
@@ -120,7 +155,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     if (draining) {
       throw new NotAcceptedException(Reason.DRAINING, "this producer is shutting down");
     }
-    store.requireRoom();
+    store.capacity.require(1);
   }
 
   private CompletableFuture<Submitted> begin(NewRow due, Consumer<UUID> created) {
@@ -161,8 +196,10 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
 
   /** While the outcome of the first request is open, a repeated one tries again. */
   private CompletableFuture<Optional<Earlier>> add(NewRow row, long deadline) {
-    return store
-        .add(row)
+    return adding
+        .add(Arrival.of(row))
+        .exceptionallyCompose(failure -> settled(row.task().id(), failure))
+        .thenApply(StoredSubmissions::earlier)
         .thenCompose(
             earlier ->
                 earlier.filter(first -> isOpen(first, row)).isEmpty()
@@ -170,6 +207,37 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
                     ? CompletableFuture.completedFuture(earlier)
                     : CompletableFuture.runAsync(() -> {}, LATER)
                         .thenCompose(ignored -> add(row, deadline)));
+  }
+
+  private static Optional<Earlier> earlier(Verdict verdict) {
+    if (verdict.refusal() != null) {
+      throw new IllegalStateException(verdict.refusal());
+    }
+    return Optional.ofNullable(verdict.earlier());
+  }
+
+  /** After a commit without an answer the task is in the store, or its outcome is unknown. */
+  private CompletableFuture<Verdict> settled(UUID id, Throwable failure) {
+    if (Causes.unwrap(failure) instanceof StoreUnavailableException unavailable
+        && !unavailable.isCertain()) {
+      return CompletableFuture.supplyAsync(
+          () -> {
+            if (isStored(id)) {
+              return Verdict.ADDED;
+            }
+            throw new OutcomeUnknownException(id.toString(), unavailable);
+          },
+          store.blockingExecutor);
+    }
+    return CompletableFuture.failedFuture(failure);
+  }
+
+  private boolean isStored(UUID id) {
+    try {
+      return store.queries.content(id).isPresent();
+    } catch (StoreUnavailableException e) {
+      return false;
+    }
   }
 
   private static boolean isOpen(Earlier first, NewRow row) {

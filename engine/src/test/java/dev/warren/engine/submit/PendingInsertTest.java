@@ -1,4 +1,4 @@
-package dev.warren.engine.intake;
+package dev.warren.engine.submit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

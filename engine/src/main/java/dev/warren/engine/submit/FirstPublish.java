@@ -1,10 +1,13 @@
-package dev.warren.engine.accept;
+package dev.warren.engine.submit;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.engine.FailPoint;
+import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.accept.TaskInserts;
+import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.PublishedMarker;
 import dev.warren.engine.dispatch.TaskPublisher;
@@ -20,6 +23,8 @@ import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -46,9 +51,12 @@ public final class FirstPublish implements AutoCloseable {
   /** How long a caller waits for the broker's confirm. */
   static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+  private static final int BATCH = 500;
+
   private final TaskPublisher publisher;
   private final PublishedMarker marker;
-  private final AsyncSubmissionStore store;
+  private final GroupCommit<UUID, Boolean> withdrawing;
+  private final GroupCommit<UUID, Boolean> accepting;
   private final Consumer<String> missingQueue;
   private final TaskCounts counts;
   private final Clock clock;
@@ -60,13 +68,25 @@ public final class FirstPublish implements AutoCloseable {
   public FirstPublish(
       TaskPublisher publisher,
       PublishedMarker marker,
-      AsyncSubmissionStore store,
+      TaskInserts store,
       Consumer<String> missingQueue,
       TaskCounts counts,
       Clock clock) {
     this.publisher = publisher;
     this.marker = marker;
-    this.store = store;
+    this.withdrawing =
+        new GroupCommit<>(
+            "warren-store-withdraw",
+            BATCH,
+            ids -> ids.stream().map(store.withdraw(ids)::contains).toList());
+    this.accepting =
+        new GroupCommit<>(
+            "warren-store-accept",
+            BATCH,
+            ids -> {
+              store.accept(ids);
+              return Collections.nCopies(ids.size(), true);
+            });
     this.missingQueue = missingQueue;
     this.counts = counts;
     this.clock = clock;
@@ -100,6 +120,8 @@ public final class FirstPublish implements AutoCloseable {
 
   @Override
   public void close() {
+    withdrawing.close();
+    accepting.close();
     timeouts.shutdownNow();
   }
 
@@ -162,8 +184,8 @@ public final class FirstPublish implements AutoCloseable {
     if (!caller.decide()) {
       return;
     }
-    store
-        .withdraw(task.id())
+    withdrawing
+        .add(task.id())
         .whenComplete(
             (removed, failure) -> {
               if (failure != null) {
@@ -179,7 +201,7 @@ public final class FirstPublish implements AutoCloseable {
   /** If the database does not take the mark, the relay accepts the task when it finds it. */
   private void accept(StoredTask task, Caller caller) {
     if (caller.decide()) {
-      store.accept(task.id()).whenComplete((done, failure) -> caller.accepted(task));
+      accepting.add(task.id()).whenComplete((done, failure) -> caller.accepted(task));
     }
   }
 }

@@ -1,4 +1,4 @@
-package dev.warren.engine.intake;
+package dev.warren.engine.submit;
 
 import dev.warren.engine.task.StoredTask;
 import java.time.Duration;

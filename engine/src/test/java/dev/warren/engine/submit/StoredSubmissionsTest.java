@@ -1,4 +1,4 @@
-package dev.warren.engine.accept;
+package dev.warren.engine.submit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +8,8 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
+import dev.warren.engine.accept.NewTask;
+import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.dispatch.PublishedMarker;
 import dev.warren.engine.dispatch.TaskMessages;
 import dev.warren.engine.dispatch.TaskPublisher;
@@ -73,15 +75,19 @@ class StoredSubmissionsTest {
           clock);
   private final PublishedMarker marker = new PublishedMarker(store.outbox, mock(), clock);
   private final TaskCapacity capacity = store.capacity(2);
-  private final AsyncSubmissionStore async =
-      new AsyncSubmissionStore(store.inserts, store, capacity, ForkJoinPool.commonPool());
+  private final Acceptor acceptor =
+      new Acceptor(
+          new ArrivalRows(store.database, store.inserts, store.results, store.retention),
+          new FirstDispatch(mock(), mock()),
+          clock);
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
   private final StoredSubmissions submissions =
       new StoredSubmissions(
           () -> broker,
           publisher,
-          new FirstPublish(publisher, marker, async, missing::add, new TaskCounts(), clock),
-          async,
+          new FirstPublish(publisher, marker, store.inserts, missing::add, new TaskCounts(), clock),
+          new StoredSubmissions.Store(
+              acceptor, store.inserts, store, capacity, ForkJoinPool.commonPool()),
           paused::contains,
           wire.mapper(),
           clock,

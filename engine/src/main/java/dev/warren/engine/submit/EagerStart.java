@@ -1,4 +1,4 @@
-package dev.warren.engine.intake;
+package dev.warren.engine.submit;
 
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.db.Database;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 @NullMarked
-final class EagerStart {
+public final class EagerStart {
 
   private static final Duration MAX_WAIT = Duration.ofMillis(2);
 
@@ -45,13 +45,13 @@ final class EagerStart {
   private volatile @Nullable PendingInsert pending;
   private volatile Deadline backoff = Deadline.in(Duration.ZERO);
 
-  EagerStart(Broker broker, Database database, DurableTasks tasks, ResultUpdates results) {
+  public EagerStart(Broker broker, Database database, DurableTasks tasks, ResultUpdates results) {
     this.tasks = tasks;
     this.isEnabled = broker.inProcess() != null && database.isPostgres();
     results.beforeUpdate(this::awaitInsert);
   }
 
-  boolean isEnabled() {
+  public boolean isEnabled() {
     return isEnabled;
   }
 
@@ -82,7 +82,7 @@ final class EagerStart {
   }
 
   /** Returns the answer to a claim that has inserted its task; null if the store has to decide. */
-  @Nullable StepAnswer tryClaim(StepRequest request) {
+  public @Nullable StepAnswer tryClaim(StepRequest request) {
     PendingInsert insert = pendingOf(request.task());
     if (insert == null) {
       return null;
