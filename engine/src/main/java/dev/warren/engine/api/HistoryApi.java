@@ -141,7 +141,10 @@ public record HistoryApi(
     Instant now = clock.instant();
     Set<Status> chosen = statuses(statuses);
     if (failed != null) {
-      List<ErrorGroupView> own = views(errors.ofTask(failed, now).stream().toList(), now);
+      List<ErrorGroupView> own =
+          views(
+              errors.ofTask(failed, now).map(List::of).orElseGet(() -> errors.ofItems(failed, now)),
+              now);
       return new ErrorListView(own, own.size());
     }
     List<ErrorGroup> found = errors.list(chosen, task, queue, limit, now);

@@ -75,6 +75,7 @@ record MatchedItems(StoredTask part, BitSet places, Set<BlobName> blobs) {
     OutputWrites.removeContents(database, id);
     database.sql("delete from task_log where task_id = any(:ids)", id).update();
     database.sql("delete from task_attempt where task_id = any(:ids)", id).update();
+    database.sql("delete from item_error where task_id = any(:ids)", id).update();
     database.batch(
         "update task_content set args = ? where task_id = ?",
         id,

@@ -96,6 +96,7 @@ record Mentions(Set<String> values) {
       replace(database, tasks, "result", this::maskedOutcomes);
     }
     mask(database, TextScan.all("task_attempt", "task_id"), "error_message");
+    mask(database, TextScan.all("item_error", "task_id"), "error_message");
     TextScan steps = TextScan.all("task_step", "task_id");
     for (Object task : steps.idsContaining(database, "error_message", values)) {
       dropEncodedExceptions(database, task);

@@ -34,7 +34,7 @@ public record ErrorGroup(
   /**
    * The failed tasks of a group that the database still has.
    *
-   * @param count at most {@link #MOST_COUNTED}
+   * @param count of tasks, and of the items of chunks; at most {@link #MOST_COUNTED}
    * @param hours failures in each of the last 24 hours, the oldest hour first; as {@code count},
    *     they cover the newest failures only
    * @param tasks names of the tasks that failed last; {@code queues} and {@code workers} alike

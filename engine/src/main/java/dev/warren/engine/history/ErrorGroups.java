@@ -5,6 +5,8 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.history.ErrorGroup.Failures;
 import dev.warren.engine.history.ErrorGroup.Status;
 import dev.warren.engine.task.ErrorFingerprint;
+import dev.warren.engine.task.ItemError;
+import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -69,8 +71,20 @@ public final class ErrorGroups {
       values (?, ?, ?, ?, 'OPEN', ?, ?) on conflict do nothing
       """;
 
-  private static final String FORGET_OLD =
-      "delete from error_group where last_seen < :before and not exists (select 1 from task where error_fingerprint = fingerprint)";
+  private static final String INSERT_ITEMS =
+      """
+      insert into item_error (task_id, fingerprint, items, error_message, finished_at)
+      values (?, ?, ?, ?, ?) on conflict do nothing
+      """;
+
+  private static final String DELETE_UNUSED =
+      """
+      delete from error_group g
+      where not exists (select 1 from task t where t.error_fingerprint = g.fingerprint)
+        and not exists (select 1 from item_error i where i.fingerprint = g.fingerprint) and
+      """;
+
+  private static final String FORGET_OLD = DELETE_UNUSED + "last_seen < :before";
 
   private static final String FORGET_MANY =
       """
@@ -87,8 +101,30 @@ public final class ErrorGroups {
 
   // --- failures ----------------------------------------------------------------------------------
 
-  /** Records failures in their groups, within the caller's transaction. */
-  public void add(Collection<ErrorFingerprint> failures, Instant now) {
+  /**
+   * Records failures in their groups, within the caller's transaction.
+   *
+   * @param changed tasks, among which each failed chunk adds the errors of its items
+   */
+  public void add(Collection<ErrorFingerprint> ofTasks, List<StoredTask> changed, Instant now) {
+    List<Map.Entry<UUID, ItemError>> ofItems = new ArrayList<>();
+    changed.forEach(
+        task -> ItemError.of(task).forEach(error -> ofItems.add(Map.entry(task.id(), error))));
+    database.batch(
+        INSERT_ITEMS,
+        ofItems,
+        (to, one) ->
+            to.id(one.getKey())
+                .text(one.getValue().fingerprint().id())
+                .count(one.getValue().items())
+                .text(one.getValue().message())
+                .timestamp(now));
+    List<ErrorFingerprint> all = new ArrayList<>(ofTasks);
+    ofItems.forEach(one -> all.add(one.getValue().fingerprint()));
+    add(all, now);
+  }
+
+  private void add(Collection<ErrorFingerprint> failures, Instant now) {
     if (failures.isEmpty()) {
       return;
     }
@@ -134,7 +170,8 @@ public final class ErrorGroups {
         new ArrayList<>(
             database
                 .sql(
-                    "select distinct error_fingerprint from task where id = any(:ids) and error_fingerprint is not null",
+                    "select error_fingerprint from task where id = any(:ids) and error_fingerprint is not null"
+                        + " union select fingerprint from item_error where task_id = any(:ids)",
                     tasks)
                 .query(String.class)
                 .list());
@@ -159,8 +196,7 @@ public final class ErrorGroups {
   /** Deletes those of the groups that no task has any more. Within a transaction. */
   public void forgetUnused(List<String> groups) {
     database
-        .sql(
-            "delete from error_group where fingerprint = any(:ids) and not exists (select 1 from task where error_fingerprint = fingerprint)")
+        .sql(DELETE_UNUSED + "fingerprint = any(:ids)")
         .param("ids", SqlValues.texts(groups))
         .update();
   }
@@ -172,10 +208,9 @@ public final class ErrorGroups {
   public void forgetOpenWithoutTasks() {
     database
         .sql(
-            """
-            delete from error_group where status = 'OPEN'
-              and not exists (select 1 from task where error_fingerprint = fingerprint)
-              and fingerprint not in (
+            DELETE_UNUSED
+                + """
+            status = 'OPEN' and fingerprint not in (
                 select distinct error_fingerprint from observed_task where error_fingerprint is not null)
             """)
         .update();
@@ -201,7 +236,9 @@ public final class ErrorGroups {
   /** As {@link #list}, but those with the most tasks first. Reads the index of all their tasks. */
   public List<ErrorGroup> mostFrequent(
       Set<Status> statuses, @Nullable String task, @Nullable String queue, int limit, Instant now) {
-    String tasks = "(select count(*) from task t where t.error_fingerprint = g.fingerprint)";
+    String tasks =
+        "(select count(*) from task t where t.error_fingerprint = g.fingerprint)"
+            + " + (select coalesce(sum(items), 0) from item_error i where i.fingerprint = g.fingerprint)";
     return matching(
             SELECT + "%s order by " + tasks + " desc, " + LATEST, statuses, task, queue, now)
         .param("limit", limit)
@@ -223,12 +260,15 @@ public final class ErrorGroups {
       @Nullable String task,
       @Nullable String queue,
       Instant now) {
-    String failed = " and exists (select 1 from task t where t.error_fingerprint = g.fingerprint";
+    String failed =
+        " and (exists (select 1 from task t where t.error_fingerprint = g.fingerprint and %1$s)"
+            + " or exists (select 1 from item_error i join task t on t.id = i.task_id"
+            + " where i.fingerprint = g.fingerprint and %1$s))";
     String condition =
         STATUS
             + " = any(:statuses)"
-            + (task == null ? "" : failed + " and t.task = :task)")
-            + (queue == null ? "" : failed + " and t.queue = :queue)");
+            + (task == null ? "" : failed.formatted("t.task = :task"))
+            + (queue == null ? "" : failed.formatted("t.queue = :queue"));
     return database
         .standalone(sql.formatted(condition))
         .param("now", SqlValues.time(now))
@@ -251,7 +291,7 @@ public final class ErrorGroups {
         .optional();
   }
 
-  /** The group of a failed task; empty if the task has not failed. */
+  /** The group of a failed task; empty if the task has not failed, or is a chunk. */
   public Optional<ErrorGroup> ofTask(UUID task, Instant now) {
     return database
         .standalone(SELECT + "fingerprint = (select error_fingerprint from task where id = :task)")
@@ -259,6 +299,17 @@ public final class ErrorGroups {
         .param("task", task)
         .query(ErrorGroups::group)
         .optional();
+  }
+
+  /** The groups of a failed chunk's items; empty for any other task. */
+  public List<ErrorGroup> ofItems(UUID chunk, Instant now) {
+    return database
+        .standalone(
+            SELECT + "fingerprint in (select fingerprint from item_error where task_id = :chunk)")
+        .param("now", SqlValues.time(now))
+        .param("chunk", chunk)
+        .query(ErrorGroups::group)
+        .list();
   }
 
   private static ErrorGroup group(ResultSet row, int index) throws SQLException {

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Collects the failed tasks of one group of equal failures. For one thread. */
+/** Collects the failed tasks and items of one group of equal failures. For one thread. */
 final class GroupFailures {
 
   private static final int HOURS = 24;
@@ -34,25 +34,36 @@ final class GroupFailures {
   private static final int BATCH = 10;
 
   private static final String HOURS_AGO =
-      "error_fingerprint as fingerprint, floor(extract(epoch from"
-          + " (cast(:now as timestamp(6) with time zone) - finished_at)) / 3600) as hours";
+      "floor(extract(epoch from (cast(:now as timestamp(6) with time zone) - %s)) / 3600) as hours";
 
-  /** The newest failures of a group, in the order of the index. */
-  private static final String OF_GROUP =
-      " from task where error_fingerprint = :f%d"
-          + " order by error_fingerprint desc, finished_at desc limit :most) as newest%<d";
+  /** The newest failed tasks of a group, in the order of the index. */
+  private static final String TASKS =
+      "error_fingerprint as fingerprint, 1 as items, "
+          + HOURS_AGO.formatted("finished_at")
+          + " from task where error_fingerprint = :f%1$d"
+          + " order by error_fingerprint desc, finished_at desc limit :most";
+
+  /** The newest chunks with items of a group. */
+  private static final String CHUNKS =
+      "i.fingerprint, i.items, "
+          + HOURS_AGO.formatted("i.finished_at")
+          + " from item_error i join task t on t.id = i.task_id where i.fingerprint = :f%1$d"
+          + " order by i.fingerprint desc, i.finished_at desc limit :most";
 
   private static final String LATEST =
-      "select * from (select id, task, queue, worker, finished_at, left(error_message, 300) as message, "
-          + HOURS_AGO
-          + OF_GROUP;
+      "select * from ((select id, task, queue, worker, finished_at, left(error_message, 300) as message, "
+          + TASKS
+          + ") union all (select t.id, t.task, t.queue, t.worker, i.finished_at, left(i.error_message, 300), "
+          + CHUNKS
+          + ")) as newest%1$d";
 
-  /** Reads the index only. */
+  /** Of tasks, it reads the index only. */
   private static final String BY_HOUR =
-      "select fingerprint, hours, count(*) as failures from (select "
-          + HOURS_AGO
-          + OF_GROUP
-          + " group by fingerprint, hours";
+      "select fingerprint, hours, sum(items) as items from ((select "
+          + TASKS
+          + ") union all (select "
+          + CHUNKS
+          + ")) as newest%1$d group by fingerprint, hours";
 
   private final Map<Integer, Integer> byHour = new HashMap<>(); // by the hours since then
   private final TreeSet<String> tasks = new TreeSet<>();
@@ -82,7 +93,7 @@ final class GroupFailures {
     List<String> large = new ArrayList<>();
     groups.forEach(
         (fingerprint, group) -> {
-          if (group.read == NEWEST) {
+          if (group.read >= NEWEST) {
             group.byHour.clear(); // the next statement counts them all
             large.add(fingerprint);
           }
@@ -91,7 +102,7 @@ final class GroupFailures {
       ofEach(database, BY_HOUR, some, Failures.MOST_COUNTED, now)
           .query(
               row -> {
-                of(groups, row).count(row, row.getInt("failures"));
+                of(groups, row).count(row);
               });
     }
     return groups.entrySet().stream()
@@ -140,17 +151,17 @@ final class GroupFailures {
               TaskRows.text(row, "task"),
               Objects.toString(row.getString("message"), ""));
     }
-    count(row, 1);
+    count(row);
   }
 
-  private void count(ResultSet row, int failures) throws SQLException {
+  private void count(ResultSet row) throws SQLException {
     int ago = Math.max(0, row.getInt("hours")); // this clock may be behind
-    byHour.merge(ago, failures, Integer::sum);
+    byHour.merge(ago, row.getInt("items"), Integer::sum);
   }
 
   private Failures sum() {
     return new Failures(
-        byHour.values().stream().mapToInt(Integer::intValue).sum(),
+        Math.min(Failures.MOST_COUNTED, byHour.values().stream().mapToInt(Integer::intValue).sum()),
         IntStream.rangeClosed(1, HOURS)
             .mapToObj(hour -> byHour.getOrDefault(HOURS - hour, 0))
             .toList(),

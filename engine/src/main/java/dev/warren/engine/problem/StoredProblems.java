@@ -48,6 +48,10 @@ record StoredProblems(
       select task, count(retried_as) from (
         select t.task, t.retried_as from error_group g join task t on t.error_fingerprint = g.fingerprint
         where g.error_type <> 'DoNotRetry' and t.finished_at >= :since limit 20000) failed group by task
+      union all
+      select t.task, count(distinct t.id) from error_group g join item_error i on i.fingerprint = g.fingerprint
+        join task t on t.id = i.task_id
+      where i.finished_at >= :since and t.retried_as is not null group by t.task
       """;
 
   /**

@@ -18,6 +18,7 @@ import dev.warren.engine.task.CountedTask;
 import dev.warren.engine.task.ErrorFingerprint;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
+import dev.warren.engine.task.ItemError;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.PartStateMachine;
 import dev.warren.engine.task.Relatives;
@@ -152,7 +153,7 @@ public final class ResultUpdates {
     database.batch(KEEP_ATTEMPT, batch.ended, ResultUpdates::bind);
     logs.add(batch.logs);
     askForTurns(changed, batch);
-    errors.add(failures.values(), now);
+    errors.add(failures.values(), changed, now);
     addFollowUps(
         changed.stream().filter(task -> !batch.cancelled.contains(task.id())).toList(), now);
     keepPythonErrors(updates.stream().filter(update -> failures.containsKey(update.id())).toList());
@@ -207,12 +208,14 @@ public final class ResultUpdates {
     }
   }
 
-  /** The fingerprints of the tasks that have failed for good, or are held. */
+  /** The fingerprints of the tasks that have failed for good, or are held. A chunk has none. */
   private static Map<UUID, ErrorFingerprint> failures(List<StoredTask> changed) {
     Map<UUID, ErrorFingerprint> failures = new HashMap<>();
     for (StoredTask task : changed) {
       TaskError error = task.error();
-      if ((task.state() == TaskState.FAILED || task.isHeld()) && error != null) {
+      if ((task.state() == TaskState.FAILED || task.isHeld())
+          && error != null
+          && ItemError.of(task).isEmpty()) {
         failures.put(task.id(), ErrorFingerprint.of(error));
       }
     }

@@ -56,10 +56,21 @@ public final class Retention {
           + "' then substring(task.result from 2 for 36) end as uuid)"
           + " and s.signal_key = task.id and s.signal_value is not null and r.finished_at is null) else false end)";
 
-  /** Of a task: it has failed, and nobody has retried it, or resolved or ignored its error. */
+  private static final String IS_SETTLED =
+      "exists (select 1 from error_group e where e.fingerprint = %s"
+          + " and (e.status = 'RESOLVED' or e.status = 'IGNORED' and e.ignored_until is null))";
+
+  /**
+   * Of a task: it has failed, and nobody has retried it, or resolved or ignored its error. For a
+   * chunk, that is the error of each item.
+   */
   static final String IS_OPEN_FAILURE =
-      " (task.state = 'FAILED' and task.retried_as is null and not exists (select 1 from error_group e"
-          + " where e.fingerprint = task.error_fingerprint and (e.status = 'RESOLVED' or e.status = 'IGNORED' and e.ignored_until is null)))";
+      (" (task.state = 'FAILED' and task.retried_as is null and not %s"
+              + " and (not exists (select 1 from item_error i where i.task_id = task.id)"
+              + " or exists (select 1 from item_error i where i.task_id = task.id and not %s)))")
+          .formatted(
+              IS_SETTLED.formatted("task.error_fingerprint"),
+              IS_SETTLED.formatted("i.fingerprint"));
 
   private final Database database;
   private final AfterCommit afterCommit;
@@ -230,6 +241,7 @@ public final class Retention {
     removeContentsOf(parts);
     update("delete from task_attempt where task_id = any(:ids)", parts);
     update("delete from task_label where task_id = any(:ids)", parts);
+    update("delete from item_error where task_id = any(:ids)", parts);
     update(
         "update task set error_type = case when state <> 'SUCCEEDED' then '"
             + ItemOutcomes.REMOVED.type()

@@ -77,7 +77,8 @@ final class Migration implements DisposableBean {
         .javaMigrations(
             new V22__sizes_and_error_groups(),
             new V38__hashes_of_named_keys(),
-            new V42__steps_without_suffixes());
+            new V42__steps_without_suffixes(),
+            new V45__errors_of_stored_chunks());
   }
 
   private String vendor() {

@@ -131,9 +131,24 @@ public final class TaskConditions {
           + any
           + "))";
     }
+    if (condition.field() == Field.FINGERPRINT && !missing.contains(Field.PARENT)) {
+      return ofError(condition, any);
+    }
     return condition.isNegated()
         ? " and (" + column + " is null or not (" + any + "))"
         : " and (" + any + ")";
+  }
+
+  /** A stored chunk has the errors of its items. With an OR, no index would answer. */
+  private String ofError(Condition condition, String ofTask) {
+    String ofItems =
+        condition.values().stream()
+            .map(value -> sql("fingerprint", value))
+            .collect(Collectors.joining(" or ", "(", ")"));
+    return (condition.isNegated()
+            ? " and (error_fingerprint is null or not (%s)) and not exists (select 1 from item_error where task_id = id and %s)"
+            : " and id in (select id from task where %s union all select task_id from item_error where %s)")
+        .formatted(ofTask, ofItems);
   }
 
   /** The id of a duplicate finds the task that it leads to, as in every other operation. */

@@ -193,13 +193,22 @@ public final class PartStateMachine {
     } else if (part.failed() > 0) {
       TaskStateMachine.finish(draft, TaskState.FAILED, now);
       if (part.items() > 1) {
-        draft.error =
-            new TaskError(
-                ITEMS_FAILED, "%d of %d items failed".formatted(part.failed(), part.items()), null);
+        draft.error = new TaskError(ITEMS_FAILED, summary(part, draft.result), null);
       }
     } else {
       TaskStateMachine.finish(draft, TaskState.SUCCEEDED, now);
     }
+  }
+
+  /** Counts the items of each error, so that a list of chunks adds up to that error's figure. */
+  private static String summary(GroupPart part, @Nullable String outcomes) {
+    StringBuilder text =
+        new StringBuilder("%d of %d items failed".formatted(part.failed(), part.items()));
+    for (ItemError error : ItemError.in(outcomes)) {
+      text.append(
+          "; %d × %s: %s".formatted(error.items(), error.fingerprint().type(), error.message()));
+    }
+    return TaskStateMachine.shortened(text.toString(), TaskStateMachine.LONGEST_NOTE);
   }
 
   /** The next message has other items, and its attempts start at 1 again (I2). */

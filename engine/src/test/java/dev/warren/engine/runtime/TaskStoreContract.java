@@ -304,6 +304,56 @@ public abstract class TaskStoreContract {
   }
 
   @Test
+  void theItemsOfAChunkCountUnderTheirOwnErrors() {
+    StoredTask alone = failed("order 1 is gone", NOW);
+    UUID chunk = store.parts(sealedGroup(3), 0, 1).get(0).id();
+    store.apply(List.of(failedItem(chunk, 0, "order 2 is gone")), NOW);
+    store.apply(List.of(failedItem(chunk, 1, "closed")), NOW);
+    store.apply(List.of(failedItem(chunk, 2, "order 3 is gone")), NOW);
+    failed("closed", NOW.plusSeconds(9));
+
+    List<ErrorGroup> all = errors.mostFrequent(Set.of(), "t", "q", 9, NOW);
+
+    assertThat(all)
+        .map(group -> group.fingerprint().message())
+        .containsExactly("order ? is gone", "closed");
+    assertThat(errors.ofItems(chunk, NOW)).hasSameElementsAs(all);
+    String gone = all.get(0).fingerprint().id();
+    assertThat(errors.failures(List.of(gone), NOW).get(gone).count()).isEqualTo(3);
+    assertThat(found(new Condition(Field.FINGERPRINT, false, List.of(new Exact(gone)))))
+        .containsExactlyInAnyOrder(chunk, alone.id());
+    assertThat(found(new Condition(Field.FINGERPRINT, true, List.of(new Exact(gone))))).hasSize(1);
+    assertThat(store.find(chunk).orElseThrow().error().message())
+        .contains(
+            "2 × IllegalStateException: order 2 is gone", "1 × IllegalStateException: closed");
+  }
+
+  private static TaskUpdate failedItem(UUID chunk, int generation, String message) {
+    TaskError error = new TaskError("IllegalStateException", message, null);
+    return new TaskUpdate(
+        chunk,
+        generation,
+        TaskStatus.FAILURE,
+        "[]",
+        error,
+        "w",
+        1,
+        null,
+        null,
+        TaskUpdate.Extras.NONE);
+  }
+
+  @Test
+  void anErrorWithManyChunksCountsAllTheirItems() {
+    List<StoredTask> chunks = store.parts(sealedGroup(1_010), 0, 101);
+    store.apply(chunks.stream().map(one -> chunk(one, TaskStatus.FAILURE, null)).toList(), NOW);
+
+    String error = errors.ofItems(chunks.get(0).id(), NOW).get(0).fingerprint().id();
+
+    assertThat(errors.failures(List.of(error), NOW).get(error).count()).isEqualTo(1_010);
+  }
+
+  @Test
   void equalFailuresAreOneError() {
     StoredTask first = failed("order 1 is gone", NOW);
     StoredTask second = failed("order 2 is gone", NOW.plusSeconds(9));

@@ -128,6 +128,10 @@ class ReleasedStoresTest {
                 assertThat(error.path("message").asString()).isEqualTo("order ? is missing");
                 assertThat(error.path("count").asInt()).isEqualTo(3);
               });
+      assertThat(rest.get(API + "/errors?task=demo.sleep").body())
+          .as("the error of a chunk's item")
+          .contains("seconds must be from 0 to 86400: -1.0")
+          .doesNotContain("ItemsFailed");
 
       assertWaitingWorkRuns(rest, store, broker);
     }
