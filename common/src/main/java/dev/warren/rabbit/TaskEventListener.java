@@ -7,9 +7,10 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.RetryLoop;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.WorkerTopology;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
 import java.io.IOException;
@@ -141,21 +142,22 @@ public final class TaskEventListener<E> implements AutoCloseable {
 
   /** Repeats a job until it succeeds. Returns false if the listener stops first. */
   private boolean retrying(String what, Runnable job) throws InterruptedException {
-    Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
-    boolean isLogged = false;
-    while (!loop.isStopping()) {
-      try {
-        job.run();
-        return true;
-      } catch (RuntimeException e) {
-        if (!isLogged) {
-          log.warn("The observer of tasks failed to {}; retrying: {}", what, e.toString());
-          isLogged = true;
-        }
-        TimeUnit.NANOSECONDS.sleep(backoff.next().toNanos());
-      }
+    if (loop.isStopping()) {
+      return false;
     }
-    return false;
+    try {
+      new RetryLoop(FIRST_PAUSE, LONGEST_PAUSE)
+          .onFirstRetry(
+              e -> log.warn("The observer of tasks failed to {}; retrying: {}", what, e.toString()))
+          .pausingWith(time -> Threads.sleep(time) && !loop.isStopping())
+          .run(job::run);
+      return true;
+    } catch (RuntimeException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      return false;
+    }
   }
 
   private static void acknowledge(Channel channel, long tag) {

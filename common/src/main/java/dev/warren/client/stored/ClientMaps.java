@@ -6,7 +6,7 @@ import dev.warren.Shared;
 import dev.warren.StoredMap;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
-import dev.warren.WarrenException;
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
@@ -15,7 +15,7 @@ import dev.warren.client.submit.Messages;
 import dev.warren.client.submit.SendGuard;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.MapVerb;
@@ -45,7 +45,9 @@ import tools.jackson.databind.util.RawValue;
 /** Stores maps page by page, and asks about them. Thread-safe; blocks for an engine. */
 @NullMarked
 record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
-  static final Backoff BETWEEN_LOOKS = new Backoff(Duration.ofMillis(5), Duration.ofMillis(500));
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
+  private static final Duration MAX_PAUSE = Duration.ofMillis(500);
+  static final Backoff BETWEEN_LOOKS = new Backoff(FIRST_PAUSE, MAX_PAUSE);
 
   /** A page fits the messages of any broker, unless it has only one item. */
   private static final int PAGE_BYTES = 256 * 1024;
@@ -196,15 +198,16 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
   JsonNode ask(MapVerb verb, Object id, Map<String, ?> members) {
     Map<String, Object> all = new HashMap<>(members);
     all.putAll(Map.of("verb", verb.name(), "id", id.toString()));
-    Deadline patience = Deadline.in(warren.broker().settings().publishTimeout());
-    for (int tries = 1; ; tries++) {
-      try {
-        return EngineLine.answer(line.ask(Operation.MAP, all));
-      } catch (EngineUnavailableException | WarrenException.BrokerUnavailableException e) {
-        if (patience.hasPassed() || !Threads.sleep(BETWEEN_LOOKS.after(tries))) {
-          throw new EngineUnavailableException(String.valueOf(e.getMessage()));
-        }
-      }
+    try {
+      return new RetryLoop(FIRST_PAUSE, MAX_PAUSE)
+          .on(
+              e ->
+                  e instanceof EngineUnavailableException
+                      || e instanceof BrokerUnavailableException)
+          .until(Deadline.in(warren.broker().settings().publishTimeout()))
+          .call(() -> EngineLine.answer(line.ask(Operation.MAP, all)));
+    } catch (EngineUnavailableException | BrokerUnavailableException e) {
+      throw new EngineUnavailableException(String.valueOf(e.getMessage()));
     }
   }
 

@@ -7,6 +7,7 @@ import dev.warren.TaskStream;
 import dev.warren.TaskValue;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.OutputPage;
@@ -70,13 +71,25 @@ record OutputReader(BiFunction<Operation, Map<String, ?>, JsonNode> engine, Wire
   /** An engine holds a request only for a moment, so a long wait is many of them. */
   private OutputPage await(TaskId<?> id, String kind, String name, long after, Duration wait) {
     Deadline end = Deadline.in(wait);
-    Deadline patience = Deadline.in(PATIENCE);
-    long next = after;
-    while (true) {
-      try {
-        OutputPage page =
-            JsonMapper.shared()
-                .treeToValue(
+    OutputPage page = ask(id, kind, name, after, end);
+    while (!page.isLast() && page.entries().isEmpty() && !end.hasPassed()) {
+      page = ask(id, kind, name, page.next(), end);
+    }
+    return page;
+  }
+
+  private OutputPage ask(TaskId<?> id, String kind, String name, long after, Deadline end) {
+    JsonNode page =
+        new RetryLoop(PAUSE, PAUSE)
+            .on(e -> e instanceof EngineUnavailableException && !end.hasPassed())
+            .until(Deadline.in(PATIENCE))
+            .pausingWith(
+                time -> {
+                  LockSupport.parkNanos(time.toNanos()); // the next request notices an interrupt
+                  return true;
+                })
+            .call(
+                () ->
                     engine.apply(
                         Operation.OUTPUT,
                         Map.of(
@@ -85,21 +98,9 @@ record OutputReader(BiFunction<Operation, Map<String, ?>, JsonNode> engine, Wire
                             kind,
                             name,
                             "after",
-                            next,
+                            after,
                             "wait",
-                            end.left().toMillis())),
-                    OutputPage.class);
-        if (page.isLast() || !page.entries().isEmpty() || end.hasPassed()) {
-          return page;
-        }
-        next = page.next();
-        patience = Deadline.in(PATIENCE);
-      } catch (EngineUnavailableException e) {
-        if (end.hasPassed() || patience.hasPassed()) {
-          throw e;
-        }
-        LockSupport.parkNanos(PAUSE.toNanos()); // the next request notices an interrupt
-      }
-    }
+                            end.left().toMillis())));
+    return JsonMapper.shared().treeToValue(page, OutputPage.class);
   }
 }

@@ -1,11 +1,11 @@
 package dev.warren.client.stored;
 
 import dev.warren.WarrenException;
+import dev.warren.WarrenException.EncodingException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -39,9 +39,6 @@ public final class StepClient implements RehearsalSource {
   /** Outlasts the restart of an engine or of its database. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** Enough to meet an upgraded engine among earlier ones. */
-  private static final int MOST_REFUSALS = 5;
-
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
@@ -66,33 +63,31 @@ public final class StepClient implements RehearsalSource {
    */
   public StepAnswer ask(@Nullable String intake, Operation operation, StepRequest request) {
     EngineLine its = lineOf(intake);
-
-    Deadline end = Deadline.in(Pace.of(PATIENCE));
-    Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
-    int refusals = 0;
-    while (true) {
-      try {
-        return its.step(operation, request);
-      } catch (CompletionException e) {
-        if (e.getCause() instanceof WarrenException.EncodingException tooLarge) {
-          return StepAnswer.of(
-              StepAnswer.Verdict.UNFIT, "a step cannot be sent: " + tooLarge.getMessage());
-        }
-        if (request.verb() == StepRequest.Verb.WRITE
-            && e.getCause() instanceof WarrenException.TaskRefusedException
-            && ++refusals > MOST_REFUSALS) {
-          return StepAnswer.of(
-              StepAnswer.Verdict.UNFIT,
-              "the engine refuses them; upgrade all engines of the store");
-        }
-        its.avoidOwnEngine();
-        if (end.hasPassed() || !Threads.sleep(pauses.next())) {
-          return silent(Objects.requireNonNullElse(e.getCause(), e));
-        }
-      } catch (WarrenException | JacksonException e) {
-        return silent(e);
-      }
+    try {
+      return patiently()
+          .on(
+              e -> {
+                boolean isTransient =
+                    e instanceof CompletionException
+                        && !(e.getCause() instanceof EncodingException);
+                if (isTransient) {
+                  its.avoidOwnEngine();
+                }
+                return isTransient;
+              })
+          .call(() -> its.step(operation, request));
+    } catch (CompletionException e) {
+      return e.getCause() instanceof EncodingException tooLarge
+          ? StepAnswer.of(
+              StepAnswer.Verdict.UNFIT, "a step cannot be sent: " + tooLarge.getMessage())
+          : silent(Objects.requireNonNullElse(e.getCause(), e));
+    } catch (WarrenException | JacksonException e) {
+      return silent(e);
     }
+  }
+
+  private static RetryLoop patiently() {
+    return new RetryLoop(FIRST_PAUSE, LONGEST_PAUSE).until(Deadline.in(Pace.of(PATIENCE)));
   }
 
   /**
@@ -122,19 +117,17 @@ public final class StepClient implements RehearsalSource {
   /** Asks until an engine answers, for about half a minute. */
   @Override
   public Unfinished unfinished(List<String> queues, String cursor) {
-    Deadline end = Deadline.in(Pace.of(PATIENCE));
-    Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
-    while (true) {
-      try {
-        return JsonMapper.shared()
-            .treeToValue(
-                line.ask(Operation.REHEARSE, Map.of("queues", queues, "cursor", cursor)).join(),
-                Unfinished.class);
-      } catch (CompletionException e) {
-        if (end.hasPassed() || !Threads.sleep(pauses.next())) {
-          throw e.getCause() instanceof WarrenException known ? known : e;
-        }
-      }
+    try {
+      JsonNode answer =
+          patiently()
+              .on(CompletionException.class::isInstance)
+              .call(
+                  () ->
+                      line.ask(Operation.REHEARSE, Map.of("queues", queues, "cursor", cursor))
+                          .join());
+      return JsonMapper.shared().treeToValue(answer, Unfinished.class);
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof WarrenException known ? known : e;
     }
   }
 

@@ -9,11 +9,11 @@ import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.rabbit.connection.RetryLoop;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ChordReplies;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 public final class ChordQueues {
 
   private static final Logger log = LoggerFactory.getLogger(ChordQueues.class);
-  private static final long PAUSE_MILLIS = 100;
+  private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final ClientContext warren;
   private final String queue;
@@ -73,24 +73,33 @@ public final class ChordQueues {
   private void attempt(String failed, BooleanSupplier goesOn, BrokerLink.Opener call)
       throws InterruptedException {
     Duration longest = warren.broker().patience(warren.broker().settings().publishTimeout());
-    Deadline deadline = Deadline.in(longest);
-    while (goesOn.getAsBoolean()) {
-      try {
-        call.open(warren.broker().consuming().connection());
-        return;
-      } catch (IOException | TimeoutException | RuntimeException e) {
-        if (ChannelErrors.isRefused(e)) {
-          throw new AccessRefusedException(
-              "the broker does not let this user use the queue of a chord's results: "
-                  + ErrorText.of(e),
-              e);
-        }
-        warren.requireOpen();
-        if (deadline.hasPassed()) {
-          throw new BrokerUnavailableException(failed.formatted(longest, ErrorText.of(e)), e);
-        }
+    try {
+      new RetryLoop(PAUSE, PAUSE)
+          .on(e -> e instanceof Exception failure && !ChannelErrors.isRefused(failure))
+          .until(Deadline.in(longest))
+          .pausingWith(
+              time -> {
+                warren.requireOpen();
+                return Threads.sleep(time);
+              })
+          .run(
+              () -> {
+                if (goesOn.getAsBoolean()) {
+                  call.open(warren.broker().consuming().connection());
+                }
+              });
+    } catch (Exception e) {
+      if (ChannelErrors.isRefused(e)) {
+        throw new AccessRefusedException(
+            "the broker does not let this user use the queue of a chord's results: "
+                + ErrorText.of(e),
+            e);
       }
-      Thread.sleep(PAUSE_MILLIS);
+      warren.requireOpen();
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      throw new BrokerUnavailableException(failed.formatted(longest, ErrorText.of(e)), e);
     }
   }
 }

@@ -24,6 +24,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,9 +41,11 @@ import org.slf4j.LoggerFactory;
  *       delays no other instance.
  *   <li>A borrowed thread has this instance's name, and the context class loader of its creator.
  *   <li>An interrupt reaches only the job that it was meant for.
+ *   <li>A periodic job that fails takes its next turn as usual.
  * </ol>
  */
-final class SerialScheduler extends AbstractExecutorService implements ScheduledExecutorService {
+public final class SerialScheduler extends AbstractExecutorService
+    implements ScheduledExecutorService, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(SerialScheduler.class);
   private static final int KEEP_ALIVE_SECONDS = 2;
@@ -73,7 +77,7 @@ final class SerialScheduler extends AbstractExecutorService implements Scheduled
   private boolean isDraining;
   private boolean isShutdown;
 
-  SerialScheduler(String name) {
+  public SerialScheduler(String name) {
     this.name = name;
   }
 
@@ -83,6 +87,63 @@ final class SerialScheduler extends AbstractExecutorService implements Scheduled
     thread.setDaemon(true);
     thread.setContextClassLoader(SerialScheduler.class.getClassLoader());
     return thread;
+  }
+
+  /** Runs a job once, as soon as the thread is free, unless this is shut down. */
+  public SerialScheduler now(Runnable job) {
+    enqueue(new Job<>(guarded(() -> hasMore(once(job))), 0, null));
+    return this;
+  }
+
+  /** Adds a periodic job, which first runs after one period. */
+  public SerialScheduler every(Duration period, Runnable job) {
+    return repeat(period, period, once(job));
+  }
+
+  /** Adds a periodic job, which first runs as soon as the thread is free. */
+  public SerialScheduler nowAndEvery(Duration period, Runnable job) {
+    return repeat(Duration.ZERO, period, once(job));
+  }
+
+  /** As {@link #every}, but without a pause while the job returns that it has more to do. */
+  public SerialScheduler whileBusy(Duration period, BooleanSupplier job) {
+    return repeat(period, period, job);
+  }
+
+  /** Adapts a job that never has more to do. */
+  public static BooleanSupplier once(Runnable job) {
+    return () -> {
+      job.run();
+      return false;
+    };
+  }
+
+  private SerialScheduler repeat(Duration first, Duration period, BooleanSupplier job) {
+    AtomicBoolean isBusy = new AtomicBoolean();
+    enqueue(
+        new Job<>(
+            guarded(() -> isBusy.set(hasMore(job))),
+            NANOSECONDS.convert(first),
+            last -> Deadline.in(isBusy.getAndSet(false) ? Duration.ZERO : period)));
+    return this;
+  }
+
+  private boolean hasMore(BooleanSupplier job) {
+    try {
+      return job.getAsBoolean();
+    } catch (RuntimeException e) {
+      if (!(e instanceof Outage)) {
+        throw e;
+      }
+      log.debug("{} continues after an outage", name, e);
+      return false;
+    }
+  }
+
+  /** Neither waits nor interrupts: an interrupt in the middle of a write would close H2's file. */
+  @Override
+  public synchronized void close() {
+    shutdown();
   }
 
   @Override

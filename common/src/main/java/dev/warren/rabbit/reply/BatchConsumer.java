@@ -8,9 +8,9 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
+import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.consume.ConsumerLifecycle;
 import dev.warren.wire.codec.WireMessage;
@@ -27,7 +27,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -251,28 +253,39 @@ public final class BatchConsumer<T> {
    */
   private boolean isHandled(Source source, List<T> replies, List<T> postponed)
       throws InterruptedException {
-    Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
-    boolean failed = false;
-    while (!isStopping() && source.isOpen()) {
-      try {
-        postponed.addAll(handler.apply(replies));
-        if (failed) {
-          log.info("Messages of {} are handled again", queue);
-        }
-        return true;
-      } catch (Throwable e) {
-        if (!failed) {
-          log.warn(
-              "Failed to handle {} items of {}; trying again until they are handled",
-              replies.size(),
-              queue,
-              e);
-          failed = true;
-        }
-        source.pause(backoff.next());
-      }
+    BooleanSupplier goesOn = () -> !isStopping() && source.isOpen();
+    if (!goesOn.getAsBoolean()) {
+      return false;
     }
-    return false;
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    try {
+      new RetryLoop(FIRST_PAUSE, LONGEST_PAUSE)
+          .on(any -> true)
+          .onFirstRetry(
+              e -> {
+                hasFailed.set(true);
+                log.warn(
+                    "Failed to handle {} items of {}; trying again until they are handled",
+                    replies.size(),
+                    queue,
+                    e);
+              })
+          .pausingWith(
+              time -> {
+                source.pause(time);
+                return goesOn.getAsBoolean();
+              })
+          .run(() -> postponed.addAll(handler.apply(replies)));
+    } catch (Throwable e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      return false;
+    }
+    if (hasFailed.get()) {
+      log.info("Messages of {} are handled again", queue);
+    }
+    return true;
   }
 
   // --- on the connection's threads ---------------------------------------------------------------

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -57,6 +58,21 @@ class SerialSchedulerTest {
     assertThatThrownBy(() -> first.get(20, SECONDS)).hasCauseInstanceOf(InterruptedException.class);
     release.countDown();
     assertThat(second.get(20, SECONDS)).isEqualTo(true);
+  }
+
+  @Test
+  void aBusyJobTakesItsNextTurnWithoutAPause() throws Exception {
+    CountDownLatch turns = new CountDownLatch(1000);
+    try (SerialScheduler busy = new SerialScheduler("busy")) {
+      busy.whileBusy(
+          Duration.ofMillis(100),
+          () -> {
+            turns.countDown();
+            return turns.getCount() > 0;
+          });
+
+      assertThat(turns.await(20, SECONDS)).isTrue();
+    }
   }
 
   @Test

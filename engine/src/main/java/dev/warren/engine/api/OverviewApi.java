@@ -4,7 +4,6 @@ import dev.warren.QueueStatus;
 import dev.warren.engine.console.ProducerInstance;
 import dev.warren.engine.console.ProducerInstances;
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.load.Backlog;
@@ -19,6 +18,7 @@ import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.HostName;
+import dev.warren.rabbit.connection.SerialScheduler;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
@@ -51,7 +51,7 @@ public final class OverviewApi implements AutoCloseable {
   private final ProducerInstances instances;
   private final Clock clock;
   private final boolean isEmbedded;
-  private final Periodic thread = new Periodic("warren-overview");
+  private final SerialScheduler thread = new SerialScheduler("warren-overview");
   private final RefreshedValue<Long> failures;
 
   /**

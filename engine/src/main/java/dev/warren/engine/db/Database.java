@@ -282,7 +282,7 @@ public final class Database {
     return idle.cached(key, () -> read(work));
   }
 
-  /** The background jobs on this database that fail; see {@link Periodic#watched}. */
+  /** The background jobs on this database that fail; see {@link FailingJobs#watching}. */
   public FailingJobs jobs() {
     return jobs;
   }

@@ -1,6 +1,7 @@
 package dev.warren.engine.db;
 
 import dev.warren.rabbit.connection.ReferenceClock;
+import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +31,7 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
   private static final Logger log = LoggerFactory.getLogger(DatabaseClock.class);
 
   private final Supplier<Instant> database;
-  private final Periodic asking = new Periodic("warren-database-clock");
+  private final SerialScheduler asking = new SerialScheduler("warren-database-clock");
   private boolean isSet; // used by the thread that asks
 
   /**

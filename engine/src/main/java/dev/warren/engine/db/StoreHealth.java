@@ -3,6 +3,7 @@ package dev.warren.engine.db;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.rabbit.connection.Threads;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -39,7 +40,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   private final HikariDataSource pool;
   private final IdleState idle;
   private final CommitGate gate;
-  private final Periodic timer = new Periodic("warren-store-check");
+  private final SerialScheduler timer = new SerialScheduler("warren-store-check");
   private final OncePerMinute logLimit = new OncePerMinute();
   private volatile @Nullable String refusal; // written by the one thread that asks
   private volatile @Nullable Deadline due; // the same; null between checks

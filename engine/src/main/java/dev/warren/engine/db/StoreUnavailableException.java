@@ -1,10 +1,11 @@
 package dev.warren.engine.db;
 
 import dev.warren.WarrenException;
+import dev.warren.rabbit.connection.Outage;
 import org.jspecify.annotations.Nullable;
 
 /** The database does not answer, or refuses the request. */
-public final class StoreUnavailableException extends WarrenException {
+public final class StoreUnavailableException extends WarrenException implements Outage {
 
   private static final long serialVersionUID = 1L;
 

@@ -2,11 +2,11 @@ package dev.warren.engine.dispatch;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.time.Duration;
@@ -58,7 +58,7 @@ public final class EngineLease implements AutoCloseable {
   /** A test's store has no other engine, and a debugger may hold the test for any time. */
   private final boolean isForGood;
 
-  private final Periodic job = new Periodic("warren-engine-lease");
+  private final SerialScheduler job = new SerialScheduler("warren-engine-lease");
   private final AtomicBoolean hasCancelled = new AtomicBoolean();
 
   // All are written under this object's lock.

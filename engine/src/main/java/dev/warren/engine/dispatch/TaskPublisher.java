@@ -2,10 +2,10 @@ package dev.warren.engine.dispatch;
 
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.db.DatabaseTime;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.Causes;
@@ -65,7 +65,7 @@ public final class TaskPublisher implements AutoCloseable {
   /** Each task's latest publish. An earlier one may still wait for its confirm. */
   private final ConcurrentMap<UUID, Pending> inFlight = new ConcurrentHashMap<>();
 
-  private final Periodic renewing = new Periodic("warren-leases");
+  private final SerialScheduler renewing = new SerialScheduler("warren-leases");
   private volatile Renewal renewal =
       new Renewal(Set.of(), CompletableFuture.completedFuture(Map.of()));
 

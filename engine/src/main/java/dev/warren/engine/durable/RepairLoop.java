@@ -1,8 +1,8 @@
 package dev.warren.engine.durable;
 
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ public final class RepairLoop implements AutoCloseable {
   private final Repairs repairs;
   private final WorkerRegistry workers;
   private final Clock clock;
-  private final Periodic thread = new Periodic("warren-repairs");
+  private final SerialScheduler thread = new SerialScheduler("warren-repairs");
 
   // Guarded by this. No task before this place waits for one of these builds.
   private Set<WorkerBuild> seen = Set.of();

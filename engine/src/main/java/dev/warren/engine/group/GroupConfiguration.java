@@ -4,14 +4,15 @@ import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.result.GroupWatch;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -42,14 +43,13 @@ class GroupConfiguration {
         trace.getIfAvailable(() -> () -> null));
   }
 
-  @Bean(destroyMethod = "close")
-  Periodic groupReleases(GroupLifecycle groups, Database database, Clock clock) {
-    return new Periodic("warren-group-releases")
-        .watched(
-            database.jobs(),
-            "group-releases",
-            Duration.ofSeconds(1),
-            Periodic.once(() -> groups.releaseForgotten(clock.instant())));
+  /** The scheduler itself is no bean: Spring would give it other work. */
+  @Bean
+  AutoCloseable groupReleases(GroupLifecycle groups, Database database, Clock clock) {
+    BooleanSupplier job = SerialScheduler.once(() -> groups.releaseForgotten(clock.instant()));
+    SerialScheduler scheduler = new SerialScheduler("warren-group-releases");
+    scheduler.whileBusy(Duration.ofSeconds(1), database.jobs().watching("group-releases", job));
+    return scheduler::close;
   }
 
   @Bean

@@ -1,9 +1,9 @@
 package dev.warren.engine.intake;
 
 import dev.warren.WarrenException;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.rabbit.OwnEngine;
+import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -25,7 +25,7 @@ final class GivingWay implements AutoCloseable {
   private final ResultConsumer results;
   private final IntakeConsumers intake;
   private final OwnEngine own;
-  private final Periodic thread = new Periodic("warren-giving-way");
+  private final SerialScheduler thread = new SerialScheduler("warren-giving-way");
   private boolean givesWay; // used by that thread, once it has started
 
   GivingWay(

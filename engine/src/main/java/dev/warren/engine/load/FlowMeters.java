@@ -2,8 +2,8 @@ package dev.warren.engine.load;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.IdleState;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.flow.FlowReads;
+import dev.warren.rabbit.connection.SerialScheduler;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import jakarta.annotation.PostConstruct;
@@ -41,7 +41,7 @@ final class FlowMeters implements AutoCloseable {
   private final GaugeRows concurrent;
   private final GaugeRows keys;
   private final RefreshedValue<Reading> reading = RefreshedValue.ofStore(this::readCached);
-  private final Periodic thread = new Periodic("warren-flow-meters");
+  private final SerialScheduler thread = new SerialScheduler("warren-flow-meters");
 
   FlowMeters(MeterRegistry registry, FlowReads reads, Database database, Clock clock) {
     this.idle = database.idle();

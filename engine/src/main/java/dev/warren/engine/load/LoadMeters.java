@@ -1,10 +1,10 @@
 package dev.warren.engine.load;
 
 import dev.warren.QueueStatus;
-import dev.warren.engine.db.Periodic;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.QueueInspection;
+import dev.warren.rabbit.connection.SerialScheduler;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -35,7 +35,7 @@ final class LoadMeters implements AutoCloseable {
   private final Clock clock;
   private final Set<String> queues;
   private final Set<String> registered = ConcurrentHashMap.newKeySet();
-  private final Periodic thread = new Periodic("warren-load-meters");
+  private final SerialScheduler thread = new SerialScheduler("warren-load-meters");
 
   LoadMeters(MeterRegistry registry, QueueLoads loads, Broker broker, Clock clock) {
     this.registry = registry;

@@ -1,8 +1,8 @@
 package dev.warren.engine.observe;
 
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.wire.celery.ControlRequest;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ final class EventSwitch implements AutoCloseable {
   private final Supplier<List<KnownWorker>> workers;
   private final Consumer<ControlRequest> control;
   private final LongSupplier nanoTime;
-  private final Periodic thread = new Periodic("warren-enable-events");
+  private final SerialScheduler thread = new SerialScheduler("warren-enable-events");
 
   // used by the thread only
   private Set<String> asked = Set.of();

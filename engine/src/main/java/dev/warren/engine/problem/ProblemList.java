@@ -2,7 +2,6 @@ package dev.warren.engine.problem;
 
 import dev.warren.WarrenException;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.StoredSchedule;
@@ -11,6 +10,7 @@ import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
+import dev.warren.rabbit.connection.SerialScheduler;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
@@ -64,7 +64,7 @@ public final class ProblemList implements AutoCloseable {
   private final Database database;
   private final Clock clock;
   private final ProblemWatch watch = new ProblemWatch();
-  private final Periodic thread = new Periodic("warren-problems");
+  private final SerialScheduler thread = new SerialScheduler("warren-problems");
 
   // Written under the lock of this.
   private volatile StoredProblems.@Nullable Reading stored;

@@ -1,13 +1,13 @@
 package dev.warren.engine.queue;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.QueueState;
+import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ public final class QueueDiscovery implements AutoCloseable {
   private final QueueNames store;
   private final WorkerRegistry workers;
   private final Clock clock;
-  private final Periodic thread = new Periodic("warren-queues");
+  private final SerialScheduler thread = new SerialScheduler("warren-queues");
   private Set<String> stored = Set.of(); // these four are the thread's
   private Set<String> asked = Set.of();
   private Deadline compare = Deadline.in(Duration.ZERO);

@@ -4,9 +4,9 @@ import dev.warren.WarrenException;
 import dev.warren.control.ControlSender;
 import dev.warren.control.PauseLog;
 import dev.warren.control.RemoteControl;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.wire.celery.ControlRequest;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
@@ -53,9 +53,9 @@ public final class QueuePauses implements AutoCloseable {
   private final RemoteControl commands;
   private final ControlSender control;
   private volatile List<QueuePause> latest = List.of(); // outlasts an outage of the database
-  private final Periodic repeating = new Periodic("warren-pauses-repeat");
+  private final SerialScheduler repeating = new SerialScheduler("warren-pauses-repeat");
   private final Clock clock;
-  private final Periodic thread = new Periodic("warren-pauses");
+  private final SerialScheduler thread = new SerialScheduler("warren-pauses");
 
   QueuePauses(
       Pauses store,

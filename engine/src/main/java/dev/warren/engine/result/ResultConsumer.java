@@ -4,8 +4,8 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.engine.FailPoint;
-import dev.warren.engine.db.Periodic;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class ResultConsumer implements AutoCloseable {
   private final boolean drains;
   private final Function<String, ReplyBatches> consumer;
   private final Function<ReplyBatches, LostTaskDetector> search;
-  private final Periodic starter = new Periodic("warren-results-start");
+  private final SerialScheduler starter = new SerialScheduler("warren-results-start");
   private boolean closed; // guarded by this, as are the next two
   private volatile @Nullable ReplyBatches results;
   private @Nullable LostTaskDetector lost;

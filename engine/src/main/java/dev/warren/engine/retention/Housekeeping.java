@@ -1,14 +1,15 @@
 package dev.warren.engine.retention;
 
 import dev.warren.engine.db.OldRows;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.connection.FailingJobs;
+import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Counts unfinished tasks and deletes old ones, a few rows at a time so that no other transaction
@@ -33,7 +34,7 @@ public final class Housekeeping implements AutoCloseable {
   private final List<OldRows> others;
   private final TaskRetention retention;
   private final Clock clock;
-  private final Periodic jobs = new Periodic("warren-housekeeping");
+  private final SerialScheduler jobs = new SerialScheduler("warren-housekeeping");
 
   /**
    * @param others delete what else is old at a timestamp, some rows at a time, and return whether
@@ -58,17 +59,17 @@ public final class Housekeeping implements AutoCloseable {
     capacity.count();
     Duration period = Collections.min(List.of(retention.shortest(), PRUNE_EVERY));
     FailingJobs failing = retention.jobs();
-    jobs.watched(failing, "max-tasks", COUNT_EVERY, Periodic.once(capacity::count))
-        .watched(failing, "retention", period, this::prune)
-        .watched(failing, "max-finished-bytes", PRUNE_EVERY, Periodic.once(finished::bound));
+    jobs.whileBusy(
+            COUNT_EVERY, failing.watching("max-tasks", SerialScheduler.once(capacity::count)))
+        .whileBusy(period, failing.watching("retention", this::prune))
+        .whileBusy(
+            PRUNE_EVERY,
+            failing.watching("max-finished-bytes", SerialScheduler.once(finished::bound)));
     for (OldRows other : others) {
       int index = others.indexOf(other);
       int maxSkipped = IDLE_TURNS + 2 * index; // staggered, so that they come in different minutes
       int[] skipped = {0};
-      jobs.watched(
-          failing,
-          "old-rows-" + index,
-          period,
+      BooleanSupplier prune =
           () -> {
             if (retention.isIdle() && skipped[0]++ < maxSkipped) {
               return false;
@@ -76,7 +77,8 @@ public final class Housekeeping implements AutoCloseable {
             boolean hasMore = other.prune(clock.instant());
             skipped[0] = 0;
             return hasMore;
-          });
+          };
+      jobs.whileBusy(period, failing.watching("old-rows-" + index, prune));
     }
   }
 

@@ -2,7 +2,6 @@ package dev.warren.engine.schedule;
 
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.SchedulesProperties;
-import dev.warren.engine.db.Periodic;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.schedule.CodeDeclarations.Build;
 import dev.warren.engine.task.NotAcceptedException;
@@ -11,6 +10,7 @@ import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
@@ -63,7 +63,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   private final Deadline ownStart = Deadline.in(MAX_OWN_START);
   private volatile boolean awaitsOwnWorker; // cleared by the thread
   private final OncePerMinute logLimit = new OncePerMinute();
-  private final Periodic thread = new Periodic("warren-declarations");
+  private final SerialScheduler thread = new SerialScheduler("warren-declarations");
 
   /** The answers of workers by hash. Written by the thread. */
   private final Map<String, Declared> answers = new ConcurrentHashMap<>();

@@ -2,6 +2,7 @@ package dev.warren.engine.schema;
 
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.rabbit.connection.Backoff;
+import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.codec.Causes;
 import java.sql.Connection;
@@ -197,32 +198,19 @@ final class Migration implements DisposableBean {
   }
 
   private void migrateAroundLocks(Flyway flyway) {
-    while (true) {
-      try {
-        flyway.migrate();
-        return;
-      } catch (FlywayException e) {
-        SQLException cause = sqlCause(e);
-        if (cause == null || !LOCKED.contains(String.valueOf(cause.getSQLState()))) {
-          throw e;
-        }
-        log.warn(
-            "An open transaction keeps a table of the store from being migrated; trying again. pg_stat_activity shows it");
-        if (!pause()) {
-          throw e;
-        }
-      }
-    }
+    new RetryLoop(LONGEST_PAUSE, LONGEST_PAUSE)
+        .on(e -> e instanceof FlywayException failure && isLocked(sqlCause(failure)))
+        .pausingWith(
+            time -> {
+              log.warn(
+                  "An open transaction keeps a table of the store from being migrated; trying again. pg_stat_activity shows it");
+              return !closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
+            })
+        .run(flyway::migrate);
   }
 
-  /** Returns false if the application stops meanwhile. */
-  private boolean pause() {
-    try {
-      return !closed.await(LONGEST_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+  private static boolean isLocked(@Nullable SQLException cause) {
+    return cause != null && LOCKED.contains(String.valueOf(cause.getSQLState()));
   }
 
   private InvalidConfigurationPropertyValueException wrongSetting(String why) {

@@ -1,7 +1,7 @@
 package dev.warren.engine.why;
 
-import dev.warren.engine.db.Periodic;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.SerialScheduler;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
@@ -13,7 +13,7 @@ public final class BrokerWatch implements AutoCloseable {
 
   private final Supplier<Broker.State> broker;
   private final Clock clock;
-  private final Periodic thread = new Periodic("warren-broker-watch");
+  private final SerialScheduler thread = new SerialScheduler("warren-broker-watch");
   private Broker.State state; // guarded by this
   private Instant since; // guarded by this
 

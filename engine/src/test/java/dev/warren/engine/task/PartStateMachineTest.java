@@ -46,7 +46,9 @@ class PartStateMachineTest {
     StoredTask done = after(rest, 1, TaskStatus.SUCCESS, "[3,4]");
     assertThat(done.state()).isEqualTo(TaskState.FAILED);
     assertThat(done.error())
-        .isEqualTo(new TaskError("ItemsFailed", "1 of 4 items failed; 1 × IllegalStateException: no \"b\"", null));
+        .isEqualTo(
+            new TaskError(
+                "ItemsFailed", "1 of 4 items failed; 1 × IllegalStateException: no \"b\"", null));
     assertThat(done.result()).isEqualTo("[{\"v\":1}," + FAILED + ",{\"v\":3},{\"v\":4}]");
   }
 

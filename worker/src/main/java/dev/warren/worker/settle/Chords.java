@@ -2,10 +2,10 @@ package dev.warren.worker.settle;
 
 import dev.warren.QueueType;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.wire.ChordMessage;
@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -288,19 +287,13 @@ public final class Chords {
 
   /** Deletes the results; retries for the publish timeout while the broker is unavailable. */
   private void delete(String queue) {
-    Deadline deadline = Deadline.in(broker.settings().publishTimeout());
-    Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
-    while (true) {
-      try {
-        Channels.delete(broker.consuming().connection(), queue);
-        return;
-      } catch (IOException | TimeoutException | RuntimeException e) {
-        if (deadline.hasPassed() || ChannelErrors.isRefused(e)) {
-          log.info("queue '{}' stays until it expires: {}", queue, e.toString());
-          return;
-        }
-        LockSupport.parkNanos(pauses.next().toNanos());
-      }
+    try {
+      new RetryLoop(FIRST_PAUSE, LONGEST_PAUSE)
+          .on(e -> e instanceof Exception failure && !ChannelErrors.isRefused(failure))
+          .until(Deadline.in(broker.settings().publishTimeout()))
+          .run(() -> Channels.delete(broker.consuming().connection(), queue));
+    } catch (Exception e) {
+      log.info("queue '{}' stays until it expires: {}", queue, e.toString());
     }
   }
 }
