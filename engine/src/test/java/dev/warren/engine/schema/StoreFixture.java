@@ -131,7 +131,8 @@ public final class StoreFixture {
                 "dev/warren/engine/migration/V40__context_of_idempotency_keys.sql"),
             new ClassPathResource(
                 "dev/warren/engine/migration/V41__waits_tries_and_undo_steps.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V43__values_from_java.sql")),
+            new ClassPathResource("dev/warren/engine/migration/V43__values_from_java.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V44__item_errors.sql")),
         source);
     return source;
   }
