@@ -243,9 +243,6 @@ class ChangingCodeTest {
     signal(ids.get(ids.size() - 1), program.waits());
     probe.resumeHeld().advance(Duration.ofMinutes(1));
 
-    for (String effect : triedAgain(ids)) {
-      assertThat(effects.remove(effect)).as(which).isTrue();
-    }
     assertThat(effects)
         .as(which)
         .doesNotHaveDuplicates()
@@ -278,20 +275,5 @@ class ChangingCodeTest {
 
   private void signal(TaskId<?> id, int times) {
     IntStream.range(0, times).forEach(i -> tasks.signal(id, GO, i));
-  }
-
-  /**
-   * Returns the effects that occur exactly twice. A bug right behind a caught failure lets that
-   * step run again.
-   */
-  private List<String> triedAgain(List<TaskId<Object>> ids) {
-    int before = program.place - 1;
-    if (program.change != Change.BUG || before < 0 || program.lines.get(before) != Kind.CAUGHT) {
-      return List.of();
-    }
-    int waits = Collections.frequency(program.lines.subList(0, before), Kind.WAIT);
-    // Only these tasks first reach the step in the careless release.
-    return (waits == 0 ? ids.subList(ids.size() - 1, ids.size()) : ids.subList(0, waits))
-        .stream().map(id -> id + " " + before).toList();
   }
 }

@@ -16,9 +16,11 @@ final class DurableModel {
     THREAD,
     CHILD,
     SLEEP,
+    UNDO_BEHIND_WAIT,
     CATCH,
     RETHROW,
-    FINALLY
+    FINALLY,
+    WRAP_WITHOUT_CAUSE
   }
 
   /** A call, or a try block with its handler. */
@@ -38,11 +40,15 @@ final class DurableModel {
     AGAIN
   }
 
-  /** A failure, with the number of steps up to it; or a cancel, without a step. */
+  /** A failure, with the number of steps up to it; or anything else, without a step. */
   private record Thrown(String step, int place) {}
 
   private static final Thrown NOTHING = new Thrown("", 0);
   private static final Thrown CANCEL = new Thrown("", -1);
+  private static final Thrown OWN = new Thrown("", -2);
+
+  /** Stands among the broken steps for an exception at the end of the program. */
+  static final String BUG = "bug";
 
   final List<String> effects = new ArrayList<>();
   List<String> broken = List.of();
@@ -63,17 +69,14 @@ final class DurableModel {
     while (true) {
       asked.clear();
       Thrown thrown = run(program);
+      if (thrown.equals(OWN) || (thrown.equals(NOTHING) && broken.contains(BUG))) {
+        return End.HELD;
+      }
       if (thrown.step.isEmpty()) {
         return thrown.equals(CANCEL) ? End.CANCELLED : End.SUCCEEDED;
       }
       steps.put(thrown.step, State.AGAIN);
-      boolean isOwn = asked.get(thrown.place - 1).kind != Kind.THREAD;
-      List<String> later =
-          asked.stream()
-              .skip(thrown.place)
-              .filter(node -> isOwn || node.kind != Kind.THREAD)
-              .map(Node::name)
-              .toList();
+      List<String> later = asked.stream().skip(thrown.place).map(Node::name).toList();
       if (!covered.remove(thrown.step) || !kept.containsAll(later)) {
         isUndecided = !later.isEmpty();
         return isUndecided ? End.NEEDS_CHOICE : End.HELD;
@@ -95,6 +98,7 @@ final class DurableModel {
       return first;
     }
     Thrown second = run(node.handler);
+    first = node.kind == Kind.WRAP_WITHOUT_CAUSE ? OWN : first;
     return second.equals(NOTHING) && node.kind != Kind.CATCH ? first : second;
   }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -58,7 +59,14 @@ class DurableModelTest extends UndoFixture {
     }
     log.add(program.toString());
     chooseFaults();
-    TaskId<Object> id = start(c -> run(c, program));
+    TaskId<Object> id =
+        start(
+            c -> {
+              run(c, program);
+              if (broken.contains(DurableModel.BUG)) {
+                throw new IllegalArgumentException("its own bug");
+              }
+            });
     End end = compare(id, model.run(program, false));
     for (int round = 0; round < ROUNDS && end != End.SUCCEEDED; round++) {
       if (end != End.CANCELLED && random.nextInt(6) == 0) {
@@ -114,7 +122,10 @@ class DurableModelTest extends UndoFixture {
   }
 
   private void chooseFaults() {
-    broken = fallible.stream().filter(any -> random.nextInt(4) == 0).toList();
+    broken =
+        Stream.concat(fallible.stream(), Stream.of(DurableModel.BUG))
+            .filter(any -> random.nextInt(4) == 0)
+            .toList();
     model.broken = broken;
     model.cancelAfter = random.nextInt(3) == 0 ? fallible.get(random.nextInt(fallible.size())) : "";
     mayCancel.set(true);
@@ -123,6 +134,10 @@ class DurableModelTest extends UndoFixture {
 
   private End compare(TaskId<Object> id, End expected) {
     probe.advance(Duration.ofMinutes(2));
+    if (stored(id).waitsFor() != null && !stored(id).isHeld()) {
+      tasks.cancel(id);
+      probe.advance(Duration.ofMinutes(2));
+    }
     StoredTask task = stored(id);
     End held = task.undecided() == null ? End.HELD : End.NEEDS_CHOICE;
     End finished = task.state() == TaskState.SUCCEEDED ? End.SUCCEEDED : End.CANCELLED;
@@ -130,7 +145,9 @@ class DurableModelTest extends UndoFixture {
         .as("%s: %s", log, task.error())
         .containsExactlyElementsOf(model.effects);
     assertThat(task.isHeld() ? held : finished).as("%s: %s", log, task).isEqualTo(expected);
-    assertThat(warnings(id)).as("%s: %s", task.error(), log).isEmpty();
+    if (!String.valueOf(task.error()).contains("replay failed with IllegalArgumentException")) {
+      assertThat(warnings(id)).as("%s: %s", task.error(), log).isEmpty();
+    }
     if (expected == End.CANCELLED) {
       assertThat(task.state()).isEqualTo(TaskState.REVOKED);
       assertUndone();
@@ -152,7 +169,7 @@ class DurableModelTest extends UndoFixture {
     List<Node> nodes = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       boolean isTry = depth > 0 && random.nextInt(5) < 2;
-      Kind kind = List.of(Kind.values()).get(isTry ? 6 + random.nextInt(3) : random.nextInt(6));
+      Kind kind = List.of(Kind.values()).get(isTry ? 7 + random.nextInt(4) : random.nextInt(7));
       String name = "s" + names++;
       if (isTry) {
         List<Node> body = block(1 + random.nextInt(2), depth - 1);
@@ -183,6 +200,9 @@ class DurableModelTest extends UndoFixture {
       if (node.kind() != Kind.FINALLY) {
         run(c, node.handler());
       }
+      if (node.kind() == Kind.WRAP_WITHOUT_CAUSE) {
+        throw new IllegalArgumentException(e.getMessage());
+      }
       if (node.kind() != Kind.CATCH) {
         throw e;
       }
@@ -200,10 +220,15 @@ class DurableModelTest extends UndoFixture {
       case THREAD -> CompletableFuture.runAsync(() -> step(c, name, true)).join();
       default -> step(c, name, kind == Kind.INNER_UNDO);
     }
-    if (name.equals(model.cancelAfter)
-        && ledger.contains(name)
-        && !broken.contains(name)
-        && mayCancel.getAndSet(false)) {
+    boolean isCancelled =
+        name.equals(model.cancelAfter) && ledger.contains(name) && !broken.contains(name);
+    if (kind == Kind.UNDO_BEHIND_WAIT) {
+      try {
+        c.sleep("wait of " + name, isCancelled ? Duration.ofDays(1) : Duration.ofSeconds(1));
+      } finally {
+        c.undoWith(UNDO + name, BOOK.with(UNDO + name));
+      }
+    } else if (isCancelled && mayCancel.getAndSet(false)) {
       awaitCancel(c);
     }
     if (kind == Kind.UNDO_BEHIND || kind == Kind.CHILD) {

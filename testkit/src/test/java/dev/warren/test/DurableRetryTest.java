@@ -162,7 +162,7 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @Test
-  void theOwnExceptionOfATaskStandsOnlyForTheFailureThatNoStepHasFollowed() {
+  void aRetryThatOnlyGetsToAnExceptionWithoutItsCauseIsHeldAndNamesTheStep() {
     broken = List.of("card");
     TaskId<Object> id =
         start(
@@ -177,8 +177,30 @@ class DurableRetryTest extends UndoFixture {
 
     isMended = true;
     broken = List.of();
-    assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
+    TaskId<Object> again = retry(id);
+    assertThat(stored(again).error().message()).contains("DoNotRetry", "resume from 'work'");
+
+    tasks.resume(again, RepairChoice.from("work"));
+    probe.drain();
     assertThat(ledger).containsExactly("card", "fallback", "work");
+  }
+
+  @Test
+  void aFailedStepLastsFromItsFirstTryToItsLast() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                work(c, Work.BROKEN_STEP);
+              } finally {
+                c.sleep("pause", Duration.ofHours(1));
+              }
+            });
+    probe.advance(Duration.ofHours(2));
+
+    StepStatus failed = probe.steps(id).get(0);
+    assertThat(Duration.between(failed.startedAt(), failed.endedAt()))
+        .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(10));
   }
 
   @Test

@@ -45,9 +45,11 @@ class EarlierStepsTest {
               "dev/warren/engine/migration/V41__waits_tries_and_undo_steps.sql")) {
         ScriptUtils.executeSqlScript(connection, new ClassPathResource(script));
       }
-      Class<?> type = Class.forName("dev.warren.engine.schema.V42__steps_without_suffixes");
-      BeanUtils.instantiateClass(type, JavaMigration.class)
-          .migrate(new Migrating(connection, Flyway.configure()));
+      for (String name : List.of("V42__steps_without_suffixes", "V46__winners_and_strict_code")) {
+        Class<?> type = Class.forName("dev.warren.engine.schema." + name);
+        BeanUtils.instantiateClass(type, JavaMigration.class)
+            .migrate(new Migrating(connection, Flyway.configure()));
+      }
     }
   }
 

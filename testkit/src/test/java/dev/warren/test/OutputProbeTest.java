@@ -251,6 +251,7 @@ class OutputProbeTest {
     assertThat(tasks.value(id, STAGE)).hasValue("packed");
 
     tasks.cancel(id);
+    probe.drain();
     assertThat(status(id).progress()).isEqualTo(Progress.UNKNOWN);
     assertThat(tasks.value(tasks.retry(id), STAGE)).as("it keeps the steps").hasValue("packed");
   }

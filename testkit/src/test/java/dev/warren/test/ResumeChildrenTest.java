@@ -209,7 +209,7 @@ class ResumeChildrenTest extends UndoFixture {
   }
 
   @Test
-  void childrenRunAgainIfTheCodeThrowsItsOwnExceptionForThem() {
+  void childrenThatTheCodeAnswersWithItsOwnExceptionRunAgainOnlyByChoice() {
     TaskId<Object> id =
         hold(
             c -> {
@@ -223,11 +223,13 @@ class ResumeChildrenTest extends UndoFixture {
 
     assertThat(probe.rehearse().findings()).isEmpty();
 
-    resume(id, "b");
-    assertThat(ledger).containsExactlyInAnyOrder("a", "b");
-
     resume(id);
-    assertSucceeded(id, "b");
+    assertThat(ledger).isEmpty();
+    assertThat(stored(id).error().message()).contains("resume with keep");
+
+    tasks.resume(id, RepairChoice.keepLaterSteps());
+    probe.advance(DELAY);
+    assertSucceeded(id, "a", "b");
   }
 
   @Test
@@ -246,23 +248,16 @@ class ResumeChildrenTest extends UndoFixture {
   }
 
   @Test
-  void theStepsOfParallelJobsAreNeitherHandlersNorCleanUps() {
+  void aTaskNeedsAChoiceIfItsCleanUpLiesWhollyAmongOtherThreads() {
     TaskId<Object> id =
         hold(
             c ->
-                startAll(c, "a", "ok", "b", "fine").parallelStream()
-                    .forEach(
-                        child -> {
-                          c.step("before-" + child.name(), () -> {});
-                          child.get();
-                          c.step("after-" + child.name(), () -> {});
-                        }),
-            "a",
-            "b");
+                CompletableFuture.runAsync(() -> c.step("a", () -> new Orders().book("a")))
+                    .whenCompleteAsync((done, failure) -> c.step("unlock", () -> {}))
+                    .join(),
+            "a");
 
-    resume(id);
-
-    assertSucceeded(id, "a", "b");
+    assertThat(stored(id).undecided()).isEqualTo(new LaterSteps("a", List.of("unlock")));
   }
 
   @ParameterizedTest

@@ -125,7 +125,7 @@ class SteeringTest {
 
     @Durable("purchase")
     public void purchase(boolean waits, TaskContext c) {
-      c.undoWith("refund", ECHO.with("refund"));
+      c.undoWith("refund", ECHO.with("refund").countdown(ofSeconds(waits ? 60 : 0)));
       if (waits) {
         c.awaitSignal("payment", PAID);
       }
@@ -312,10 +312,11 @@ class SteeringTest {
     probe.drain();
 
     tasks.cancelAll(TaskQuery.label("tenant", "a"));
-    assertThat(tasks.cancelAll(TaskQuery.label("tenant", "a")).skipped()).containsOnlyKeys("undo");
     probe.drain();
+    assertThat(tasks.cancelAll(TaskQuery.label("tenant", "a")).skipped()).containsOnlyKeys("undo");
+    probe.advance(ofSeconds(60));
 
-    assertThat(journal).containsExactly("refund@0");
+    assertThat(journal).containsExactly("refund@60");
   }
 
   @RepeatedTest(2)

@@ -1,7 +1,9 @@
 package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.RepairChoice;
 import dev.warren.TaskId;
 import dev.warren.worker.TaskContext;
 import java.util.ArrayList;
@@ -10,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which steps of a retry keep their idempotency keys. */
 @Timeout(120)
@@ -67,6 +71,26 @@ class StepKeysTest extends UndoFixture {
 
     assertThat(ledger).contains("refund");
     assertThat(distinct("charge", 2)).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aPersonChoosesTheKeyOfAStepWhoseUndoMayHaveStoodBeforeIt(boolean wasReversed) {
+    TaskId<Object> id =
+        retried(
+            start(
+                c -> {
+                  c.undoWith("release", BOOK.with("release"));
+                  c.step("reserve", () -> note("reserve", c));
+                  c.undoWith("refund", BOOK.with("refund"));
+                  c.step("charge", () -> cutOff("charge", c));
+                }));
+    assertThatThrownBy(() -> tasks.resume(id)).hasMessageContaining("since 'charge' was tried");
+
+    tasks.resume(id, wasReversed ? RepairChoice.from("charge") : RepairChoice.keepLaterSteps());
+    probe.drain();
+
+    assertThat(distinct("charge", 2)).isEqualTo(wasReversed ? 2 : 1);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.warren.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Chain;
 import dev.warren.Group;
@@ -8,6 +9,7 @@ import dev.warren.TaskId;
 import dev.warren.Workflows;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.flow.Admission;
+import dev.warren.engine.task.TaskState;
 import dev.warren.worker.TaskContext;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +49,46 @@ class StoppedKeyTest extends UndoFixture {
     retry(third);
 
     assertThat(ledger).containsExactly("a", "b", "c", "next");
+  }
+
+  private TaskId<Object> failedChild() {
+    return probe.tasks("task:book state:failed").get(0).id();
+  }
+
+  @Test
+  void aParentThatStillAwaitsTheSiblingsTakesTheRetryInPlaceOfTheFailure() {
+    broken = List.of("a");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("all", Group.of(List.of(strict("a"), strict("b"))));
+              } catch (RuntimeException e) {
+                c.apply("fallback", BOOK.with("fallback"));
+              }
+            });
+    broken = List.of();
+
+    tasks.retry(failedChild());
+    probe.drain();
+
+    assertThat(ledger).containsExactly("a", "a", "b");
+    assertThat(stored(id).state()).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
+  void theRetryOfAChildIsRefusedIfItsWaitingParentMayHaveHandledTheFailure() {
+    broken = List.of("a");
+    start(
+        c -> {
+          try {
+            c.apply("a", strict("a"));
+          } catch (RuntimeException e) {
+            c.apply("fallback", strict("fallback"));
+          }
+        });
+
+    assertThatThrownBy(() -> tasks.retry(failedChild())).hasMessageContaining("Skip this task");
   }
 
   @Test

@@ -62,9 +62,10 @@ public interface Steps {
    * see {@link #idempotencyKey}. It may call {@link #undoWith}, but no other step.
    *
    * <p>If the code's exception leaves the task, also as a cause or a suppressed one, a resume or a
-   * retry runs the step again. So it does if the task throws another exception before its next
-   * step. If the task catches it and goes on, later runs get an exception of the same class, with
-   * the same message, causes and plain fields. A back-off of half a second or more frees the slot.
+   * retry runs the step again. So it does if the task throws {@link RetryLater} or {@link Snooze}
+   * before its next step. Any other failure counts as handled: later runs get an exception of the
+   * same class, with the same message, causes and plain fields. A back-off of half a second or more
+   * frees the slot.
    */
   @LowPriorityInOverloadResolution
   default <T extends @Nullable Object, E extends Exception> T step(
@@ -173,7 +174,8 @@ public interface Steps {
   /**
    * A UUID for the step that runs on this thread, which is the same whenever this task or a retry
    * of it runs that step. Pass it to services that detect repeated requests. A step that was
-   * undone, or is repeated on request, gets a new one.
+   * undone, or is repeated on request, gets a new one. If an {@link #undoWith} that follows no step
+   * has run since the step failed, this method holds the retry until a person chooses the key.
    *
    * @throws IllegalStateException outside a step
    */
@@ -247,7 +249,8 @@ public interface Steps {
    * <p>If its failure leaves the method, a resume starts it again, with the failed members of its
    * group. A durable child or a workflow then keeps its steps. If you have retried the child
    * yourself, the parent takes that result. A {@code strictlyInOrder} key that the child has
-   * stopped admits its next try and the undo calls of its ancestors, but no other task.
+   * stopped admits its next try and the undo calls of its ancestors, but no other task. While this
+   * task still waits for the child among others, a retry of the child takes the failure's place.
    *
    * @param call is neither unique nor debounced. It gets this task's labels and trace. If it has
    *     this task's ordered key, it is refused when the task waits for it

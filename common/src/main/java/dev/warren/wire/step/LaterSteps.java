@@ -8,7 +8,8 @@ import org.jspecify.annotations.NullMarked;
  * finally block. A person must choose whether a repair keeps them. Stores keep this record as JSON.
  *
  * @param failed the name of the step or child that has failed
- * @param steps the names of the first {@value #MAX_NAMES}
+ * @param steps the names of the first {@value #MAX_NAMES}; none if the choice is {@linkplain
+ *     #aboutKeyOf about a key}
  */
 @NullMarked
 public record LaterSteps(String failed, List<String> steps) {
@@ -18,8 +19,19 @@ public record LaterSteps(String failed, List<String> steps) {
     steps = steps.stream().limit(MAX_NAMES).toList();
   }
 
+  /** Returns the choice between a new idempotency key for a step and its earlier one. */
+  public static LaterSteps aboutKeyOf(String step) {
+    return new LaterSteps(step, List.of());
+  }
+
   /** Returns both choices, with what each repeats and keeps. */
   public String choices() {
+    if (steps.isEmpty()) {
+      return ("an undoWith that follows no step has run since '%1$s' was tried, so choose how to resume"
+              + " the task. From '%1$s', if that call has reversed it: it gets a new idempotency key. Or"
+              + " keep: it has its earlier key. Put each undoWith inside its step, or directly after it")
+          .formatted(failed);
+    }
     String later = "'" + String.join("', '", steps) + "'";
     return ("the task has begun %2$s after '%1$s' had failed, so choose how to resume it. From a step:"
             + " that step and all later ones run again, so take the one that was reversed, such as a"

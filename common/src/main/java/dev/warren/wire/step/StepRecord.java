@@ -131,6 +131,12 @@ public record StepRecord(
         name, number, kind, result, failure, child, startedAt, now, tryNumber, undoOf, fromJava);
   }
 
+  /** Returns this step with other times. */
+  public StepRecord during(Instant start, @Nullable Instant end) {
+    return new StepRecord(
+        name, number, kind, value, error, child, start, end, tryNumber, undoOf, fromJava);
+  }
+
   /** Returns this failure as one that runs again, with all its tries. */
   public StepRecord toRepeat() {
     String tried =

@@ -58,17 +58,14 @@ public record StepRequest(
    * @param progress the latest, if it is new; a run that waits has no time to report it otherwise
    * @param tries that have failed since the last request, or null
    * @param later null unless a person must choose before the task runs again
-   * @param waitsInThread true if this wait is not in the task's own thread; else null
    */
   public record Remarks(
       List<String> loose,
       List<String> warnings,
       @Nullable Progress progress,
       @Nullable List<FailedTries> tries,
-      @Nullable LaterSteps later,
-      @Nullable Boolean waitsInThread) {
-    public static final Remarks NONE =
-        new Remarks(List.of(), List.of(), null, List.of(), null, null);
+      @Nullable LaterSteps later) {
+    public static final Remarks NONE = new Remarks(List.of(), List.of(), null, List.of(), null);
   }
 
   /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
@@ -105,7 +102,7 @@ public record StepRequest(
    * @param name the task's name in the message
    * @param life the {@link Life} in the message
    * @param attempt the attempt of a task without steps; null for a durable one, whose store counts
-   * @param code null for a task without steps
+   * @param code null if the worker has no durable task
    * @param lineage the text in {@link Ticket#CLAIM}, or null
    */
   public record RunClaim(

@@ -3,6 +3,8 @@ package dev.warren.engine.durable;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState.ParentStep;
+import dev.warren.engine.task.StepState.Run;
+import dev.warren.engine.task.StepState.Wait;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
@@ -10,7 +12,9 @@ import dev.warren.engine.task.TaskReads.Locked;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepRequest.Condition;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -91,6 +95,67 @@ record ChildRetries(StepTables tables, Instant now) {
       }
     }
     return null;
+  }
+
+  /**
+   * Puts a new retry in the place of a failed child whose parent still waits for the others, and so
+   * has not got the failure.
+   */
+  void replaceAwaited(StoredTask failed, StoredTask retry) {
+    ParentStep place = failed.steps().parent();
+    for (Locked row : place == null ? List.<Locked>of() : tables.lock(List.of(place.task()))) {
+      StoredTask parent = row.task();
+      Wait wait = parent.waitsFor();
+      StepRecord step = failedStep(failed);
+      StepRecord open =
+          step != null && wait != null && wait.step() == null && awaited(parent).get(step.number())
+              ? adopt(parent.id(), step, retry)
+              : null;
+      if (wait != null && open != null) {
+        tables.remove(parent.id(), open.name());
+        tables.add(parent.id(), open);
+        Wait longer = new Wait(null, null, wait.children(), wait.open() + 1);
+        tables.noted(parent.with(parent.steps().with(new Run(-1, null, 0, 0, longer, null))));
+      }
+    }
+  }
+
+  /**
+   * Returns whether a failed child keeps its parent waiting for a sibling of its key, although the
+   * parent's code may have got the failure.
+   */
+  boolean blocksParent(StoredTask failed) {
+    StoredTask parent = StepEnds.parentOf(failed, tables);
+    StepRecord step = failedStep(failed);
+    if (parent == null || step == null || !parent.steps().durable().holdsFailures()) {
+      return false;
+    }
+    BitSet awaited = awaited(parent);
+    List<StepRecord> siblings =
+        tables.outline(parent.id()).stream().filter(one -> awaited.get(one.number())).toList();
+    return !awaited.get(step.number())
+        && tables.find(StepEnds.openChildren(siblings)).stream()
+            .anyMatch(sibling -> ChildCalls.haveOneOrder(failed, sibling));
+  }
+
+  /** Returns the step of a parent that has this child's failure, unless it is to run again. */
+  private @Nullable StepRecord failedStep(StoredTask child) {
+    ParentStep place = child.steps().parent();
+    return place == null
+        ? null
+        : tables
+            .findStep(place.task(), place.step())
+            .filter(step -> step.kind() == StepRecord.Kind.CHILD && step.error() != null)
+            .filter(step -> child.id().equals(step.child()))
+            .orElse(null);
+  }
+
+  /** Returns the numbers of the children that were open when a task began to wait for them. */
+  private static BitSet awaited(StoredTask task) {
+    Wait wait = task.waitsFor();
+    return wait == null || wait.children() == null
+        ? new BitSet()
+        : Condition.numbers(wait.children());
   }
 
   /**

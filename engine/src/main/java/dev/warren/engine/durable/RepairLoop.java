@@ -6,7 +6,6 @@ import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -39,7 +38,6 @@ public final class RepairLoop implements AutoCloseable {
   private Set<WorkerBuild> seen = Set.of();
   private Instant since = Instant.EPOCH;
   private UUID after = FIRST;
-  private final Set<UUID> resumedForThem = new HashSet<>(); // a run may end before its child
 
   public RepairLoop(Repairs repairs, WorkerRegistry workers, Clock clock) {
     this.repairs = repairs;
@@ -57,27 +55,27 @@ public final class RepairLoop implements AutoCloseable {
     if (!seen.equals(able)) {
       since = Instant.EPOCH;
       after = FIRST;
-      resumedForThem.clear();
     }
     seen = able;
     if (able.isEmpty()) {
       return;
     }
     Instant now = clock.instant();
-    Set<String> replaced = WorkerBuild.replaced(workers, able);
     Predicate<StoredTask> mayGoOn =
         task ->
             task.undecided() == null
                 && (WorkerBuild.mayRepair(able, task, repairs::restartsChild)
-                    || (!resumedForThem.contains(task.id())
-                        && repairs.restartsChildOf(task, replaced)));
+                    || !replacedUnder(task, able).isEmpty());
     List<Repairs.HeldTask> held = repairs.heldAfter(since, after, MOST_READ);
     List<Repairs.HeldTask> chosen =
         held.stream().filter(one -> mayGoOn.test(one.task())).limit(MOST).toList();
     if (!chosen.isEmpty()) {
       int resumed =
-          repairs.resumeIf(chosen.stream().map(one -> one.task().id()).toList(), mayGoOn, now);
-      chosen.forEach(one -> resumedForThem.add(one.task().id()));
+          repairs.resumeIf(
+              chosen.stream().map(one -> one.task().id()).toList(),
+              mayGoOn,
+              task -> replacedUnder(task, able),
+              now);
       log.info("Resumed {} held tasks, because a worker has another build", resumed);
     }
     Repairs.HeldTask last =
@@ -87,6 +85,17 @@ public final class RepairLoop implements AutoCloseable {
     boolean isSettled = last != null && last.since().isBefore(now.minus(COMMITTED));
     since = last != null && isSettled ? last.since() : now.minus(COMMITTED);
     after = last != null && isSettled ? last.task().id() : FIRST;
+  }
+
+  /**
+   * Returns an entry of {@code heldBy} for each replaced build that has failed a child of a task.
+   * Each counts once, because the task may be held again before it starts that child.
+   */
+  private List<String> replacedUnder(StoredTask task, Set<WorkerBuild> online) {
+    return WorkerBuild.replaced(online, repairs.restartedChildren(task)).stream()
+        .map(build -> "child on " + build)
+        .filter(entry -> !task.steps().durable().heldBy().contains(entry))
+        .toList();
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.task.DurableState;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.StepState;
@@ -21,8 +22,10 @@ import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.MapVerb;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
+import dev.warren.wire.step.LaterSteps;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.RepairState;
+import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,6 +35,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -87,9 +91,27 @@ public final class Repairs {
     this.results = results;
   }
 
-  /** Resumes those of the tasks that are held and need no choice, and returns how many that are. */
-  int resumeIf(Collection<UUID> tasks, Predicate<StoredTask> which, Instant time) {
-    return tasks.size() - resume(tasks, which, null, time).size();
+  /**
+   * Resumes those of the tasks that are held and need no choice, and returns how many that are.
+   *
+   * @param tried gives what to add to a task's {@link DurableState#heldBy}
+   */
+  int resumeIf(
+      Collection<UUID> tasks,
+      Predicate<StoredTask> which,
+      Function<StoredTask, List<String>> tried,
+      Instant time) {
+    Instant now = DatabaseTime.micros(time);
+    return store.write(
+        now,
+        tables -> {
+          int resumed = 0;
+          for (StoredTask task : held(tables, tasks).stream().filter(which).toList()) {
+            DurableState durable = task.steps().durable().alsoHeldBy(tried.apply(task));
+            resumed += resume(tables, task.with(durable), null, now) == null ? 1 : 0;
+          }
+          return resumed;
+        });
   }
 
   /**
@@ -98,19 +120,11 @@ public final class Repairs {
    * @param choice null leaves the tasks held that need one
    */
   public List<String> resume(Collection<UUID> tasks, @Nullable RepairChoice choice, Instant time) {
-    return resume(tasks, task -> true, choice, time);
-  }
-
-  private List<String> resume(
-      Collection<UUID> tasks,
-      Predicate<StoredTask> which,
-      @Nullable RepairChoice choice,
-      Instant time) {
     Instant now = DatabaseTime.micros(time);
     return store.write(
         now,
         tables -> {
-          List<StoredTask> held = held(tables, tasks).stream().filter(which).toList();
+          List<StoredTask> held = held(tables, tasks);
           List<String> obstacles =
               new ArrayList<>(Collections.nCopies(tasks.size() - held.size(), Obstacle.NOT_HELD));
           for (StoredTask task : held) {
@@ -132,7 +146,8 @@ public final class Repairs {
     DurableState durable = task.steps().durable();
     String from = choice == null ? null : choice.step();
     if (from == null) {
-      durable = durable.with(durable.story().repaired(RepairState.after(outline, choice != null)));
+      TaskStory story = withKeptKey(durable.story(), task.undecided());
+      durable = durable.with(story.repaired(RepairState.after(outline, choice != null)));
     } else if (PlanFormat.is(task.task()) || RetrySteps.indexOf(outline, from) < 0) {
       return Obstacle.NO_SUCH_STEP;
     } else {
@@ -140,6 +155,14 @@ public final class Repairs {
     }
     tables.released(resumed(task.with(durable), now));
     return null;
+  }
+
+  /** Notes that a person has chosen to keep the key of the step that has asked. */
+  private static TaskStory withKeptKey(TaskStory story, @Nullable LaterSteps asked) {
+    StepKeys keys = story.keys();
+    return keys == null || asked == null
+        ? story
+        : story.keyed(keys.settle(List.of(StepKeys.hash(asked.failed()))));
   }
 
   /** Drops the chosen step and all later ones, and returns the state for the next run. */
@@ -245,8 +268,20 @@ public final class Repairs {
     if (unknown != null) {
       return new Obstacle(Obstacle.REFUSED, "the call would be refused again: " + unknown);
     }
+    if (mayRunBesideFallback(task)) {
+      return new Obstacle(
+          "runs-with-parent",
+          "its parent waits for another child of this key, and may answer this failure with a fallback. Skip this task to let the key go on; if the parent is then held, its resume starts it again");
+    }
     String openUndo = isFromStep ? null : openUndo(task);
     return openUndo == null ? null : new Obstacle("not-undone", openUndo);
+  }
+
+  private boolean mayRunBesideFallback(StoredTask task) {
+    return task.steps().parent() != null
+        && task.options().flow().order() == Flow.Order.STRICT
+        && database.read(
+            () -> new ChildRetries(store.rows(Instant.EPOCH), Instant.EPOCH).blocksParent(task));
   }
 
   /** Says why a finished task must not simply run again; see {@link OpenUndos}. Null if it may. */
@@ -266,17 +301,13 @@ public final class Repairs {
     return database.read(() -> database.exists(sql, held.id()));
   }
 
-  /** As above, for a child that has failed on one of these workers. */
-  boolean restartsChildOf(StoredTask held, Set<String> workers) {
-    return !workers.isEmpty()
-        && database
-            .standalone(
-                "select t.worker from task_step s join task t on t.id = s.child_id where s.task_id = ? and s.kind = 'ATTEMPT' and s.step_value is null and t.worker is not null")
-            .param(held.id())
-            .query(String.class)
-            .list()
-            .stream()
-            .anyMatch(workers::contains);
+  /** Returns the failed children that the resume of a held task starts again. */
+  List<StoredTask> restartedChildren(StoredTask held) {
+    String sql =
+        "select "
+            + TaskRows.BRIEF
+            + " from task where id in (select child_id from task_step where task_id = ? and kind = 'ATTEMPT' and step_value is null)";
+    return database.read(() -> database.sql(sql).param(held.id()).query(TaskRows::task).list());
   }
 
   /** Whether a plain retry of a finished task goes on behind recorded steps. */

@@ -112,28 +112,38 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
 
   /**
    * Returns the idempotency keys for the next run. New are those of the chosen step, of those that
-   * have succeeded and run again, and of those whose own undo call has run.
+   * have succeeded and run again, and of those whose own undo call has run. If an earlier call
+   * outside steps has run, the key of a step that has not succeeded is in doubt.
    */
   StepKeys keys(Collection<StepRecord> kept) {
     Set<StepRecord> staying = new HashSet<>(kept);
     List<Long> renewed = new ArrayList<>();
-    for (StepRecord step : outline.stream().filter(one -> !staying.contains(one)).toList()) {
+    List<Long> inDoubt = new ArrayList<>();
+    boolean followsUndo = false;
+    for (StepRecord step : outline) {
       String owner = step.undoOf();
+      followsUndo |= step.kind() == Kind.UNDO && owner == null && isUndone();
+      if (staying.contains(step)) {
+        continue;
+      }
       if (owner != null && isUndone()) {
         renewed.add(StepKeys.hash(owner));
       } else if (isChosen(step) || (step.kind() == Kind.STEP && step.hasSucceeded())) {
         renewed.add(StepKeys.hash(step.name()));
+      } else if (followsUndo && step.error() != null && step.child() == null) {
+        inDoubt.add(StepKeys.hash(step.name()));
       }
     }
     return Objects.requireNonNullElseGet(
-            story().keys(), () -> new StepKeys(earlier.scope(), Map.of()))
+            story().keys(), () -> new StepKeys(earlier.scope(), Map.of(), Set.of()))
+        .doubt(inDoubt)
         .renew(renewed, UUID.randomUUID());
   }
 
   /** Returns what the retry allows. A plain one makes no choice that the earlier task needed. */
   RepairState repair(List<StepRecord> kept) {
     return RepairState.after(kept, false)
-        .recorded(List.of(), before == outline.size() ? story().repair().undecided() : null);
+        .asking(before == outline.size() ? story().repair().undecided() : null);
   }
 
   private TaskStory story() {

@@ -17,6 +17,7 @@ import dev.warren.engine.task.TaskStory;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
@@ -125,7 +126,6 @@ public final class StepMachine {
     DurableState durable = task.steps().durable();
     TaskStory story = durable.story();
     story = story.repaired(story.repair().recorded(request.steps(), remarks.later()));
-    story = Boolean.TRUE.equals(remarks.waitsInThread()) ? story.waitingInThread() : story;
     if (!story.equals(durable.story())) {
       task = noted(task, task.steps().with(durable.with(story)));
     }
@@ -200,11 +200,15 @@ public final class StepMachine {
           "a child cannot run again yet: %s. Then resume this task. To give an undo up, cancel it and retry its task from a step"
               .formatted(openUndo));
     }
+    Map<String, StepRecord> replaced = new HashMap<>();
+    if (request.steps().stream().anyMatch(step -> step.error() != null)) {
+      tables.steps(task.id(), request.names()).forEach(step -> replaced.put(step.name(), step));
+    }
     List<StepRecord> own =
         request.steps().stream()
             .filter(step -> step.kind() != Kind.CHILD)
             .filter(step -> !step.isFailedTryOfChild())
-            .map(this::stamped)
+            .map(step -> keepingTimes(stamped(step), replaced.get(step.name())))
             .toList();
     own.stream()
         .map(StepRecord::name)
@@ -265,6 +269,19 @@ public final class StepMachine {
         null,
         step.undoOf(),
         null);
+  }
+
+  /** A failure lasts from its first try to its last, also once it is marked to run again. */
+  private static StepRecord keepingTimes(StepRecord step, @Nullable StepRecord before) {
+    if (before == null || before.error() == null || step.error() == null) {
+      return step;
+    }
+    if (before.kind() == Kind.STEP) {
+      return step.during(before.startedAt(), before.endedAt());
+    }
+    return FailedStep.of(before).tries() > 0
+        ? step.during(before.startedAt(), step.endedAt())
+        : step;
   }
 
   /** Lost workers and retries count only since the last new step. */

@@ -140,13 +140,13 @@ public final class StepStore implements Relatives {
       }
     }
     for (StoredTask earlier : new TaskReads(database).findAll(retries.keySet())) {
-      for (NewRow retry :
-          earlier.steps().isDurable()
-              ? retries.getOrDefault(earlier.id(), List.of())
-              : List.<NewRow>of()) {
+      for (NewRow retry : retries.getOrDefault(earlier.id(), List.of())) {
         Instant now = retry.task().submittedAt();
         StepTables rows = rows(now);
-        new StepEnds(rows, now).inherit(earlier, retry);
+        if (earlier.steps().isDurable()) {
+          new StepEnds(rows, now).inherit(earlier, retry);
+        }
+        new ChildRetries(rows, now).replaceAwaited(earlier, retry.task());
         rows.flush();
       }
     }

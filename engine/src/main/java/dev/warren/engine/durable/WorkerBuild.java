@@ -5,6 +5,7 @@ import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.wire.step.CodeVersion;
 import dev.warren.wire.step.PlanFormat;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,19 +37,17 @@ record WorkerBuild(String build, Set<String> queues, Set<String> tasks) {
     return online;
   }
 
-  /** Returns the names of the workers whose build has left, and whose queues another has taken. */
-  static Set<String> replaced(WorkerRegistry workers, Set<WorkerBuild> online) {
-    return workers.all().stream()
-        .filter(
-            worker -> {
-              JsonNode build = worker.event().warren(CodeVersion.ANNOUNCED).path("build");
-              return build.isString()
-                  && online.stream().noneMatch(one -> one.build.equals(build.stringValue()))
-                  && worker.event().queues().keySet().stream()
-                      .anyMatch(queue -> !consuming(online, queue).isEmpty());
-            })
-        .map(KnownWorker::name)
-        .collect(Collectors.toSet());
+  /** Returns the builds on which these children have failed, if others have taken their queues. */
+  static List<String> replaced(Set<WorkerBuild> online, List<StoredTask> children) {
+    List<String> replaced = new ArrayList<>();
+    for (StoredTask child : children) {
+      CodeVersion code = child.steps().durable().code();
+      List<String> now = consuming(online, child.queue());
+      if (code != null && !now.isEmpty() && !now.contains(code.build())) {
+        replaced.add(code.build());
+      }
+    }
+    return replaced;
   }
 
   /** Returns the names of the builds that consume a queue. */

@@ -118,15 +118,9 @@ public final class CancelStatements {
     return all;
   }
 
-  /** A task whose own thread is in a wait has reached each undoWith before it already. */
   private boolean needsReplay(StoredTask task) {
-    boolean isAtItsWait =
-        task.waitsFor() != null
-            && !task.isHeld()
-            && task.steps().durable().story().waitsInThread() == null;
     return task.steps().isDurable()
         && !PlanFormat.is(task.task())
-        && !isAtItsWait
         && !reads.withEffects(List.of(task.id())).isEmpty();
   }
 

@@ -79,7 +79,8 @@ final class Migration implements DisposableBean {
             new V22__sizes_and_error_groups(),
             new V38__hashes_of_named_keys(),
             new V42__steps_without_suffixes(),
-            new V45__errors_of_stored_chunks());
+            new V45__errors_of_stored_chunks(),
+            new V46__winners_and_strict_code());
   }
 
   private String vendor() {

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a durable task keeps from run to run. The store has this record as JSON, so its components
@@ -17,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param round how often the task has continued as another call, or was resumed from a step; of an
  *     undo, how often it was held
  * @param retriesBefore how many of its retries came before the last new step
- * @param heldBy the builds that have held it since then
+ * @param heldBy the builds that have held it since then, and those whose failed children it was
+ *     resumed for
  * @param skipsUndo whether an operator has failed it without its undo
  * @param origin null while all steps are from the build of {@code code}
  */
@@ -53,19 +53,12 @@ public record DurableState(
   }
 
   public @Nullable String text() {
-    if (equals(NONE)) {
-      return null;
-    }
-    ObjectNode json = JsonMapper.shared().valueToTree(this);
-    if (json.get("code") instanceof ObjectNode its) {
-      its.put("isStrict", true); // the format requires it, and both releases read it in a rollout
-    }
-    return json.toString();
+    return equals(NONE) ? null : JsonMapper.shared().writeValueAsString(this);
   }
 
   /** Whether a method with steps has run the task, so only that or an operator can fail it. */
   public boolean holdsFailures() {
-    return code != null;
+    return code != null && code.isStrict();
   }
 
   public @Nullable String application() {

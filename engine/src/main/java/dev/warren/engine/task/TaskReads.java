@@ -224,9 +224,8 @@ public final class TaskReads {
           .formatted(TaskRows.COLUMNS);
 
   /**
-   * Returns the durable ones of some tasks that have recorded more than sleeps and undo calls. If
-   * such a task has lost its worker, it may not have recorded the step's undo call. So a worker
-   * replays it before a cancel ends it.
+   * Returns the durable ones of some tasks that have recorded a step or a wait. An undo call behind
+   * it may not be recorded yet, so a worker replays such a task before a cancel ends it.
    */
   public Set<UUID> withEffects(Collection<UUID> ids) {
     return ids.isEmpty()
@@ -234,7 +233,7 @@ public final class TaskReads {
         : database
             .sql(
                 "select id from task where id = any(:ids) and stepless is not true and exists"
-                    + " (select 1 from task_step where task_id = task.id and kind not in ('SLEEP', 'UNDO'))",
+                    + " (select 1 from task_step where task_id = task.id and kind <> 'UNDO')",
                 ids)
             .query(UUID.class)
             .set();

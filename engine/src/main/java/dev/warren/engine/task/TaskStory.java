@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param stages what each stage of a plan calls, in words
  * @param cancelledAt the time of the first cancel, if that has not ended the task at once
  * @param repairs null if it equals {@link RepairState#NONE}
- * @param waitsInThread true once a wait was not in the task's own thread; else null
  * @param keys null unless a retry, or a resume from a step, has left idempotency keys
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -30,9 +29,8 @@ public record TaskStory(
     List<String> stages,
     @Nullable Instant cancelledAt,
     @Nullable RepairState repairs,
-    @Nullable Boolean waitsInThread,
     @Nullable StepKeys keys) {
-  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), null, null, null, null);
+  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), null, null, null);
 
   // Each read of the task's row includes this record.
   private static final int MOST_STEPS = 20;
@@ -81,17 +79,13 @@ public record TaskStory(
     return with(draft -> draft.repairs = state.equals(RepairState.NONE) ? null : state);
   }
 
-  public TaskStory waitingInThread() {
-    return with(draft -> draft.waitsInThread = true);
-  }
-
   public TaskStory keyed(StepKeys inherited) {
     return with(draft -> draft.keys = inherited);
   }
 
   /** The steps of the next round have the same names. */
   TaskStory continued() {
-    return new TaskStory(firstStartedAt, List.of(), stages, cancelledAt, null, null, null);
+    return new TaskStory(firstStartedAt, List.of(), stages, cancelledAt, null, null);
   }
 
   private TaskStory with(Consumer<Draft> change) {
@@ -103,7 +97,6 @@ public record TaskStory(
         draft.stages,
         draft.cancelledAt,
         draft.repairs,
-        draft.waitsInThread,
         draft.keys);
   }
 
@@ -114,7 +107,6 @@ public record TaskStory(
     List<String> stages = TaskStory.this.stages;
     @Nullable Instant cancelledAt = TaskStory.this.cancelledAt;
     @Nullable RepairState repairs = TaskStory.this.repairs;
-    @Nullable Boolean waitsInThread = TaskStory.this.waitsInThread;
     @Nullable StepKeys keys = TaskStory.this.keys;
   }
 }

@@ -383,7 +383,7 @@ public abstract class BulkContract {
     jdbc.update(
         "update task set durable_state = ?",
         DurableState.NONE
-            .with(new TaskStory(null, List.of(tries), List.of(), null, null, null, null))
+            .with(new TaskStory(null, List.of(tries), List.of(), null, null, null))
             .text());
     String thrown =
         "[{'class':'alice','message':'for\\n%s','base':['%<s'],'fields':{'Refused.to':{'value':'%<s'}}}]"

@@ -396,7 +396,7 @@ public abstract class StepStoreContract {
     for (Instant end : List.of(NOW, NOW, LATER, LATER)) {
       FailedTries tried = FailedTries.one("a", NOW, end, new TaskError("IOException", "502", null));
       StepRequest.Remarks remarks =
-          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried), null, null);
+          new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried), null);
       ask(
           new StepRequest(
               Verb.RECORD,
@@ -501,9 +501,7 @@ public abstract class StepStoreContract {
 
     succeed(children.get(0), children.get(1));
 
-    assertThat(List.of(task, children.get(0), children.get(1)))
-        .extracting(this::state)
-        .containsOnly(TaskState.REVOKED);
+    assertThat(children).extracting(this::state).containsOnly(TaskState.REVOKED);
     assertThat(steps.timeline(tasks.find(task).orElseThrow(), 0, 10, true).steps())
         .allMatch(step -> step.value() == null && step.error() != null);
   }

@@ -9,7 +9,7 @@ class DurableStateTest {
 
   @Test
   void theStoredFormKeepsEachMemberThatItsFormatRequires() {
-    DurableState state = DurableState.NONE.runBy(new CodeVersion("b1", "shop", "1"), true);
+    DurableState state = DurableState.NONE.runBy(new CodeVersion("b1", "shop", "1", true), true);
 
     assertThat(state.text()).contains("\"isStrict\":true", "\"round\":0", "\"skipsUndo\":false");
     assertThat(DurableState.read(state.text())).isEqualTo(state);

@@ -58,8 +58,10 @@ public final class BuildId {
     return application;
   }
 
-  synchronized CodeVersion code() {
-    return new CodeVersion(id(), application, version);
+  synchronized CodeVersion code(boolean isDurable) {
+    return isDurable
+        ? new CodeVersion(id(), application, version, true)
+        : new CodeVersion(id(), null, null, false);
   }
 
   /**

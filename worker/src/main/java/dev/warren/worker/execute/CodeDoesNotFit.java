@@ -1,8 +1,6 @@
 package dev.warren.worker.execute;
 
-/**
- * Why a durable task is held although its code has thrown nothing. Operators see this class's name.
- */
+/** Why Warren itself holds a durable task. Operators see this class's name. */
 final class CodeDoesNotFit extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -156,8 +156,7 @@ final class RecordedFailure {
    * Loads no class but those of exceptions and enums. An exception whose class is gone becomes a
    * {@link TaskFailedException}.
    *
-   * @param described as {@link #describe} has it; null from an earlier release, which kept only the
-   *     error
+   * @param described as {@link #describe} has it; null if the exception could not be described
    */
   static Exception of(UUID task, TaskError error, @Nullable JsonNode described, JsonMapper mapper) {
     Throwable made = null;

@@ -116,9 +116,14 @@ final class RunState {
 
   /** Ends the run, and holds the task. The code cannot catch that and take another way. */
   Unwinding hold(String why) {
+    return hold(why, null);
+  }
+
+  /** As above, because of an exception of the method. */
+  Unwinding hold(String why, @Nullable Throwable thrown) {
     if (note == null) {
       note = EndNote.HELD;
-      cause = new CodeDoesNotFit(why);
+      cause = new CodeDoesNotFit(why).initCause(thrown);
     }
     return unwind();
   }

@@ -407,12 +407,18 @@ final class RunningSteps implements Steps {
 
       if (thrown instanceof Snooze snooze) {
         throw journal.backOff(
-            name, new FailedStep(tries - 1, marker, null), error, thrown, snooze.later().after());
+            name,
+            new FailedStep(tries - 1, marker, null),
+            error,
+            startedAt,
+            thrown,
+            snooze.later().after());
       }
       journal.threw(name, error, startedAt);
       Duration wait = running.isAskedToEnd() ? null : rules.before(retry, thrown, tries);
       if (wait != null && wait.compareTo(IN_THE_SLOT) >= 0) {
-        throw journal.backOff(name, new FailedStep(tries, marker, null), error, thrown, wait);
+        throw journal.backOff(
+            name, new FailedStep(tries, marker, null), error, startedAt, thrown, wait);
       }
       if (wait == null || !Threads.sleep(wait)) {
         journal.failed(
@@ -829,11 +835,8 @@ final class RunningSteps implements Steps {
     return children.stream().map(child -> journal.known(recordedAs(child)));
   }
 
-  /** Finds the winner of a wait. Earlier releases have recorded it with the number of its try. */
-  private static <S extends Subtask<?>> Optional<S> named(Collection<S> children, String winner) {
-    return Stream.of(winner, winner.replaceFirst("( \\(child\\))? \\(try [0-9]+\\)$", ""))
-        .flatMap(name -> children.stream().filter(child -> recordedAs(child).equals(name)))
-        .findFirst();
+  private static <S extends Subtask<?>> Optional<S> named(Collection<S> children, String name) {
+    return children.stream().filter(child -> recordedAs(child).equals(name)).findFirst();
   }
 
   private static String recordedAs(Subtask<?> child) {

@@ -8,6 +8,7 @@ import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.worker.RetryLater;
 import dev.warren.worker.Snooze;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -25,11 +26,13 @@ import org.jspecify.annotations.Nullable;
  * by its {@link StepJournal}.
  *
  * <ul>
- *   <li>F1: the failures that have left the method are those among the exception's causes. If there
- *       are none, they are those that no step has followed. Only these run again.
- *   <li>F2: if a step has begun since one of them, a person chooses. One of the two must be of the
- *       task's own thread, because other threads have no order among themselves.
+ *   <li>F1: the failures that have left the method are those among the exception's causes. Only
+ *       these run again. {@link Snooze} and {@link RetryLater} ask for another try of the steps
+ *       that have failed last.
+ *   <li>F2: if a step has begun since one of them, in any thread, a person chooses.
  *   <li>F3: if the latest repair covers them all, the next run follows instead of a hold.
+ *   <li>F4: if a repair only gets to a kept failure and an exception without it, the task is held,
+ *       and says how to repeat that failure. The choice to keep steps repeats the last failures.
  * </ul>
  */
 @NullMarked
@@ -39,7 +42,7 @@ final class StepFailures {
    *
    * @param place how many steps the run had asked for then
    */
-  private record Failure(StepRecord step, int place, boolean isOfOwnThread) {}
+  private record Failure(StepRecord step, int place) {}
 
   private final StepHistory history;
   private final StepRecorder recorder;
@@ -62,9 +65,7 @@ final class StepFailures {
 
   /** Notes that the code gets the recorded failure of a step or a child. */
   void thrown(StepRecord step, Exception exception) {
-    thrown.put(
-        exception,
-        new Failure(step, awaitedAt.getOrDefault(step.name(), history.place()), state.isOrdered()));
+    thrown.put(exception, new Failure(step, awaitedAt.getOrDefault(step.name(), history.place())));
   }
 
   /** Returns whether an exception stems from a recorded failure. */
@@ -115,17 +116,11 @@ final class StepFailures {
   void escaped(Throwable exception, RepairState repair) {
     EndNote note = meaning(exception);
     List<Failure> out = named(exception);
-    if (out.isEmpty()) {
-      // The task's own retries do not start a child again.
-      boolean isPause = exception instanceof Snooze || exception instanceof RetryLater;
-      out =
-          unfollowed().stream()
-              .filter(
-                  failure ->
-                      failure.step.kind() != Kind.CHILD
-                          || note == EndNote.FINAL
-                          || (!isPause && repair.covers(failure.step) && mayHeal(failure.step)))
-              .toList();
+    if (out.isEmpty() && (exception instanceof Snooze || exception instanceof RetryLater)) {
+      out = unfollowed().stream().filter(failure -> failure.step.kind() != Kind.CHILD).toList();
+    } else if (out.isEmpty() && repair.isFresh() && !isMisfit(exception) && isStuck()) {
+      repeatLastOrHold(exception, repair);
+      return;
     }
     // Earlier code has gone on from a failure if a recorded step is still ahead.
     StepRecord ahead = history.missed();
@@ -140,6 +135,36 @@ final class StepFailures {
     }
   }
 
+  /** Returns whether the run has only replayed all that is recorded, with a failure among it. */
+  private boolean isStuck() {
+    return !thrown.isEmpty()
+        && !recorder.hasAdvanced()
+        && !history.hasMissed()
+        && thrown.values().stream().allMatch(failure -> history.isLoadedFailure(failure.step));
+  }
+
+  /** F4. */
+  private void repeatLastOrHold(Throwable exception, RepairState repair) {
+    List<Failure> last = unfollowed().stream().filter(failure -> mayHeal(failure.step)).toList();
+    if (repair.keptUpTo() > 0 && !last.isEmpty() && repeat(last, repair, true)) {
+      state.runAgain();
+      return;
+    }
+    Failure newest = Collections.max(thrown.values(), Comparator.comparingInt(Failure::place));
+    var unused =
+        state.hold(
+            ("the repair has run no step, and the task throws %1$s. The failure of '%2$s' is not its"
+                    + " cause, so it counts as handled. To repeat it, resume from '%2$s' or an earlier step,"
+                    + " such as a lock%3$s; or deploy code that keeps it as the cause")
+                .formatted(
+                    exception.getClass().getName(),
+                    newest.step.name(),
+                    last.isEmpty()
+                        ? ""
+                        : "; or resume with keep, which repeats only the last failures"),
+            exception);
+  }
+
   /** Records that failures run again. Returns whether they do so at once (F3). */
   private boolean repeat(List<Failure> out, RepairState repair, boolean mayGoOn) {
     Failure first = out.stream().min(Comparator.comparingInt(Failure::place)).orElseThrow();
@@ -147,7 +172,7 @@ final class StepFailures {
 
     List<StepRecord> later =
         since.stream()
-            .filter(name -> first.isOfOwnThread || history.isAskedInOrder(name))
+            .filter(name -> !name.startsWith(StepRecord.SINCE))
             .map(history::get)
             .filter(step -> step != null && step.mayHaveEffect())
             .toList();

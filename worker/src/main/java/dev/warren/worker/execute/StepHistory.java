@@ -20,7 +20,6 @@ final class StepHistory {
   private final Map<String, StepRecord> known = new HashMap<>();
   private final Set<String> loose = new HashSet<>();
   private final Set<String> asked = new LinkedHashSet<>();
-  private final Set<String> askedInOrder = new HashSet<>();
   private final Set<StepRecord> loadedFailures = new HashSet<>();
 
   /** Recorded by earlier runs, and neither asked for nor dropped. */
@@ -126,10 +125,7 @@ final class StepHistory {
   }
 
   /** Notes that the run asks for a step. Returns false if it has done so before. */
-  boolean ask(String name, boolean isOrdered) {
-    if (isOrdered) {
-      askedInOrder.add(name);
-    }
+  boolean ask(String name) {
     StepRecord step = unasked.remove(name);
     if (step != null && !loose.contains(name)) {
       reached = Math.max(reached, step.number());
@@ -139,11 +135,6 @@ final class StepHistory {
 
   boolean isAsked(String name) {
     return asked.contains(name);
-  }
-
-  /** Returns whether the task's own thread has asked for a step in this run. */
-  boolean isAskedInOrder(String name) {
-    return askedInOrder.contains(name);
   }
 
   /** Returns whether an earlier run has recorded this failure. */

@@ -42,7 +42,8 @@ import org.slf4j.LoggerFactory;
  *   <li>J4: a wait, and the end of the run, come after the steps that run in other threads.
  *   <li>J5: a run whose task was cancelled before its claim passes the recorded steps, and records
  *       the undo calls behind them. It runs the code of no step. Each thread goes on until its own
- *       first new step, or a wait that was not over before the cancel.
+ *       first new step, or a wait that was not over before the cancel. The finally blocks around
+ *       that place still record their undo calls.
  * </ul>
  */
 final class StepJournal {
@@ -112,8 +113,16 @@ final class StepJournal {
     return recorder.childId(name);
   }
 
-  /** Returns the idempotency key of a step, given its name and then its former names. */
+  /**
+   * Returns the idempotency key of a step, given its name and then its former names. Asks for a
+   * choice if an undo call may have reversed what the step has done under that key.
+   */
   synchronized UUID idempotencyKey(List<String> names) {
+    if (keys != null && keys.isInDoubt(names) && undoCalls.hasLeadingCall()) {
+      LaterSteps choice = LaterSteps.aboutKeyOf(names.get(0));
+      recorder.recordDoubt(choice);
+      throw hold(choice.choices());
+    }
     return StepRecord.idempotencyKey(
         keys == null ? scope() : keys.scopeOf(names), names.get(names.size() - 1));
   }
@@ -219,7 +228,7 @@ final class StepJournal {
       history.loosen(name); // the guard may be removed, or the version rolled back
       record(List.of(next(name, Kind.STEP, "true", recorder.now())));
     }
-    history.ask(name, false);
+    history.ask(name);
     return true;
   }
 
@@ -240,7 +249,7 @@ final class StepJournal {
     // A look at the stack is slow, and a recorded step that is not loose needs none.
     boolean isOrdered =
         (step != null && !history.isLoose(name)) ? state.isOwnThread() : state.isOrdered();
-    if (!history.ask(name, isOrdered && !name.startsWith(StepRecord.SINCE))) {
+    if (!history.ask(name)) {
       throw hold(repeatedName(name));
     }
     lastInOrder = isOrdered ? name : lastInOrder;
@@ -302,7 +311,10 @@ final class StepJournal {
     // If only another thread unwinds, this one may have joined it and caught the error.
     boolean isBehindItsStep =
         !state.isOwnThreadUnwinding() && lastInOrder != null && history.isDone(lastInOrder);
-    if (state.isCutOff() || (state.isUnwinding() && !isBehindItsStep)) {
+    // No later run gets to a finally block around the end of an undo replay.
+    boolean isInLastFinally =
+        state.isUndoReplay() && state.isOwnThreadUnwinding() && state.isOwnThread();
+    if (state.isCutOff() || (state.isUnwinding() && !isBehindItsStep && !isInLastFinally)) {
       throw state.unwind();
     }
     String name = undoCalls.outerName(given, entry);
@@ -420,8 +432,13 @@ final class StepJournal {
 
   /** Records the tries of a step, and unwinds the run until its next one is due. */
   synchronized Unwinding backOff(
-      String name, FailedStep tried, TaskError error, Exception thrown, Duration wait) {
-    recorder.recordFailure(name, Kind.ATTEMPT, tried, error, recorder.now());
+      String name,
+      FailedStep tried,
+      TaskError error,
+      Instant startedAt,
+      Exception thrown,
+      Duration wait) {
+    recorder.recordFailure(name, Kind.ATTEMPT, tried, error, startedAt);
     return state.backOff(wait, thrown);
   }
 

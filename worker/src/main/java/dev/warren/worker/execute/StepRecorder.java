@@ -36,7 +36,7 @@ final class StepRecorder {
   /** The calls that undo a task travel in one message. */
   private static final int MAX_UNDO_BYTES = 512 * 1024;
 
-  /** Earlier releases had no bound on the results of children. */
+  /** Signals and failures are recorded beyond the limit of all values. */
   private static final long MAX_LOADED_BYTES = 4L * StepRecord.MOST_BYTES_IN_ALL;
 
   private static final int BYTES_AT_ONCE = 128 * 1024;
@@ -197,6 +197,14 @@ final class StepRecorder {
     record(attempts);
   }
 
+  /** Stores that a step which has begun needs a choice about its idempotency key. */
+  void recordDoubt(LaterSteps choice) {
+    later = choice;
+    var error = new TaskError("KeyInDoubt", choice.choices(), null);
+    recordFailure(
+        choice.failed(), Kind.ATTEMPT, FailedStep.of(history.get(choice.failed())), error, now());
+  }
+
   /** Stores a warning with the task. */
   void warn(String warning) {
     warnings.add(warning);
@@ -218,8 +226,7 @@ final class StepRecorder {
             List.copyOf(warnings),
             news,
             failedTries.values().stream().filter(one -> sent.contains(one.step())).toList(),
-            later,
-            (condition != null && !state.isOrdered()) ? Boolean.TRUE : null);
+            later);
     StepRequest request =
         new StepRequest(
             verb,

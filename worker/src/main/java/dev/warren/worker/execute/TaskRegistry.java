@@ -232,9 +232,9 @@ public final class TaskRegistry {
     return build;
   }
 
-  /** The code of a durable task; null for any other. */
+  /** Returns the code of a task; null if the worker has no durable task, and so no build id. */
   public @Nullable CodeVersion codeOf(String name) {
-    return isDurable(name) ? build.code() : null;
+    return durable.isEmpty() ? null : build.code(isDurable(name));
   }
 
   /** As below, inside the context that carriers restore. */
