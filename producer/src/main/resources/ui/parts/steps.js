@@ -78,7 +78,8 @@ function resumeFrom(task, { failed, laterSteps }, answer) {
   const hint = `Before ${failed}, the newest first: ${listed(names.slice(0, Math.max(0, names.indexOf(failed))).reverse()) || "none"}`;
   return {
     title: "Resume from a step?",
-    text: `That step and all later ones run again, with ${listed([failed, ...laterSteps])}. Their undo calls are dropped. Take the step that was reversed, such as a lock.`,
+    text: laterSteps.length === 0 ? `Name ${failed} if an undo call has reversed it. It then gets a new idempotency key.`
+      : `That step and all later ones run again, with ${listed([failed, ...laterSteps])}. Their undo calls are dropped. Take the step that was reversed, such as a lock.`,
     fields: [{ name: "from", label: "Step", hint }],
     confirm: "Resume it",
     action: (/** @type {{from: string}} */ { from }) => {
@@ -94,7 +95,8 @@ function resumeFrom(task, { failed, laterSteps }, answer) {
  */
 const resumeKeeping = (task, { failed, laterSteps }) => ({
   title: "Resume and keep the later steps?",
-  text: `${failed} runs again. These steps have followed its failure, and do not run again: ${listed(laterSteps)}.`,
+  text: laterSteps.length === 0 ? `${failed} runs again, with its earlier idempotency key.`
+    : `${failed} runs again. These steps have followed its failure, and do not run again: ${listed(laterSteps)}.`,
   confirm: "Resume it",
   action: () => post(["tasks", task.id, "resume"], undefined, { parameters: { keep: true } }),
 });

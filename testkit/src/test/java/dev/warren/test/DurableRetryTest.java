@@ -186,6 +186,29 @@ class DurableRetryTest extends UndoFixture {
   }
 
   @Test
+  void aRetryIsResumedTwiceFromTheChildThatItHasInherited() {
+    broken = List.of("card");
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.apply("card", BOOK.with("card"));
+              } catch (TaskFailedException e) {
+                throw new IllegalStateException("declined");
+              }
+            });
+    giveUp(id);
+    TaskId<Object> again = retry(id);
+
+    for (int i = 0; i < 2; i++) {
+      tasks.resume(again, RepairChoice.from("card"));
+      probe.drain();
+    }
+
+    assertThat(ledger).containsExactly("card", "card", "card");
+  }
+
+  @Test
   void aFailedStepLastsFromItsFirstTryToItsLast() {
     TaskId<Object> id =
         start(

@@ -169,7 +169,9 @@ record ChildRetries(StepTables tables, Instant now) {
       UUID child = Objects.requireNonNull(started.get(before.name())).child();
       if (failed != null && child != null && isSameCall(failed, child)) {
         StoredTask last = latest(failed);
-        tables.retried(last == null ? failed : last.id(), child);
+        if (last == null || !last.id().equals(child)) { // a resume from a step has linked them
+          tables.retried(last == null ? failed : last.id(), child);
+        }
       }
     }
   }
