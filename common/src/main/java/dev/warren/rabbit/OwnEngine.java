@@ -6,10 +6,8 @@ import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The engine in a client's own application, if it has one. Thread-safe. */
@@ -17,29 +15,14 @@ public final class OwnEngine {
 
   /** Takes requests without the broker. */
   public interface Door {
-    /** Never blocks. The answers come on the engine's threads, which must not be blocked. */
-    void ask(WireMessage request, Consumer<WireMessage> answers);
+    /** Returns what serves the application's client. */
+    LocalEngine forClients();
 
     /**
      * Commits a run's request, and then completes the answer. Blocks only for a claim in one
      * process.
      */
     void step(StepRequest request, CompletableFuture<StepAnswer> answer);
-
-    /**
-     * As {@link #ask}, for a message with new tasks. It overtakes those that wait in the intake.
-     *
-     * @return fails if no answer will come; the tasks may be stored or not
-     */
-    CompletableFuture<?> offer(WireMessage entries, Consumer<WireMessage> answers);
-
-    /**
-     * Watches a task as a request would, if that needs no read. Never blocks. The reports come on
-     * the thread that commits.
-     *
-     * @return false if the client has to send the request
-     */
-    boolean watch(UUID task, Consumer<WireMessage> reports);
 
     /**
      * Records replies of the application's own worker. Never blocks.
@@ -55,6 +38,7 @@ public final class OwnEngine {
   private final boolean isOnlyOne;
   private volatile @Nullable Runnable starter; // set once
   private volatile @Nullable Door door; // written by the thread that starts or stops the engine
+  private volatile @Nullable LocalEngine onlyEngine; // the same
   private volatile boolean hasStopped;
   private volatile CompletableFuture<Void> workerMayStart =
       CompletableFuture.completedFuture(null); // written by one thread of the engine
@@ -110,6 +94,7 @@ public final class OwnEngine {
   /** Notes that the engine runs. */
   public void started(Door opened) {
     door = opened;
+    onlyEngine(isOnlyOne ? opened.forClients() : null);
     hasStopped = false;
   }
 
@@ -117,6 +102,17 @@ public final class OwnEngine {
   public void stopped() {
     hasStopped = true;
     door = null;
+    onlyEngine = null;
+  }
+
+  /** Sets the engine that gets all calls of clients, or none. A test kit lends its own. */
+  public void onlyEngine(@Nullable LocalEngine engine) {
+    onlyEngine = engine;
+  }
+
+  /** Returns null unless an engine runs here, and there is no broker that leads to others. */
+  public @Nullable LocalEngine onlyEngine() {
+    return onlyEngine;
   }
 
   /** Returns null unless the engine runs. */

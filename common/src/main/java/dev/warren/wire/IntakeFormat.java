@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The messages between a client and an engine. Thread-safe.
@@ -247,6 +248,16 @@ public final class IntakeFormat {
     all.put("operation", operation.name());
     byte[] body = json.ofAnySize().write("a request", out -> out.writePOJO(all));
     return new WireMessage(Json.CONTENT_TYPE, "utf-8", correlationId, replyTo, Map.of(), body);
+  }
+
+  /** Returns a request for an engine in this JVM. */
+  public JsonNode request(Operation operation, Map<String, ?> members) {
+    return ((ObjectNode) json.tree(members, false)).put("operation", operation.name());
+  }
+
+  /** Returns an answer for a client in this JVM. */
+  public JsonNode answer(@Nullable Object value) {
+    return json.tree(value, true);
   }
 
   /** Returns the JSON of a message as it was written, with kombu's marks of types. */

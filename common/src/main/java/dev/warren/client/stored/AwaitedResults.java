@@ -14,6 +14,7 @@ import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.submit.ClientContext;
+import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.TaskWaits;
 import dev.warren.wire.IntakeFormat;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +42,8 @@ import tools.jackson.databind.JsonNode;
  * <p>An engine reports the changes of a task for {@link IntakeFormat#WATCH_FOR} after it was asked,
  * and this class asks again as often. So no engine keeps anything for a client, and a lost answer
  * or a lost engine only delays a result.
+ *
+ * <p>An engine that is the only one, and in this JVM, keeps the watch of a handle until its end.
  */
 final class AwaitedResults {
 
@@ -91,8 +95,8 @@ final class AwaitedResults {
       handles.computeIfAbsent(handle.id(), first -> new ArrayList<>(1)).add(handle);
     }
     var unused = handle.future().whenComplete((value, failure) -> forget(handle));
-    if (handle.follower == null && line.watchWithin(handle.task.uuid(), handle::reportAtCommit)) {
-      var unusedId = correlationId(); // later requests renew the watch
+    if (handle.watchLocally()) {
+      var unusedId = correlationId(); // it ends the handle at the close
     } else {
       watchSoon(handle.id());
     }
@@ -180,7 +184,7 @@ final class AwaitedResults {
         new CompletableFuture<>(),
         () -> {
           repeat();
-          List<Handle<?>> all = all();
+          List<Handle<?>> all = all().stream().filter(handle -> !handle.watchLocally()).toList();
           all.stream()
               .filter(handle -> !handle.isDecoding && handle.patience.hasPassed())
               .forEach(handle -> handle.fail(line.silent()));
@@ -218,14 +222,15 @@ final class AwaitedResults {
 
   private void heard(JsonNode answer) {
     if (answer.has("id")) {
-      of(answer.path("id").asString("")).forEach(handle -> handle.report(answer));
+      of(answer.path("id").asString("")).forEach(handle -> handle.update(answer));
       return;
     }
     answer.path("watched").forEach(id -> of(id.asString("")).forEach(Handle::isWatched));
-    answer.path("unknown").forEach(id -> of(id.asString("")).forEach(Handle::isUnknown));
+    answer.path("unknown").forEach(id -> of(id.asString("")).forEach(Handle::unknown));
   }
 
-  private final class Handle<R> extends FutureResult<R> implements GuardedHandle {
+  private final class Handle<R> extends FutureResult<R>
+      implements GuardedHandle, LocalEngine.Watcher {
 
     private final TaskId<R> task;
     private final BooleanSupplier isOnItsWay;
@@ -236,6 +241,7 @@ final class AwaitedResults {
     private volatile @Nullable TaskStatus<R> latest;
     private volatile boolean isDecoding;
     private volatile @Nullable CompletableFuture<String> queue; // written by a worker's upkeep
+    private final AtomicBoolean isWatchedLocally = new AtomicBoolean();
     private final List<Runnable> guards = new CopyOnWriteArrayList<>();
 
     @Override
@@ -268,12 +274,30 @@ final class AwaitedResults {
       return asked.isDone() && !asked.isCompletedExceptionally() ? asked.join() : null;
     }
 
+    /** Returns whether an engine in this JVM watches the task, so that no request is needed. */
+    boolean watchLocally() {
+      LocalEngine engine = follower == null ? line.onlyEngine() : null;
+      if (engine != null && isWatchedLocally.compareAndSet(false, true)) {
+        Runnable cancel = engine.watch(task.uuid(), this);
+        var unused = future().whenComplete((value, failure) -> cancel.run());
+        return true;
+      }
+      return isWatchedLocally.get();
+    }
+
+    @Override
+    public void stopped() {
+      isWatched();
+      isWatchedLocally.set(false);
+    }
+
     void isWatched() {
       patience = patience();
     }
 
     /** The task may have left an outbox since the engine looked, so one answer is not enough. */
-    void isUnknown() {
+    @Override
+    public void unknown() {
       warren.results().later(this::failUnlessOnItsWay);
     }
 
@@ -289,18 +313,19 @@ final class AwaitedResults {
     }
 
     /** Keeps the application's codecs and deserializers off the engine's writer. */
-    void reportAtCommit(JsonNode json) {
+    @Override
+    public void report(JsonNode json) {
       JsonNode result = json.path("result");
       if (result.isMissingNode()
           || result.isNull()
           || warren.wire().plainValues().read(result, task.resultType()) != null) {
-        report(json);
+        update(json);
       } else {
-        warren.results().later(() -> report(json));
+        warren.results().later(() -> update(json));
       }
     }
 
-    void report(JsonNode json) {
+    void update(JsonNode json) {
       TaskStatus<R> status = new ReportedStatus<>(task, json, warren.wire());
       latest = status;
       if (follower != null) {

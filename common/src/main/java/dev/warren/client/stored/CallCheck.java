@@ -69,9 +69,9 @@ record CallCheck(UUID id, TaskCall<?> call, Instant now) {
    *
    * @throws TaskRefusedException if that refuses it
    */
-  static void requireReadable(Intake.Entry entry, TaskCall<?> call) {
+  static JsonNode requireReadable(Intake.Entry entry, TaskCall<?> call) {
     try {
-      StrictJson.read(entry.bytes());
+      return StrictJson.read(entry.bytes());
     } catch (RefusalException e) {
       String remedy =
           e.refusal() == RefusalException.Refusal.JSON_LIMITS

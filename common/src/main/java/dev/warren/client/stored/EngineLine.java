@@ -13,6 +13,7 @@ import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.Backoff;
@@ -32,9 +33,7 @@ import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,7 +71,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   private final boolean isOfClient;
   private volatile Consumer<JsonNode> late = answer -> {};
   private @Nullable ReplyListener replies; // guarded by this
-  private boolean isClosed; // guarded by this
+  private volatile boolean isClosed; // written under this lock
 
   EngineLine(ClientContext warren) {
     this(
@@ -192,11 +191,15 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   private boolean askedOwnEngine(Operation operation, Map<String, ?> members, String id) {
-    OwnEngine.Door door = doorFor(operation);
-    if (door != null) {
-      door.ask(wire.intake().request(operation, members, id, ""), this::onOwnReply);
+    LocalEngine engine = isOfClient ? broker.ownEngine().onlyEngine() : null;
+    if (engine == null) {
+      OwnEngine.Door door = doorFor(operation);
+      engine = door == null ? null : door.forClients();
     }
-    return door != null;
+    if (engine != null) {
+      engine.ask(wire.intake().request(operation, members), reply -> onReply(id, reply));
+    }
+    return engine != null;
   }
 
   /**
@@ -215,35 +218,20 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     return intake.equals(broker.settings().intake()) ? broker.ownEngine().shortcut() : null;
   }
 
-  /**
-   * Hands new tasks to the application's own engine. Returns null if they have to take the broker.
-   * Otherwise as {@link OwnEngine.Door#offer}.
-   */
-  @Nullable CompletableFuture<?> offer(WireMessage entries) {
+  /** Returns the application's engine for new tasks; null if they have to take the broker. */
+  @Nullable LocalEngine ownEngine() {
     OwnEngine.Door door = shortcut();
-    return door == null ? null : door.offer(entries, this::onOwnReply);
+    return door == null ? null : door.forClients();
   }
 
-  /** As {@link OwnEngine.Door#watch}. */
-  boolean watchWithin(UUID task, Consumer<JsonNode> reports) {
-    OwnEngine.Door door = doorFor(Operation.WATCH);
-    return door != null
-        && door.watch(
-            task,
-            report ->
-                Optional.ofNullable(answers.readReply(report).value())
-                    .filter(reply -> reply.error() == null)
-                    .map(EngineLine::value)
-                    .ifPresent(reports));
+  /** As {@link OwnEngine#onlyEngine()}, and null once this line is closed. */
+  @Nullable LocalEngine onlyEngine() {
+    return isClosed ? null : broker.ownEngine().onlyEngine();
   }
 
   /** Leaves new tasks and steps to the broker for a while, where any engine can take them. */
   void avoidOwnEngine() {
     broker.ownEngine().failed();
-  }
-
-  private void onOwnReply(WireMessage answer) {
-    Optional.ofNullable(answers.readReply(answer).value()).ifPresent(this::onReply);
   }
 
   /** Sends a request whose answers go to a listener. Fails the future if it cannot be sent. */
@@ -392,7 +380,11 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   @Override
   public void onReply(ReplyMessage reply) {
-    Consumer<ReplyMessage> listener = listeners.get(reply.taskId());
+    onReply(reply.taskId(), reply);
+  }
+
+  private void onReply(String correlationId, ReplyMessage reply) {
+    Consumer<ReplyMessage> listener = listeners.get(correlationId);
     if (listener != null) {
       listener.accept(reply);
     } else {
@@ -410,7 +402,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     return broker.inProcess() != null;
   }
 
-  synchronized boolean isClosed() {
+  boolean isClosed() {
     return isClosed;
   }
 

@@ -6,6 +6,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskStatus;
 import dev.warren.WarrenException;
+import dev.warren.rabbit.LocalEngine;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import java.nio.charset.StandardCharsets;
@@ -28,11 +29,20 @@ public interface Intake {
    * A call as it travels to the engine.
    *
    * @param bytes a line of JSON, see {@link IntakeFormat}; not copied
+   * @param parsed the same as a tree, if it was read already
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Entry(UUID id, byte[] bytes) {
+  record Entry(UUID id, byte[] bytes, @Nullable JsonNode parsed) {
     private static final List<String> ORDERING =
         List.of("\"inOrder\"", "\"debounce\"", "\"unique\"");
+
+    public Entry(UUID id, byte[] bytes) {
+      this(id, bytes, null);
+    }
+
+    LocalEngine.Call call() {
+      return new LocalEngine.Call(id, bytes, parsed);
+    }
 
     /** Whether the caller has chosen the id, so that another call may have it too. */
     public boolean hasChosenId() {

@@ -10,12 +10,12 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.StoreFullException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenSettings;
+import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Gathering;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
-import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -23,20 +23,24 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sends new tasks to the intake. Thread-safe.
+ * Sends new tasks to the intake, unless a {@link LocalSender} takes them. Thread-safe.
  *
  * <ol>
  *   <li><b>I1</b> An entry completes when an engine has answered, or when the broker has confirmed
@@ -129,7 +133,7 @@ final class IntakeSender {
    * @throws StoreFullException if an engine has said so
    */
   void requireRoom() throws InterruptedException {
-    CompletableFuture<?> question = askForRoom();
+    CompletableFuture<?> question = line.onlyEngine() == null ? askForRoom() : null;
     try {
       if (question != null && !isSilent) {
         question.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
@@ -139,11 +143,9 @@ final class IntakeSender {
     } catch (ExecutionException e) {
       log.debug("Failed to ask for room; sending the task shows why", e);
     }
-    synchronized (this) {
-      if (room <= 0) {
-        throw new StoreFullException(
-            "the store has as many unfinished tasks as warren.producer.max-tasks allows: nothing was added; try again later, add workers, or raise the bound");
-      }
+    if (room() <= 0) {
+      throw new StoreFullException(
+          "the store has as many unfinished tasks as warren.producer.max-tasks allows: nothing was added; try again later, add workers, or raise the bound");
     }
   }
 
@@ -151,7 +153,8 @@ final class IntakeSender {
    * How many more tasks the store takes, by the latest answer. A caller sends no more at a time.
    */
   long room() {
-    return room;
+    LocalEngine engine = line.onlyEngine();
+    return engine == null ? room : engine.room();
   }
 
   /** Whether a caller's entry that has failed so will certainly not run. */
@@ -246,7 +249,7 @@ final class IntakeSender {
     lane.isHandingOver =
         lane.inFlight == 1
             && drained.get() == abandoned.get()
-            && (line.isInProcess() || line.hasSharedEngine())
+            && line.hasSharedEngine()
             && batch.stream().anyMatch(Waiting::isPlainRow)
             && batch.stream().allMatch(one -> one.isPlainRow || one.mayOvertake);
     return batch;
@@ -256,15 +259,15 @@ final class IntakeSender {
     try {
       CompletableFuture<JsonNode> answer = line.future();
       CompletableFuture<JsonNode> commit = line.future();
+      Consumer<JsonNode> heard =
+          value -> {
+            answered(value, answer);
+            commit.complete(value);
+          };
       WireMessage message =
           IntakeFormat.message(
               batch.stream().map(one -> one.entry.bytes()).toList(),
-              line.listen(
-                  reply -> {
-                    answered(reply, answer);
-                    commit.complete(EngineLine.value(reply));
-                  },
-                  commit),
+              line.listen(reply -> heard.accept(EngineLine.value(reply)), commit),
               line.replies().queue());
       Deadline deadline = batch.get(0).deadline;
       boolean isPersistent = isSilent || !wasAnswered;
@@ -272,7 +275,9 @@ final class IntakeSender {
           isPersistent
               ? () -> answer.complete(MissingNode.getInstance())
               : () -> sendToDisk(message, deadline, answer);
-      if (isPersistent || !maySkipBroker(lane, batch) || !offered(message, answer, unanswered)) {
+      if (isPersistent
+          || !maySkipBroker(lane, batch)
+          || !offered(batch, answer, heard, unanswered)) {
         long ahead = abandoned.get();
         var unused =
             answer.thenAccept(
@@ -320,9 +325,12 @@ final class IntakeSender {
 
   /** Returns false if the application has no engine to take the message (I6). */
   private boolean offered(
-      WireMessage message, CompletableFuture<JsonNode> answer, Runnable unanswered) {
-    CompletableFuture<?> offer = line.offer(message);
-    if (offer == null) {
+      List<Waiting> batch,
+      CompletableFuture<JsonNode> answer,
+      Consumer<JsonNode> heard,
+      Runnable unanswered) {
+    LocalEngine engine = line.ownEngine();
+    if (engine == null) {
       return false;
     }
     AtomicBoolean isOpen = new AtomicBoolean(true);
@@ -336,13 +344,27 @@ final class IntakeSender {
         };
     line.after(PATIENCE, answer, giveUp);
     var unused =
-        offer.whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                line.after(Duration.ZERO, answer, giveUp); // not on the engine's thread
-              }
-            });
+        engine
+            .accept(batch.stream().map(one -> one.entry.call()).toList(), false)
+            .whenComplete(
+                (refusals, failure) -> {
+                  if (failure == null) {
+                    heard.accept(asAnswer(refusals, engine.room()));
+                  } else {
+                    line.after(Duration.ZERO, answer, giveUp); // not on the engine's thread
+                  }
+                });
     return true;
+  }
+
+  private static JsonNode asAnswer(List<Optional<String>> refusals, long room) {
+    ObjectNode answer = JsonNodeFactory.instance.objectNode().put("room", room);
+    ObjectNode refused = answer.putObject("refused");
+    for (int i = 0; i < refusals.size(); i++) {
+      String place = String.valueOf(i);
+      refusals.get(i).ifPresent(why -> refused.put(place, why));
+    }
+    return answer;
   }
 
   private synchronized WarrenException uncommitted() {
@@ -357,12 +379,12 @@ final class IntakeSender {
         : line.silent();
   }
 
-  private void answered(ReplyMessage reply, CompletableFuture<JsonNode> answer) {
+  private void answered(JsonNode value, CompletableFuture<JsonNode> answer) {
     isSilent = false;
     left.set(0);
     wasAnswered = true;
-    noteRoom(EngineLine.value(reply));
-    answer.complete(EngineLine.value(reply));
+    noteRoom(value);
+    answer.complete(value);
   }
 
   /** An engine that answers to earlier tasks stores them again. */

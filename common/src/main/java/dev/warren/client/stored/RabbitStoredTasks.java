@@ -28,6 +28,7 @@ import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.stored.IntakeSender.Origin;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.SendGuard;
+import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.connection.TaskWaits;
 import dev.warren.wire.ClientAction;
 import dev.warren.wire.IntakeFormat.Operation;
@@ -39,6 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -88,18 +90,17 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     TaskCall<?> sent = warren.interceptors().apply(call);
     Entry entry = entries.write(sent, warren.telemetry().traceParent());
     CallCheck.require(entry.id(), sent, warren.wire().clock().now());
-    CallCheck.requireReadable(entry, sent);
-    return entry;
+    return new Entry(entry.id(), entry.bytes(), CallCheck.requireReadable(entry, sent));
   }
 
   @Override
   public CompletableFuture<Void> send(Entry entry) {
-    return evenIfRefused(entry, send(entry, Origin.TRANSACTION));
+    return evenIfRefused(entry, send(entry, Origin.TRANSACTION, false));
   }
 
   @Override
   public CompletableFuture<Void> commit(Entry entry) {
-    return evenIfRefused(entry, send(entry, Origin.OUTBOX));
+    return evenIfRefused(entry, send(entry, Origin.OUTBOX, false));
   }
 
   @Override
@@ -111,7 +112,12 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
    * The application's own engine gets the change of a schedule from within, so it needs no
    * permission.
    */
-  private CompletableFuture<Void> send(Entry entry, Origin origin) {
+  private CompletableFuture<Void> send(Entry entry, Origin origin, boolean mayBlock) {
+    LocalEngine engine = line.onlyEngine();
+    if (engine != null) {
+      return new LocalSender(line, engine).send(entry, mayBlock);
+    }
+
     return entry.changesSchedule() && line.hasSharedEngine()
         ? line.askWithin(
                 Operation.TAKE,
@@ -150,6 +156,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
       Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay) {
     List<TaskId<R>> ids = new ArrayList<>();
     Deque<Sent> open = new ArrayDeque<>();
+    boolean isSingle = calls instanceof Collection<?> all && all.size() == 1;
     try {
       for (TaskCall<R> call : calls) {
         Entry entry = write(Objects.requireNonNull(call, "a call is null"));
@@ -160,7 +167,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
           sender.requireRoom();
         }
         if (!goesAnotherWay.test(entry)) {
-          open.add(new Sent(ids.size(), send(entry, Origin.CALLER)));
+          open.add(new Sent(ids.size(), send(entry, Origin.CALLER, isSingle)));
         }
         ids.add(TaskId.of(entry.id().toString(), call.task()));
       }

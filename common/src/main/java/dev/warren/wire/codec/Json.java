@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -311,6 +312,17 @@ public final class Json {
     } catch (NumberFormatException e) { // an exponent that is out of range
       return Decoded.failed(Reason.NOT_JSON, "the body is not JSON: " + e.getMessage());
     }
+  }
+
+  /**
+   * Returns a value as the reader of its message would get it, whatever its size.
+   *
+   * @param isTyped as for {@link #readTyped}
+   */
+  public JsonNode tree(@Nullable Object value, boolean isTyped) {
+    byte[] text = mapper.writeValueAsBytes(value); // which may have raw JSON in it
+    JsonNode tree = mapper.readTree(text);
+    return isTyped ? TypedJson.plain(text, tree) : tree;
   }
 
   /**

@@ -54,6 +54,9 @@ public final class IntakeBarrier implements AutoCloseable {
 
   /** Completes within a few seconds: with false if the mark has not passed. Never fails. */
   public CompletableFuture<Boolean> passed() {
+    if (broker.inProcess() != null && broker.ownEngine().exists()) { // all calls bypass the intake
+      return CompletableFuture.completedFuture(bypassing.isEmpty());
+    }
     return hasIntake
         ? questions.add(true).exceptionally(failure -> false)
         : CompletableFuture.completedFuture(true);

@@ -11,6 +11,7 @@ import dev.warren.engine.durable.RepairLoop;
 import dev.warren.engine.flow.Admission;
 import dev.warren.engine.flow.Limits;
 import dev.warren.engine.intake.ReplyForwarder;
+import dev.warren.engine.intake.RequestThreads;
 import dev.warren.engine.problem.ProblemList;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.queue.QueueDiscovery;
@@ -61,6 +62,7 @@ public final class SteppedEngine implements AutoCloseable {
   private final Admission admission;
   private final ScheduleLoop schedules;
   private final ReplyForwarder forwarder;
+  private final RequestThreads requests;
   private final boolean prunes;
 
   private SteppedEngine(HikariDataSource pool, GenericApplicationContext context, Clock clock) {
@@ -73,6 +75,7 @@ public final class SteppedEngine implements AutoCloseable {
     this.admission = bean(Admission.class);
     this.schedules = bean(ScheduleLoop.class);
     this.forwarder = bean(ReplyForwarder.class);
+    this.requests = bean(RequestThreads.class);
     this.prunes =
         context.getEnvironment().containsProperty("warren.producer.retention")
             || !bean(TaskProperties.class).taskRetention().isEmpty();
@@ -117,9 +120,9 @@ public final class SteppedEngine implements AutoCloseable {
     return context.getBean(type);
   }
 
-  /** Whether tasks are on their way to the broker. Never blocks. */
+  /** Whether a request is open, or tasks are on their way to the broker. Never blocks. */
   public boolean isBusy() {
-    return relay.isPublishing();
+    return requests.isBusy() || relay.isPublishing();
   }
 
   /**

@@ -8,7 +8,6 @@ import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.codec.WireMessage;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,14 +47,15 @@ final class Answers {
 
   private void tell(
       Recipient to, TaskStatus status, @Nullable Object value, @Nullable TaskError error) {
+    Consumer<ReplyMessage> within = to.within();
+    Object result = within == null ? value : wire.intake().answer(value);
     ReplyMessage reply =
-        new ReplyMessage(to.correlationId(), status, value, error, null, 0, null, null);
-    WireMessage message = wire.writeReplyOrFailure(reply, to.correlationId());
-    Consumer<WireMessage> within = to.within();
+        new ReplyMessage(to.correlationId(), status, result, error, null, 0, null, null);
     if (within == null) {
-      var unused = shared.publish(to.queue(), message, true);
+      var unused =
+          shared.publish(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()), true);
     } else {
-      within.accept(message);
+      within.accept(reply);
     }
   }
 

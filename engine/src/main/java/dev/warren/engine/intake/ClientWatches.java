@@ -5,8 +5,6 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskCache;
-import dev.warren.rabbit.Broker;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import java.util.HashMap;
@@ -30,8 +28,6 @@ record ClientWatches(
     QueriesApi store,
     StatusReports reports,
     TaskWatch watch,
-    TaskCache cache,
-    Broker broker,
     Answers answers,
     ExecutorService blockingExecutor) {
 
@@ -67,24 +63,6 @@ record ClientWatches(
                   },
                   blockingExecutor);
     }
-  }
-
-  /**
-   * Watches a task that this engine has just written, in one process. No other engine runs it, so
-   * the commit of its end tells the watcher. Never blocks.
-   *
-   * @return false if the task has to be read
-   */
-  boolean watchCached(Recipient to, UUID id) {
-    Watch<StoredTask>.Registration place =
-        broker.inProcess() == null
-            ? null
-            : watch.registerIfFree(id, IntakeFormat.WATCH_FOR, false, new Reporter(to, id, null));
-    if (place != null && !cache.isJustUnderWay(id)) {
-      place.cancel();
-      return false;
-    }
-    return place != null;
   }
 
   /** Returns the ids that no task has. */

@@ -28,6 +28,8 @@ import org.springframework.context.annotation.Import;
   ClientActions.class,
   ClientWatches.class,
   LimitActions.class,
+  LocalCalls.class,
+  LocalWatches.class,
   MapRequests.class,
   OutputRequests.class,
   OwnDoor.class,

@@ -10,7 +10,6 @@ import dev.warren.engine.submit.Verdict;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.wire.RefusalException;
-import dev.warren.wire.StrictJson;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +62,7 @@ record IntakeWriter(
     JsonNode entry = null;
     String why;
     try {
-      entry = StrictJson.read(offer.entry());
+      entry = offer.read();
       rules.prepare(entry.path("args"));
       schedules.change(offer.message(), entry);
       return Optional.empty();
@@ -86,8 +85,7 @@ record IntakeWriter(
 
   /** Takes the calls of messages, and answers. Throws if they have to come again. */
   void write(List<Offer> offers) {
-    Recipient sender = offers.get(0).message();
-    answer(offers, store(offers, sender != null && sender.within() != null));
+    answer(offers, store(offers, false));
     FailPoint.INTAKE_ANSWERED.hit();
   }
 

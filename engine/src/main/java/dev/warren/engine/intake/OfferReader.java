@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.engine.submit.Arrival;
 import dev.warren.engine.task.StoreIds;
+import dev.warren.rabbit.LocalEngine;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.StrictJson;
@@ -28,6 +29,9 @@ final class OfferReader {
   /** The namespace of the ids of tasks whose own id the store cannot use. */
   private static final UUID NAMES = UUID.fromString("c1f0a6de-7b35-4c0b-8f6e-2d9b54a3e817");
 
+  /** A client in this JVM, which gets its answer as a return value. */
+  private static final Recipient LOCAL = new Recipient("", "", answer -> {});
+
   private final WireFormat wire;
 
   OfferReader(WireFormat wire) {
@@ -49,7 +53,7 @@ final class OfferReader {
       if (mark != null) {
         return List.of(Offer.mark(mark));
       }
-      return entries(message, sender);
+      return IntakeFormat.entries(message).stream().map(entry -> entry(entry, sender)).toList();
     }
     UUID id = storable(WireFormat.taskId(message));
     Arrival.ReplyTo recipient =
@@ -57,7 +61,7 @@ final class OfferReader {
             ? null
             : new Arrival.ReplyTo(sender.queue(), sender.correlationId());
     try {
-      return List.of(new Offer(id, entry(id, message), null, recipient, null, true));
+      return List.of(new Offer(id, entry(id, message), null, recipient, null, true, null));
     } catch (RuntimeException e) {
       byte[] kept =
           wire.ofAnySize()
@@ -75,9 +79,11 @@ final class OfferReader {
     }
   }
 
-  /** The calls in a message of a Warren client. */
-  static List<Offer> entries(WireMessage message, @Nullable Recipient sender) {
-    return IntakeFormat.entries(message).stream().map(entry -> entry(entry, sender)).toList();
+  /** Returns the offer of a client in this JVM. */
+  static Offer local(LocalEngine.Call call) {
+    return call.parsed() == null
+        ? entry(call.entry(), LOCAL)
+        : new Offer(call.id(), call.entry(), LOCAL, null, fault(call.id()), false, call.parsed());
   }
 
   private static Offer entry(byte[] entry, @Nullable Recipient sender) {
@@ -85,14 +91,13 @@ final class OfferReader {
     if (id == null) {
       return new Offer(storable(null), entry, sender, null, "an entry begins with its id, a UUID");
     }
-    return new Offer(
-        id,
-        entry,
-        sender,
-        null,
-        StoreIds.isPart(id)
-            ? "ids of version 8 belong to the parts of groups; choose another"
-            : null);
+    return new Offer(id, entry, sender, null, fault(id));
+  }
+
+  private static @Nullable String fault(UUID id) {
+    return StoreIds.isPart(id)
+        ? "ids of version 8 belong to the parts of groups; choose another"
+        : null;
   }
 
   /** The id in the store for the id that a Celery client has chosen. */

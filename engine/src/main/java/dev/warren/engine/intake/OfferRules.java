@@ -24,7 +24,6 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
-import dev.warren.wire.StrictJson;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
@@ -130,10 +129,7 @@ final class OfferRules implements StepMachine.CallRules {
   private Arrival judge(Offer offer, Instant now, Consumer<String> discovery) {
     ObjectNode body = null;
     try {
-      body =
-          StrictJson.read(offer.entry()) instanceof ObjectNode object
-              ? object
-              : json.createObjectNode();
+      body = offer.read() instanceof ObjectNode object ? object : json.createObjectNode();
       if (offer.fault() != null) {
         return refused(offer, body, offer.fault(), now);
       }

@@ -1,6 +1,6 @@
 package dev.warren.engine.intake;
 
-import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.ReplyMessage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param within takes the answers of a client in this application; null for one on the broker
  */
 public record Recipient(
-    String queue, String correlationId, @Nullable Consumer<WireMessage> within) {
+    String queue, String correlationId, @Nullable Consumer<ReplyMessage> within) {
   /** A client on the broker. */
   public Recipient(String queue, String correlationId) {
     this(queue, correlationId, null);

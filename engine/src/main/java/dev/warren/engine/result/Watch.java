@@ -31,8 +31,8 @@ import org.springframework.context.SmartLifecycle;
  * all watchers.
  *
  * <ol>
- *   <li><b>I1</b> At most {@code max} watchers are registered, beside the followers and the
- *       overflow.
+ *   <li><b>I1</b> At most {@code max} watchers are registered, beside the followers, the local ones
+ *       and the overflow.
  *   <li><b>I2</b> A watcher receives one call at a time. No call follows a finished value, {@link
  *       Watcher#onEnd} or {@link Registration#cancel}.
  *   <li><b>I3</b> A watcher receives each state once. A poll that began before the latest change
@@ -92,6 +92,8 @@ public abstract class Watch<V> implements SmartLifecycle {
   private enum Kind {
     WAITER,
     FOLLOWER,
+    /** A handle in this JVM, whose client bounds their number. */
+    LOCAL,
     /** A client's waiter beyond half of {@code max}. No poll reads it, as its client asks again. */
     OVERFLOW
   }
@@ -163,6 +165,16 @@ public abstract class Watch<V> implements SmartLifecycle {
         kind == Kind.WAITER
             || counts.getOrDefault(kind, 0) < (isFollower ? MOST_FOLLOWERS : MAX_OVERFLOW);
     return isFree && add(registration, timeout) ? registration : null;
+  }
+
+  /**
+   * As {@link #register}, without a timeout and a limit. Any poll that misses the value ends it.
+   *
+   * @return null if this watch has stopped
+   */
+  public @Nullable Registration registerLocal(UUID id, Listener<? super V> watcher) {
+    Registration registration = new Registration(id, watcher, Kind.LOCAL);
+    return add(registration, null) ? registration : null;
   }
 
   /** Returns false if this watch has stopped. */
@@ -251,7 +263,8 @@ public abstract class Watch<V> implements SmartLifecycle {
                         registration.deliver(value, changes.getOrDefault(registration, 0))));
     pending.values().stream()
         .flatMap(List::stream)
-        .filter(missing -> changes.getOrDefault(missing, 0) > 0) // else it is not stored yet
+        // Without a change, it may not be stored yet.
+        .filter(missing -> missing.kind == Kind.LOCAL || changes.getOrDefault(missing, 0) > 0)
         .forEach(Registration::end);
   }
 

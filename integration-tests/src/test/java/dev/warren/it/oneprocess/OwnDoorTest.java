@@ -13,6 +13,7 @@ import dev.warren.engine.intake.IntakeConsumers;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.OwnEngine;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,7 +85,7 @@ class OwnDoorTest {
 
   @Test
   void aRowThatItsEngineCannotTakeGoesToAnyEngine() throws Exception {
-    ((AutoCloseable) one.ofEngine(OwnEngine.Door.class)).close();
+    ((AutoCloseable) one.ofEngine(LocalEngine.class)).close();
 
     assertThat(one.result(commit(PLAIN.with("row")))).isEqualTo("row");
   }
@@ -101,7 +102,7 @@ class OwnDoorTest {
 
   @Test
   void aCallThatItsEngineCannotTakeGoesToAnyEngine() throws Exception {
-    ((AutoCloseable) one.ofEngine(OwnEngine.Door.class)).close();
+    ((AutoCloseable) one.ofEngine(LocalEngine.class)).close();
 
     assertThat(one.result(one.tasks().enqueue(PLAIN.with("p")))).isEqualTo("p");
     assertThat(one.count("p", "ran")).isEqualTo(1);

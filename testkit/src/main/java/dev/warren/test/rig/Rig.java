@@ -9,6 +9,7 @@ import dev.warren.client.RabbitWarren;
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.LimitsApi;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.inprocess.InProcessBroker.QueueView;
 import dev.warren.rabbit.publish.DelayLevels;
@@ -80,6 +81,7 @@ public final class Rig implements AutoCloseable {
     wire.clock().follow(site.clock);
     this.broker = new Broker(site.broker, site.ofTheEngine.settings(), "warren-test");
     broker.start();
+    broker.ownEngine().onlyEngine(site.engine.bean(LocalEngine.class));
     this.client = (RabbitWarren) RabbitWarren.on(broker, wire, WarrenTelemetry.NONE);
     this.underWay = new UnderWay(site, client);
     this.runs = new Runs(faults);
@@ -323,6 +325,7 @@ public final class Rig implements AutoCloseable {
       drain.settle();
       beforeTheStop = site.workQueues();
       brokerIsBack = new CompletableFuture<>();
+      broker.ownEngine().onlyEngine(null); // calls fail as they would on RabbitMQ
       site.broker.stop();
     }
   }
@@ -347,6 +350,7 @@ public final class Rig implements AutoCloseable {
           () ->
               site.workQueues().stream()
                   .allMatch(queue -> queue.consumers() >= wanted.getOrDefault(queue.name(), 0)));
+      broker.ownEngine().onlyEngine(site.engine.bean(LocalEngine.class));
       brokerIsBack.complete(null);
     }
   }
