@@ -110,7 +110,8 @@ public record TaskView(
    * Why a held task needs a choice.
    *
    * @param failed the step that runs again in any case
-   * @param laterSteps the first 10 that the task has begun after that failure
+   * @param laterSteps the first 10 that the task has begun after that failure; none if the choice
+   *     is about the step's idempotency key
    * @param detail what each choice repeats and keeps
    */
   public record ChoiceView(String failed, List<String> laterSteps, String detail) {}

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Chain;
 import dev.warren.Group;
+import dev.warren.RepairChoice;
 import dev.warren.Secret;
 import dev.warren.Signal;
 import dev.warren.StreamEvent;
@@ -730,7 +731,7 @@ abstract class LongTasksContract extends DurableContract {
   }
 
   @Test
-  void failuresOfStepsInThreadsAreIndependentAndRunAgain() throws Exception {
+  void oneChoiceRepeatsTheFailuresOfStepsInSeveralThreads() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
             durable(
@@ -746,7 +747,7 @@ abstract class LongTasksContract extends DurableContract {
                   return c.attempt();
                 }));
     heldFor(id);
-    tasks.resume(id);
+    tasks.resume(id, RepairChoice.keepLaterSteps());
 
     assertThat(result(id)).as("one resume, and a run for each failure").isEqualTo(3);
   }
