@@ -127,7 +127,7 @@ export async function getTagged(parts) {
   return { value, tag: headers.get("ETag")?.replace(/^W\//, "") };
 }
 
-/** The value, or the fallback if the caller may not read it or the producer is too old to know it. */
+/** The value, or the fallback if the caller may not read it or the producer lacks it. */
 export async function optional(promise, fallback = null) {
   try {
     return await promise;

@@ -29,7 +29,7 @@ export async function load(page) {
 
 /** A row holds still while it is pointed at, so it may lack the latest failures. */
 async function requireSeen(error) {
-  const now = error.example && (await get("errors", { of: error.example.id })).errors[0];
+  const now = error.example && (await get("errors", { of: error.example.id })).errors.find((one) => one.fingerprint === error.fingerprint);
   if (now && now.count > error.count) throw new Error(`Not resolved: ${error.type} has happened again since the page showed it.`);
 }
 
@@ -44,7 +44,7 @@ const ignore = (page, error) =>
     title: `Ignore ${error.type}?`,
     text: "It stays out of the list of open errors. Its tasks fail as before.",
     confirm: "Ignore",
-    fields: [{ name: "days", label: "Days", type: "number", hint: "Empty: for good" }],
+    fields: [{ name: "days", pointer: "/until", label: "Days", type: "number", hint: "Empty: for good" }],
     action: ({ days }) =>
       post(["errors", error.fingerprint, "ignore"], days ? { until: new Date(Date.now() + days * DAY).toISOString() } : {}),
   }).then((done) => done && page.refresh());
@@ -70,7 +70,7 @@ function buttons(page, error) {
 const columns = (page) => ({
   error: { label: "Error", kind: "wide", cell: description },
   hours: { label: "Last 24 h", kind: "fit", cell: (error) => bars(error.hours, "Failures in the last 24 hours") },
-  tasks: { ...figure("Tasks", (error) => error.count), cell: (error) => html`<b>${counted(error)} ×</b>` },
+  tasks: { ...figure("Failures", (error) => error.count), cell: (error) => html`<b>${counted(error)} ×</b>` },
   last: { ...figure("Last seen", (error) => error.lastSeen), cell: (error) => html`${time(error.lastSeen)}<span class="sub">first: ${time(error.firstSeen)}</span>` },
   ...(page.may("operate") && { actions: { label: unseen("Actions"), kind: "fit", cell: (error) => buttons(page, error) } }),
 });

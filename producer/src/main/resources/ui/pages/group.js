@@ -24,11 +24,12 @@ async function failures(page, id) {
 export async function load(page) {
   const id = page.path[1];
   const from = Number(page.query.get("from") ?? 0);
-  const [group, results, parts, failed, open] = await Promise.all([
-    get(["groups", id]), get(["groups", id, "results"], { from, limit: 100 }), get("tasks", { group: id, limit: 10 }), failures(page, id),
-    get("tasks", { group: id, state: "FAILED,EXPIRED,REVOKED", q: "-is:retried", limit: 1 }),
+  const group = await get(["groups", id]);
+  const [results, parts, failed, open] = await Promise.all([
+    get(["groups", id, "results"], { from, limit: 100 }), get("tasks", { group: id, limit: 10 }), group.failed ? failures(page, id) : { items: [] },
+    group.failed && group.finishedAt && get("tasks", { group: id, state: "FAILED,EXPIRED,REVOKED", q: "-is:retried", limit: 1 }),
   ]);
-  return { group, results, from, parts, failed, hasRunAgain: group.failed > 0 && !open.tasks.length };
+  return { group, results, from, parts, failed, hasRunAgain: open && !open.tasks.length };
 }
 
 const cancel = (page, group) =>
@@ -57,7 +58,7 @@ export function view(page, { group, results, from, parts, failed, hasRunAgain })
         ${group.finishedAt && group.failed && !hasRunAgain && page.may("submit")
           ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runFailedAgain(group)}>Run failed items again</button>` : nothing}</div>
     </div>
-    ${group.finishedAt && hasRunAgain ? html`<div class="notice"><span>Its failed items have run again, in <a href="#/groups">a later group</a>.</span></div>` : nothing}
+    ${hasRunAgain ? html`<div class="notice"><span>Its failed items have run again, in <a href="#/groups">a later group</a>.</span></div>` : nothing}
     <section class="card"><div class="body grid">
       <p class="outcomes"><span><b>${number(group.done - group.failed)}</b> succeeded</span>
         ${group.failed > group.cancelled ? html`<span class="bad"><b>${number(group.failed - group.cancelled)}</b> failed</span>` : nothing}

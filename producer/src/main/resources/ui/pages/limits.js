@@ -64,11 +64,11 @@ const edit = (limit, save) =>
     fields: [
       ...(limit ? [] : [{ name: "name", label: "Name" }]),
       { name: "concurrent", label: "Tasks at a time", value: limit?.concurrent },
-      { name: "rate", label: "Rate, as 100/s or 5/m", value: limit?.rate },
-      { name: "burst", label: "Burst; by default the starts of one second", value: limit?.burst },
-      { name: "keyConcurrent", label: "Tasks at a time for each key", value: limit?.perKey?.concurrent },
-      { name: "keyRate", label: "Rate for each key", value: limit?.perKey?.rate },
-      { name: "keyBurst", label: "Burst for each key", value: limit?.perKey?.burst },
+      { name: "rate", label: "Rate", hint: "Such as 100/s or 5/m", value: limit?.rate },
+      { name: "burst", label: "Burst", hint: "Empty: the starts of one second", value: limit?.burst },
+      { name: "keyConcurrent", pointer: "/perKey/concurrent", label: "Tasks at a time for each key", value: limit?.perKey?.concurrent },
+      { name: "keyRate", pointer: "/perKey/rate", label: "Rate for each key", value: limit?.perKey?.rate },
+      { name: "keyBurst", pointer: "/perKey/burst", label: "Burst for each key", value: limit?.perKey?.burst },
     ],
     action: async (given) => {
       const name = limit?.name ?? given.name.trim();

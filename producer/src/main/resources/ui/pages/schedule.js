@@ -3,7 +3,7 @@ import { html, nothing } from "../lib/lit-html.js";
 import { change, get, post, remove } from "../api.js";
 import { UNFINISHED } from "../parts/bulk.js";
 import { ask, attempt, say } from "../parts/dialogs.js";
-import { card, chip, code, count, empty, exactTime, facts, json, time, tone, word } from "../parts/format.js";
+import { card, chip, code, count, empty, exactTime, facts, json, settings, time, tone, word } from "../parts/format.js";
 import { definition, edit } from "../parts/schedule-form.js";
 import { table } from "../parts/table.js";
 import { condition, when } from "./schedules.js";
@@ -42,10 +42,15 @@ const drop = (page, { id }) =>
 
 /** Counts first, and submits only when the user has seen the number. */
 async function backfill(page, { id }) {
-  const day = (offset) => new Date(Date.now() - offset * 86_400_000).toISOString().replace(/\.\d+/, "");
-  const range = await ask({ title: `Run past ticks of ${id}`, confirm: "Count them",
-    fields: [{ name: "from", label: "From", value: day(1) }, { name: "to", label: "To", value: day(0) }],
-    action: async (values) => ({ ...values, found: await post(["schedules", id, "backfill"], { ...values, dryRun: true }) }) });
+  const timeZone = settings.utc ? "UTC" : Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const field = (name, label, daysAgo) => ({ name, label: `${label} (${timeZone})`, type: "datetime-local",
+    value: new Date(Date.now() - daysAgo * 86_400_000).toLocaleString("sv", { timeZone }).slice(0, 16) });
+  const instant = (text) => new Date(text + (settings.utc ? "Z" : "")).toJSON();
+  const range = await ask({ title: `Run past ticks of ${id}`, confirm: "Count them", fields: [field("from", "From", 1), field("to", "To", 0)],
+    action: async (values) => {
+      const [from, to] = [values.from, values.to].map(instant);
+      return { from, to, found: await post(["schedules", id, "backfill"], { from, to, dryRun: true }) };
+    } });
   if (!range) return;
   const { from, to, found } = range;
   ask({ title: `Run ${count(found.toRun, "tick")}?`, text: "Ticks that have run are left out. The others run in turn, unless overlap is allow.", confirm: "Run them",

@@ -180,7 +180,7 @@ function failure({ state, error }, same, isBrief) {
   return html`<div class="failure">${card(state === "FAILED" ? "Error" : "Last error", html`<div class="body grid">
     <p><b class="message">${error.message || error.type}</b>${error.message ? html`<span class="muted">${error.type}</span>` : nothing}</p>
     ${!error.trace ? nothing : isBrief ? html`<details><summary class="muted">Stack trace</summary>${stackTrace(error.trace)}</details>` : stackTrace(error.trace)}</div>`,
-    same ? html`<a href=${tasksOf(same)}>same error: ${counted(same)} ${same.count === 1 ? "task" : "tasks"}</a>` : nothing)}</div>`;
+    same ? html`<a href=${tasksOf(same)}>same error: ${counted(same)} ×</a>` : nothing)}</div>`;
 }
 
 function result(task) {

@@ -14,8 +14,18 @@ export function requireJson(label, text) {
   }
 }
 
+/** Words a refusal with the labels of the fields that it names. */
+function labelled({ body, message }, fields) {
+  const errors = body?.parameter ? [{ pointer: `/${body.parameter}`, detail: message.replace(`${body.parameter} `, "") }] : body?.errors;
+  return errors?.map(({ pointer, detail }) => {
+    const place = (field) => `${field.pointer ?? `/${field.name}`}/`;
+    const field = fields.find((one) => `${pointer}/`.startsWith(place(one)));
+    return `${field ? `${field.label}: ` : ""}${pointer.slice(field ? place(field).length : 1)} ${detail}`;
+  }).join("\n") ?? message;
+}
+
 /**
- * Asks before something changes. Fields are {name, label, value, rows, type}; one with rows holds JSON. Without `confirm`, the dialog only informs.
+ * Asks before something changes. Fields are {name, label, value, rows, type, pointer}; one with rows holds JSON. Without `confirm`, the dialog only informs.
  * Returns their values, or null if the user cancels. The action may refuse: then its words are shown.
  */
 export function ask({ title, text = "", fields = [], confirm, danger = false, action = async (values) => values }) {
@@ -40,7 +50,7 @@ export function ask({ title, text = "", fields = [], confirm, danger = false, ac
         close((await action(values)) ?? true);
       } catch (e) {
         if (isClosed) return say(e.message, true);
-        fault = e.words ?? e.message;
+        fault = e.words ?? labelled(e, fields);
         isBusy = false;
         draw();
       }

@@ -22,7 +22,7 @@ export async function edit(page, known) {
     confirm: "Save",
     fields: [
       ...(isNew ? [{ name: "id", label: "Name", hint: "Small letters, digits, dots and hyphens" }] : []),
-      { name: "text", label: "Definition (JSON)", value: json(isNew ? NEW : definition(seen.value)), rows: 14,
+      { name: "text", pointer: "", label: "Definition (JSON)", value: json(isNew ? NEW : definition(seen.value)), rows: 14,
         hint: "when: cron, every (such as 15m) or at. dialect: spring, crontab, quartz. catchUp: none, last, all. overlap: skip, queueOne, queueAll, cancelRunning, allow." },
     ],
     action: ({ id, text }) => (isNew ? create(["schedules", id], text) : replace(["schedules", known], seen, definition, text)),

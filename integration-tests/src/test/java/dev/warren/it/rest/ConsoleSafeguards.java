@@ -204,6 +204,103 @@ abstract class ConsoleSafeguards extends ConsolePages {
   }
 
   @Test
+  void theItemsOfChunksCountUnderTheirErrorAndAVainRetryOfThemSaysSo() {
+    Map<String, Object> group = new LinkedHashMap<>();
+    group.put("task", "demo.fail");
+    group.put("chunkSize", 2);
+    group.put("items", List.of("chunked 1", "chunked 2", "chunked 3", "apart"));
+    get("groups/" + post("groups", group) + "?wait=30s");
+    String error = fingerprintOf("chunked ?");
+
+    browser.open("errors");
+    browser.awaitText("chunked");
+    assertThat(browser.text("tr:has(a[href$='%s'])".formatted(error))).contains("3 ×");
+    browser.open("tasks?state=FAILED&q=fingerprint:" + error);
+    browser.awaitText("2 of 2 items failed; 2 × ");
+    browser.awaitText("chunked 3; 1 × ");
+
+    browser.click("Run all again");
+    browser.awaitText("None of these tasks can run again here");
+    browser.press(ESCAPE);
+  }
+
+  private static String fingerprintOf(String message) {
+    return get("errors?task=demo.fail")
+        .path("errors")
+        .valueStream()
+        .filter(error -> error.path("message").asString().equals(message))
+        .map(error -> error.path("fingerprint").asString())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void aGroupWithoutFailuresIsNotSearchedForThem() {
+    Map<String, Object> group = new LinkedHashMap<>();
+    group.put("task", "demo.sleep");
+    group.put("items", List.of(0));
+    String id = post("groups", group);
+    browser.inject("performance.clearResourceTimings()");
+
+    browser.open("groups/" + id);
+
+    browser.awaitText("1 succeeded");
+    assertThat(
+            browser.inject("performance.getEntriesByType('resource').map(one => one.name).join()"))
+        .contains("group=" + id)
+        .doesNotContain("group=" + id + "&state=");
+  }
+
+  @Test
+  void theCountsOfAllTasksDoNotStandAboveASearch() {
+    browser.open("tasks");
+    Deadline.await(
+        "the states have counts", Deadline.TASK, () -> browser.count(".states small") > 0);
+
+    browser.open("tasks?q=demo.fail");
+
+    browser.awaitText("Clear");
+    awaitSign("live");
+    assertThat(browser.count(".states small")).isZero();
+  }
+
+  @Test
+  void aLongNameWrapsInADialogAndInANoticeOnAPhone() {
+    String id = "long".repeat(20);
+    put("schedules/" + id, Map.of("task", "by.phone", "when", YEARLY));
+    post("schedules/" + id + "/pause", Map.of("note", id));
+    browser.open("schedules/" + id);
+    browser.awaitText("Missed ticks");
+    browser.show(390, "light");
+    try {
+      assertThat(browser.scrollsSideways()).as("the notice overflows").isFalse();
+      browser.click("Run now");
+      browser.awaitText("in addition to its ticks");
+
+      assertThat(
+              browser.inject(
+                  "[...document.querySelectorAll('dialog')].every(one => one.scrollWidth <= one.clientWidth)"))
+          .contains("true");
+    } finally {
+      browser.press(ESCAPE);
+      browser.show(1280, "light");
+    }
+  }
+
+  @Test
+  void pastTicksAreChosenInANamedZone() {
+    browser.open("schedules/nightly");
+    browser.click("Run past ticks");
+    browser.awaitText("Count them");
+    assertThat(browser.text("dialog")).containsPattern("From \\([\\w/]+\\)");
+
+    browser.click("Count them");
+
+    browser.awaitText("Ticks that have run are left out");
+    browser.press(ESCAPE);
+  }
+
+  @Test
   void wrongJsonIsRefusedWithTheNameOfItsField() {
     browser.open("try");
     browser.fill("task", "by.json");

@@ -416,7 +416,9 @@ class ConsoleTest extends ConsoleSafeguards {
         amqp.put(QUEUE + ".dead", properties, new byte[] {'x'});
       }
     }
-    browser.open("dead-letters?task=old.mail");
+    browser.open("dead-letters");
+    browser.awaitText("old.report");
+    browser.fill("task", "old.mail"); // typed, and not yet searched for
 
     browser.click("Drop these");
     browser.awaitText("Drop 2 dead letters?");
@@ -585,8 +587,11 @@ class ConsoleTest extends ConsoleSafeguards {
     browser.click("New limit");
     browser.fill("name", "crm"); // the first of the list
     browser.fill("rate", "fast");
+    browser.fill("keyRate", "slow");
     browser.click("Save");
-    browser.awaitText("/rate must be");
+    browser.awaitText("Rate: must be");
+    browser.awaitText("Rate for each key: must be");
+    browser.fill("keyRate", "");
     browser.fill("rate", "7/m");
     browser.fill("keyConcurrent", "2");
     browser.photograph("limit-form");
