@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason for FAILURE, RETRY and REVOKED; null otherwise
  * @param worker the worker's name, or null if unknown
  * @param attempt the number of the attempt; 1 is the first, 0 means unknown
- * @param startedAt when this attempt began, or null
- * @param doneAt when this attempt ended, or null
  * @param extras the parts that only some replies have
+ * @param started when this attempt began
+ * @param done when this attempt ended
  */
 public record ReplyMessage(
     String taskId,
@@ -26,9 +26,32 @@ public record ReplyMessage(
     @Nullable TaskError error,
     @Nullable String worker,
     int attempt,
-    @Nullable Instant startedAt,
-    @Nullable Instant doneAt,
-    ReplyExtras extras) {
+    ReplyExtras extras,
+    ReplyTime started,
+    ReplyTime done) {
+
+  /** Creates a reply with its times; each may be null. */
+  public ReplyMessage(
+      String taskId,
+      TaskStatus status,
+      @Nullable Object result,
+      @Nullable TaskError error,
+      @Nullable String worker,
+      int attempt,
+      @Nullable Instant startedAt,
+      @Nullable Instant doneAt,
+      ReplyExtras extras) {
+    this(
+        taskId,
+        status,
+        result,
+        error,
+        worker,
+        attempt,
+        extras,
+        ReplyTime.of(startedAt),
+        ReplyTime.of(doneAt));
+  }
 
   /** Creates a reply without extras. */
   public ReplyMessage(
@@ -43,6 +66,16 @@ public record ReplyMessage(
     this(taskId, status, result, error, worker, attempt, startedAt, doneAt, ReplyExtras.NONE);
   }
 
+  /** Returns when this attempt began, or null. Each call may parse a text. */
+  public @Nullable Instant startedAt() {
+    return started.get();
+  }
+
+  /** Returns when this attempt ended, or null. Each call may parse a text. */
+  public @Nullable Instant doneAt() {
+    return done.get();
+  }
+
   /** Returns when the next attempt is due, for RETRY; or null. */
   public @Nullable Instant dueAt() {
     return extras.dueAt();
@@ -50,8 +83,7 @@ public record ReplyMessage(
 
   /** Returns this reply with another form of its result. */
   public ReplyMessage withResult(Object other) {
-    return new ReplyMessage(
-        taskId, status, other, error, worker, attempt, startedAt, doneAt, extras);
+    return new ReplyMessage(taskId, status, other, error, worker, attempt, extras, started, done);
   }
 
   /** Returns this reply without the log. */
@@ -59,8 +91,7 @@ public record ReplyMessage(
     ReplyExtras rest =
         new ReplyExtras(dueAt(), List.of(), extras.isDecided())
             .about(extras.ticket(), extras.life(), extras.lineage());
-    return new ReplyMessage(
-        taskId, status, result, error, worker, attempt, startedAt, doneAt, rest);
+    return new ReplyMessage(taskId, status, result, error, worker, attempt, rest, started, done);
   }
 
   /**
@@ -76,8 +107,8 @@ public record ReplyMessage(
         failure,
         worker,
         attempt,
-        startedAt,
-        doneAt,
-        ReplyExtras.NONE.about(extras.ticket(), extras.life(), extras.lineage()));
+        ReplyExtras.NONE.about(extras.ticket(), extras.life(), extras.lineage()),
+        started,
+        done);
   }
 }

@@ -2,8 +2,6 @@ package dev.warren.wire;
 
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.WireMessage;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -24,8 +22,8 @@ final class SuccessBody {
   private @Nullable JsonNode result;
   private @Nullable String worker;
   private int attempt;
-  private @Nullable Instant startedAt;
-  private @Nullable Instant doneAt;
+  private @Nullable String startedAt;
+  private @Nullable String doneAt;
   private boolean odd;
 
   private SuccessBody(Json json, JsonParser parser) {
@@ -63,7 +61,15 @@ final class SuccessBody {
       return null;
     }
     return new ReplyMessage(
-        taskId, TaskStatus.SUCCESS, result, null, worker, attempt, startedAt, doneAt);
+        taskId,
+        TaskStatus.SUCCESS,
+        result,
+        null,
+        worker,
+        attempt,
+        ReplyExtras.NONE,
+        ReplyTime.unparsed(startedAt),
+        ReplyTime.unparsed(doneAt));
   }
 
   private void take(String name) {
@@ -97,16 +103,8 @@ final class SuccessBody {
     return 0;
   }
 
-  private @Nullable Instant timestamp() {
-    if (parser.currentToken() == JsonToken.VALUE_NULL) {
-      return null;
-    }
-    String text = text();
-    try {
-      return text == null ? null : ReplyTimes.parse(text);
-    } catch (DateTimeParseException e) {
-      return null; // like ReplyFormat
-    }
+  private @Nullable String timestamp() {
+    return parser.currentToken() == JsonToken.VALUE_NULL ? null : text();
   }
 
   /** Skips a property without effect on the reply. An unexpected value makes the body odd. */

@@ -14,6 +14,7 @@ import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -123,7 +124,9 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
 
   private void ended(@Nullable Bound last, @Nullable Throwable thrown) {
     ReplyMessage reply = handle.latest();
-    if (reply != null && reply.status() == TaskStatus.SUCCESS && reply.doneAt() == null) {
+    Instant startedAt = reply == null ? null : reply.startedAt();
+    Instant doneAt = reply == null ? null : reply.doneAt();
+    if (reply != null && reply.status() == TaskStatus.SUCCESS && doneAt == null) {
       sender.metCelery();
     }
     int ran = 0;
@@ -137,9 +140,9 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
     }
     long onItsWay = System.nanoTime() - sentAt;
     long running =
-        reply == null || reply.startedAt() == null || reply.doneAt() == null
+        startedAt == null || doneAt == null
             ? onItsWay
-            : Duration.between(reply.startedAt(), reply.doneAt()).toNanos();
+            : Duration.between(startedAt, doneAt).toNanos();
     sender.ended(this, piece.resumes() == null ? ran : 0, running, onItsWay - running);
   }
 
