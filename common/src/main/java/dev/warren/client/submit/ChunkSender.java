@@ -195,15 +195,25 @@ public final class ChunkSender implements MapResult.Sender {
     }
   }
 
+  /** Runs on the timer, which must not wait for a parent or a broker. */
   private void watch(long endsBefore) {
-    boolean hasBacklog = results.isStream() && tasks.hasBacklog(); // C4
-    synchronized (this) {
-      isWatching = false;
-      if (ends == endsBefore) {
-        sizing.stalled(hasBacklog);
-      }
-      wake();
+    if (results.isStream() && tasks.isLocal() && isStalled(endsBefore)) { // C4
+      var unused = tasks.client().feeders().tryRun(() -> watched(endsBefore, tasks.hasBacklog()));
+    } else {
+      watched(endsBefore, false);
     }
+  }
+
+  private synchronized boolean isStalled(long endsBefore) {
+    return ends == endsBefore;
+  }
+
+  private synchronized void watched(long endsBefore, boolean hasBacklog) {
+    isWatching = false;
+    if (isStalled(endsBefore)) {
+      sizing.stalled(hasBacklog);
+    }
+    wake();
   }
 
   private void pump() {

@@ -87,7 +87,9 @@ public final class PoolTasks {
     return port != null;
   }
 
-  /** Returns whether tasks are known to wait in the pool's queue. A broker is not asked. */
+  /**
+   * Returns whether tasks wait in the queue of a local pool. In a child, it blocks for the parent.
+   */
   boolean hasBacklog() {
     try {
       return port != null && port.status(queue).size() > 0;
