@@ -11,12 +11,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Submits a task for each request of a sequence or an array, up to eight at a time, and prints the
- * answers in order. It reads no further after a request has failed. Each one that it has read gets
- * an answer or a failure.
+ * answers in order. It first reads ahead, so that a file with a broken request submits nothing.
+ * After a later failure it sends no more, and says what it has submitted.
  */
 final class LineSubmission {
 
@@ -35,12 +38,23 @@ final class LineSubmission {
   /** The fields that hold other fields, which line and options may both add to. */
   private static final Set<String> MERGED = Set.of("kwargs", "options", "options.labels");
 
+  private static final int MAX_REQUESTS_AHEAD = 10_000;
+  private static final int MAX_CHARS_AHEAD = 16_000_000;
+
+  /** Counts from the first request, so that those of a slow pipe are submitted as they come. */
+  private static final Duration MAX_TIME_AHEAD = Duration.ofSeconds(5);
+
+  private record Request(int line, String json) {}
+
   private record Sent(int line, Future<Answer> answer) {}
 
   private final ApiCommand command;
   private final Map<String, String> shared;
   private final Function<String, Answer> submit;
   private int exitCode = ExitCode.DONE;
+  private int submitted;
+  private boolean isInArray; // used by the thread that reads, as is the next
+  private boolean hasRead;
 
   /**
    * Creates the submission.
@@ -68,42 +82,90 @@ final class LineSubmission {
   }
 
   private void send(JsonInput input, Consumer<Answer> accepted) {
-    ExecutorService senders = Executors.newFixedThreadPool(CONCURRENT);
+    ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT + 1);
     Queue<Sent> pending = new ArrayDeque<>();
-    boolean isAllRead = false;
     int sent = 0;
     try {
-      boolean isInArray = false;
-      for (JsonToken token = input.token();
-          exitCode == ExitCode.DONE && token != null;
-          token = input.advance()) {
-        if (token == (isInArray ? JsonToken.END_ARRAY : JsonToken.START_ARRAY)) {
-          isInArray = !isInArray;
-          continue;
+      Queue<Future<Optional<Request>>> ahead = readAhead(input, threads);
+      while (exitCode == ExitCode.DONE) {
+        Request request =
+            (ahead.isEmpty() ? read(input) : await(ahead.remove(), null)).orElse(null);
+        if (request == null) {
+          break;
         }
-        int line = input.line();
-        String request = request(input.value(), line);
-        pending.add(new Sent(line, senders.submit(() -> submit.apply(request))));
+        pending.add(new Sent(request.line(), threads.submit(() -> submit.apply(request.json()))));
         sent++;
         if (pending.size() == CONCURRENT) {
           settle(pending.remove(), accepted);
         }
       }
-      isAllRead = input.token() == null;
     } catch (CliException e) {
       command.note(String.valueOf(e.getMessage()));
       exitCode = e.exitCode();
     } finally {
       pending.forEach(one -> settle(one, accepted));
-      senders.shutdownNow();
+      threads.shutdownNow();
     }
-    if (isAllRead && sent == 0) {
+    if (exitCode != ExitCode.DONE) {
+      command.note(summary(sent));
+    } else if (sent == 0) {
       throw CliException.usage("the array is empty: no task was submitted");
     }
-    if (!isAllRead) {
-      command.note(
-          sent == 0 ? "no task was submitted" : "nothing after request " + sent + " was submitted");
+  }
+
+  private String summary(int sent) {
+    return sent == 0
+        ? "no task was submitted"
+        : "submitted %d of the first %d requests%s, and none after them"
+            .formatted(submitted, sent, submitted < sent ? " (all but those named above)" : "");
+  }
+
+  /** Returns the reads so far. The last may still wait for a pipe. */
+  private Queue<Future<Optional<Request>>> readAhead(JsonInput input, ExecutorService threads) {
+    Queue<Future<Optional<Request>>> ahead = new ArrayDeque<>();
+    long size = 0;
+    long end = 0;
+    while (ahead.size() < MAX_REQUESTS_AHEAD && size < MAX_CHARS_AHEAD) {
+      Future<Optional<Request>> read = threads.submit(() -> read(input));
+      Duration timeout = ahead.isEmpty() ? null : Duration.ofNanos(end - System.nanoTime());
+      Request request = await(read, timeout).orElse(null);
+      end = ahead.isEmpty() ? System.nanoTime() + MAX_TIME_AHEAD.toNanos() : end;
+      ahead.add(read);
+      if (request == null) {
+        break;
+      }
+      size += request.json().length();
     }
+    return ahead;
+  }
+
+  /** Returns nothing at the end of the input, or after the timeout. */
+  private static Optional<Request> await(
+      Future<Optional<Request>> read, @Nullable Duration timeout) {
+    try {
+      return timeout == null ? read.get() : read.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      throw ApiCommand.refusalOf(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CliException(ExitCode.UNAVAILABLE, "interrupted");
+    }
+  }
+
+  private Optional<Request> read(JsonInput input) {
+    JsonToken token = hasRead ? input.advance() : input.token();
+    hasRead = true;
+    while (token == (isInArray ? JsonToken.END_ARRAY : JsonToken.START_ARRAY)) {
+      isInArray = !isInArray;
+      token = input.advance();
+    }
+    if (token == null) {
+      return Optional.empty();
+    }
+    int line = input.line();
+    return Optional.of(new Request(line, request(input.value(), line)));
   }
 
   private String request(String line, int number) {
@@ -150,6 +212,7 @@ final class LineSubmission {
   private void settle(Sent sent, Consumer<Answer> accepted) {
     try {
       accepted.accept(sent.answer().get());
+      submitted++;
     } catch (ExecutionException e) {
       exitCode =
           Math.max(exitCode, command.noteFailure("line " + sent.line(), ApiCommand.refusalOf(e)));

@@ -271,6 +271,24 @@ class GivenInputTest {
   }
 
   @Test
+  void aFileWithABrokenRequestSubmitsNothing() {
+    Result result = piped(TASK.repeat(20) + "{oops", "task submit -");
+
+    assertThat(result.out()).isEmpty();
+    assertThat(result.err()).contains("line 21", "no task was submitted");
+    assertThat(result.exitCode()).isEqualTo(2);
+  }
+
+  @Test
+  void afterARefusalItSaysWhatItHasSubmitted() {
+    Result result =
+        piped(TASK + "{\"task\":\"a\",\"queue\":\"nowhere\"}\n" + TASK.repeat(20), "task submit -");
+
+    assertThat(result.out().lines()).hasSize(8);
+    assertThat(result.err()).contains("line 2: ", "submitted 8 of the first 9 requests");
+  }
+
+  @Test
   void theResultsOfLinesComeInOrder() {
     Result result =
         piped(TASK + "{\"task\":\"demo.fail\"}\n" + TASK.replace(" €", ""), "task submit - --wait");
