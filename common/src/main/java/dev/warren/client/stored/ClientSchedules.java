@@ -48,10 +48,7 @@ record ClientSchedules(StoredTasks tasks, Management engine) implements Schedule
     try {
       var unused = tasks.enqueue(change);
     } catch (TaskRefusedException e) {
-      throw new RequestRefusedException(
-          e.reason().startsWith("/queue")
-              ? "this engine takes no schedules from Java; upgrade it"
-              : e.reason());
+      throw new RequestRefusedException(e.reason());
     }
   }
 

@@ -83,8 +83,7 @@ final class RunClaims {
     }
     return switch (request.verb()) {
       case CLAIM -> claim(row, request.run(), Objects.requireNonNull(request.claim()));
-      case PAGE, COMMIT ->
-          StepPages.paged(task, verdict(row), null, page(task, request.names().get(0)));
+      case PAGE, COMMIT -> StepPages.paged(verdict(row), null, page(task, request.names().get(0)));
       case WRITE ->
           new StepAnswer(
               verdict(row),
@@ -142,7 +141,7 @@ final class RunClaims {
       tables.claimed(task, keep(claimed(task, run, claim, !page.steps().isEmpty())));
     }
     StoredTask owned = Objects.requireNonNull(held.get(task.id())).task();
-    return StepPages.paged(owned, verdict(row), grant(owned), page);
+    return StepPages.paged(verdict(row), grant(owned), page);
   }
 
   static StepAnswer.Grant grant(StoredTask task) {

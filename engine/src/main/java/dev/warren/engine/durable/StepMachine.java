@@ -325,7 +325,7 @@ public final class StepMachine {
       return new StepAnswer(
           Verdict.GO_ON,
           null,
-          StepPages.light(task, tables.steps(task.id(), List.of(before.name()))),
+          StepPages.light(tables.steps(task.id(), List.of(before.name()))),
           false,
           null);
     }
@@ -341,7 +341,7 @@ public final class StepMachine {
     loosen(task, request);
     StoredTask advanced = advanced(task);
     if (isOver) {
-      return new StepAnswer(Verdict.GO_ON, null, StepPages.light(task, List.of(kept)), false, null);
+      return new StepAnswer(Verdict.GO_ON, null, StepPages.light(List.of(kept)), false, null);
     }
     tables.released(
         keep.apply(

@@ -18,23 +18,16 @@ final class StepPages {
   private StepPages() {}
 
   static StepAnswer paged(
-      StoredTask task,
-      Verdict verdict,
-      StepAnswer.@Nullable Grant grant,
-      StepTables.StepPage page) {
+      Verdict verdict, StepAnswer.@Nullable Grant grant, StepTables.StepPage page) {
     return new StepAnswer(
-        verdict, grant, light(task, page.steps()), page.hasMore(), null, page.loose(), null);
+        verdict, grant, light(page.steps()), page.hasMore(), null, page.loose(), null);
   }
 
-  /** Leaves large values out, unless the worker is too old to ask for slices. */
-  static List<StepRecord> light(StoredTask task, List<StepRecord> steps) {
-    return task.steps().durable().code() == null
-        ? steps
-        : steps.stream()
-            .map(
-                step ->
-                    StepRecord.bytes(step.value()) > LARGEST_IN_AN_ANSWER ? step.with("") : step)
-            .toList();
+  /** Leaves large values out; the worker asks for them in slices. */
+  static List<StepRecord> light(List<StepRecord> steps) {
+    return steps.stream()
+        .map(step -> StepRecord.bytes(step.value()) > LARGEST_IN_AN_ANSWER ? step.with("") : step)
+        .toList();
   }
 
   static String value(StepTables tables, StoredTask task, StepRequest slice) {

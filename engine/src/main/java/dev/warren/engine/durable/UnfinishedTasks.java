@@ -306,7 +306,6 @@ public final class UnfinishedTasks {
               : switch (request.verb()) {
                 case PAGE ->
                     StepPages.paged(
-                        task,
                         Verdict.GO_ON,
                         RunClaims.grant(task),
                         tables.page(task.id(), request.names().get(0)));

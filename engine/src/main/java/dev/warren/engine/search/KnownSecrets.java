@@ -24,8 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The places of secrets that workers have announced. The database keeps them for the time when no
  * worker runs. Each engine reads them at its start, and then hears the workers itself. Thread-safe.
  *
- * <p>Workers announce only tasks that have secrets. So a worker of an earlier version, which knows
- * none, uncovers nothing.
+ * <p>Workers announce only tasks that have secrets. So a worker that knows none uncovers nothing.
  */
 public final class KnownSecrets {
 

@@ -19,6 +19,8 @@ import dev.warren.TaskId;
 import dev.warren.TaskStatus.State;
 import dev.warren.Warren;
 import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.engine.problem.Cause;
+import dev.warren.engine.problem.ProblemList;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.queue.QueuePauses;
 import dev.warren.engine.schedule.ScheduleStore;
@@ -260,6 +262,7 @@ class OneStoreTest {
           next.beans.getBean(Warren.class).pool().applyAsync(LENGTH, "direct");
 
       assertThat(next.health().get("reason")).asString().contains("another release");
+      awaitUnfinishedUpgrade(next, true);
       assertThat(next.beans.getBean(WorkerRuntime.class).health().reasonNotReady()).isNull();
       assertThatThrownBy(() -> direct.get(Duration.ofSeconds(1)))
           .isInstanceOf(TimeoutException.class);
@@ -268,7 +271,18 @@ class OneStoreTest {
       next.jdbc.update("update store.engine_lease set held_until = now()");
       assertThat(next.result(stored)).isEqualTo("stored");
       assertThat(direct.get(Deadline.TASK)).isEqualTo(6);
+      awaitUnfinishedUpgrade(next, false);
     }
+  }
+
+  private static void awaitUnfinishedUpgrade(Instance instance, boolean isListed) {
+    Deadline.await(
+        "the unfinished upgrade is listed: " + isListed,
+        Deadline.TASK,
+        () ->
+            instance.ofEngine(ProblemList.class).report().problems().stream()
+                    .anyMatch(one -> one.cause() == Cause.UPGRADE_UNFINISHED)
+                == isListed);
   }
 
   private static void handOver(String round, Instance from, Instance to) throws Exception {
