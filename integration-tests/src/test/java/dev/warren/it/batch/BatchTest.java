@@ -273,9 +273,9 @@ class BatchTest {
 
   @Test
   void theItemsOfAMapRunInBatchesToo() throws Exception {
-    assertThat(pool.map(UPPER, List.of("a", "b", "c", "d", "e", "f"), 6))
-        .containsExactly("A", "B", "C", "D", "E", "F");
-    assertThat(RUNS).map(List::size).containsExactly(4, 2);
+    assertThat(pool.map(UPPER, List.of("a", "b", "c", "d", "e", "f", "g", "h"), 8))
+        .containsExactly("A", "B", "C", "D", "E", "F", "G", "H");
+    assertThat(RUNS).map(List::size).containsExactly(4, 4);
   }
 
   @Test

@@ -16,6 +16,7 @@ import dev.warren.it.journal.Journal;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
+import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.file.Path;
@@ -26,9 +27,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tasks one after the other, and side by side. */
+@ExtendWith(ShortWaits.class)
 class ChainTest {
 
   private static final TaskRef<Integer> ADD = TaskRef.of(CanvasTasks.ADD, Integer.class);
@@ -99,7 +102,7 @@ class ChainTest {
 
   @Test
   void aStepAfterALongOneIsNotTakenForLost() throws Exception {
-    Duration longerThanTheSearch = Duration.ofSeconds(15);
+    Duration longerThanTheSearch = Duration.ofSeconds(3);
     AsyncResult<Integer> chain =
         pool.applyAsync(
             Chain.of(STEP.with(1, journal.file(), "long", longerThanTheSearch.toMillis()))
@@ -130,7 +133,7 @@ class ChainTest {
       AsyncResult<Integer> chain =
           warren
               .pool(other)
-              .applyAsync(Chain.of(ADD.with(1, 2)).then(step("killed", 30_000)).then(ADD.with(10)));
+              .applyAsync(Chain.of(ADD.with(1, 2)).then(step("killed", 10_000)).then(ADD.with(10)));
       Deadline.await("it runs", Deadline.TASK, () -> journal.begun().contains("killed"));
       Deadline.await(
           "the first step is acknowledged",

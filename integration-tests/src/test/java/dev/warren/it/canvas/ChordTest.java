@@ -240,7 +240,7 @@ class ChordTest {
   @Test
   void aTaskThatTellsItsProgressKeepsNoSlotOfOthers() throws Exception {
     TaskRef<Integer> telling = TaskRef.of(CanvasTasks.TELLING, Integer.class);
-    Group<Integer> group = Group.of(telling.with(1, journal.file(), "part", 20_000));
+    Group<Integer> group = Group.of(telling.with(1, journal.file(), "part", 10_000));
     AsyncResult<List<Integer>> chord = pool.applyAsync(Chord.of(group, callback(0)));
     Deadline.await("it runs", Deadline.TASK, () -> journal.begun().contains("part"));
 

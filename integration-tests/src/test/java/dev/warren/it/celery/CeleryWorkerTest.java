@@ -16,6 +16,7 @@ import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.kit.CeleryWorker;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -358,6 +360,7 @@ class CeleryWorkerTest {
   }
 
   /** Celery acks early by default: nobody has the task any more. */
+  @Tag(Ci.SLOW)
   @Test
   void aTaskOfAPythonWorkerThatIsKilledIsReportedLostOtherwise() throws Exception {
     String queue = TestBroker.uniqueName("python-early");

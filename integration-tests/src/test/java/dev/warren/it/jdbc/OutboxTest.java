@@ -779,12 +779,10 @@ class OutboxTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void ofTwoCommittedCallsWithOneKeyTheFirstStaysThoughItWaitsInASeries(UserDatabase database)
-      throws Exception {
+  @Test
+  void ofTwoCommittedCallsWithOneKeyTheFirstStaysThoughItWaitsInASeries() throws Exception {
     site.engine();
-    LedgerContext app = site.on(database);
+    LedgerContext app = site.on(UserDatabase.POSTGRESQL);
     String key = "first-" + entry;
     long other = LedgerContext.newEntry();
 

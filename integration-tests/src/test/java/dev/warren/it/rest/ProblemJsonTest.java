@@ -35,6 +35,7 @@ class ProblemJsonTest {
         Keys.open(TestBroker.shared().uri())
             .queue(QUEUE, 1)
             .set("warren.max-message-bytes", MAX_BYTES)
+            .set("server.tomcat.connection-timeout", "3s")
             .startEmbedded();
   }
 

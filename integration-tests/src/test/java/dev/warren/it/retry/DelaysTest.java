@@ -10,6 +10,7 @@ import dev.warren.WorkerPool;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
+import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.nio.charset.StandardCharsets;
@@ -24,12 +25,14 @@ import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tasks with an earliest start. */
+@ExtendWith(ShortWaits.class)
 class DelaysTest {
 
   private static final String DEAD = "warren.delay.stranded";
@@ -272,7 +275,7 @@ class DelaysTest {
   @Test
   void aTaskThatIsDelayedIsNotLost() throws Exception {
     AsyncResult<Long> handle =
-        warren.pool(queue).applyAsync(NOW.with().countdown(Duration.ofSeconds(40)));
+        warren.pool(queue).applyAsync(NOW.with().countdown(Duration.ofSeconds(8)));
 
     assertThat(handle.get(Deadline.HEALED)).isPositive();
   }
