@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -88,7 +89,9 @@ public record DeadLettersApi(
       return new Verdict(Fate.OUTDATED, "succeeded");
     }
     String skipped =
-        operations.retryOnce(task, (earlier, content) -> retries.row(earlier, request(changed)));
+        operations.retryOnce(
+            task,
+            (earlier, content) -> retries.row(earlier, Optional.of(content), request(changed)));
     if (skipped == null) {
       return new Verdict(Fate.RETRIED, "");
     }

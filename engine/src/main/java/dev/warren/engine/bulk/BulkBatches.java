@@ -8,6 +8,7 @@ import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.durable.RetryRows;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.retention.Retention;
@@ -32,8 +33,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -48,15 +47,11 @@ final class BulkBatches {
 
   private static final int MOST_TASKS = 100;
 
-  /** A batch ends early once it has read this many characters of arguments. */
-  private static final int MOST_CHARACTERS = 8_000_000;
-
   private static final String PART = Repairs.Obstacle.PART;
-  private static final String RETRIED = BulkOperations.RETRIED;
+
   private static final String DUPLICATE = "duplicate";
   private static final String FINISHED = "finished";
   private static final String UNDO = "undo";
-  private static final String WITH_PARENT = "runs-with-parent";
 
   private static final String WITHOUT_ARGUMENTS = BulkOperations.WITHOUT_ARGUMENTS;
 
@@ -66,7 +61,7 @@ final class BulkBatches {
   private final Database database;
   private final TaskWalk walk;
   private final TaskReads reads;
-  private final TaskInserts inserts;
+  private final RetryRows retries;
   private final CancelStatements cancels;
   private final Retention retention;
   private final Repairs repairs;
@@ -81,7 +76,7 @@ final class BulkBatches {
     this.database = database;
     this.walk = new TaskWalk(database);
     this.reads = new TaskReads(database);
-    this.inserts = inserts;
+    this.retries = new RetryRows(database, inserts, repairs);
     this.cancels = cancels;
     this.retention = retention;
   }
@@ -282,9 +277,11 @@ final class BulkBatches {
             .set();
     List<String> outcomes = new ArrayList<>();
     for (StoredTask task : tasks) {
-      String obstacle = obstacle(task, ancestors, above -> appliesTo(Action.RETRY, filter, above));
+      Repairs.Obstacle obstacle =
+          retries.obstacle(
+              task, RetryRows.Rules.once(above -> appliesTo(Action.RETRY, filter, above)));
       if (obstacle != null || !withArguments.contains(task.id())) {
-        outcomes.add(Objects.requireNonNullElse(obstacle, WITHOUT_ARGUMENTS));
+        outcomes.add(obstacle == null ? WITHOUT_ARGUMENTS : obstacle.reason());
       } else {
         outcomes.add(repairs.keepsSteps(task) ? BulkForecast.RESUMED : BulkForecast.ANEW);
         if (task.state() == TaskState.REVOKED) {
@@ -298,63 +295,26 @@ final class BulkBatches {
     return outcomes;
   }
 
-  private @Nullable String obstacle(
-      StoredTask task, Ancestors ancestors, Predicate<StoredTask> isRetriedNow) {
-    Repairs.Obstacle obstacle = repairs.againstRetry(task, false);
-    if (obstacle != null) {
-      return obstacle.reason();
-    }
-    return ancestors.repeat(task, isRetriedNow) ? WITH_PARENT : null;
-  }
-
   private Effect retry(
       List<StoredTask> tasks,
       Predicate<StoredTask> isRetriedNow,
       BiFunction<StoredTask, Content, NewRow> again) {
     Effect effect = new Effect();
-    List<NewRow> retried = new ArrayList<>();
-    Ancestors ancestors = new Ancestors(database);
-    int characters = 0;
-    Set<UUID> own = // of two operations, the second waits here and then finds the task retried
-        database
-            .sql(
-                "select id from task where id = any(:ids)"
-                    + NOT_RETRIED
-                    + " order by id for update")
-            .param("ids", SqlValues.ids(ids(tasks)))
-            .query(UUID.class)
-            .set();
-    for (StoredTask task : tasks) {
-      if (!own.contains(task.id())) {
-        effect.skip(RETRIED);
-        continue;
-      }
-      String obstacle = obstacle(task, ancestors, isRetriedNow);
-      if (obstacle != null) {
-        effect.skip(obstacle);
-        continue;
-      }
-      Optional<Content> content = reads.content(task.id());
-      if (content.isEmpty()) {
-        effect.skip(WITHOUT_ARGUMENTS);
-        continue;
-      }
-      retried.add(again.apply(task, content.get()));
-      characters += content.get().args().length() + content.get().kwargs().length();
-      if (characters > MOST_CHARACTERS) {
-        effect.last = task;
-        break;
-      }
-    }
-    List<NewRow> added = inserts.addMissing(retried);
-    for (NewRow row : retried) {
-      if (row.task().options().flow().mayBeDuplicate() && !added.contains(row)) {
+    List<RetryRows.Outcome> outcomes =
+        retries.add(
+            tasks,
+            RetryRows.Rules.once(isRetriedNow),
+            (task, content) -> again.apply(task, content.orElseThrow()));
+    for (RetryRows.Outcome outcome : outcomes) {
+      if (outcome.obstacle() != null) {
+        effect.skip(outcome.obstacle().reason());
+      } else if (outcome.first() != null && outcome.first().isDuplicate()) {
         effect.skip(DUPLICATE);
       } else {
         effect.done++;
       }
     }
-
+    effect.last = outcomes.size() < tasks.size() ? tasks.get(outcomes.size() - 1) : null;
     return effect;
   }
 

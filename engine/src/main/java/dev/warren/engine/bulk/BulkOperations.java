@@ -10,6 +10,7 @@ import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.Repairs;
+import dev.warren.engine.durable.RetryRows;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.search.FoundTasks;
@@ -50,10 +51,10 @@ import org.jspecify.annotations.Nullable;
 public final class BulkOperations {
 
   /** Why a retry skips a task that has run again already. */
-  public static final String RETRIED = "retried";
+  public static final String RETRIED = RetryRows.RETRIED;
 
   /** Why a retry skips a task whose arguments are removed. */
-  public static final String WITHOUT_ARGUMENTS = "arguments-removed";
+  public static final String WITHOUT_ARGUMENTS = RetryRows.WITHOUT_ARGUMENTS;
 
   private static final Duration RETENTION = Duration.ofDays(30);
 

@@ -4,8 +4,6 @@ import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.accept.ChangedRetry;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.accept.Submitted;
-import dev.warren.engine.accept.TaskInserts;
-import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.search.QueryStore;
@@ -63,22 +61,18 @@ public record Retries(
       @Nullable Idempotency key,
       boolean unlessRetried) {}
 
-  /** Throws if a task cannot run again. A changed call is judged when it is read. */
-  private void requireRetryable(StoredTask earlier, Request request) {
-    Repairs.Obstacle obstacle = repairs.againstRetry(earlier, request.from != null);
-    if (obstacle == null) {
-      return;
+  private static RefusalException refusal(StoredTask earlier, Repairs.Obstacle obstacle) {
+    if (obstacle.reason().equals(RetryRows.WITHOUT_ARGUMENTS)) {
+      return Resubmission.argumentsRemoved(earlier.id());
     }
-    if (!obstacle.reason().equals(Repairs.Obstacle.REFUSED)) {
-      throw earlier.part() != null
-          ? new RefusalException(Refusal.PART_OF_GROUP, obstacle.detail())
-              .with("group", earlier.part().group())
-          : new RefusalException(Refusal.NOT_TERMINAL, obstacle.detail())
-              .with("state", earlier.state());
+    if (obstacle.reason().equals(Repairs.Obstacle.REFUSED)) {
+      return new RefusalException(Refusal.INVALID_TASK, obstacle.detail());
     }
-    if (request.change == null) {
-      throw new RefusalException(Refusal.INVALID_TASK, obstacle.detail());
-    }
+    return earlier.part() != null
+        ? new RefusalException(Refusal.PART_OF_GROUP, obstacle.detail())
+            .with("group", earlier.part().group())
+        : new RefusalException(Refusal.NOT_TERMINAL, obstacle.detail())
+            .with("state", earlier.state());
   }
 
   /**
@@ -88,51 +82,51 @@ public record Retries(
    *     idempotency key is another request's
    */
   public Submitted store(StoredTask earlier, Request request) {
-    requireRetryable(earlier, request);
-    NewRow row = row(earlier, request);
     capacity.require(1);
-    Earlier first = database.<@Nullable Earlier>write(() -> insert(earlier, row, request));
-    return first == null ? new Submitted(row.task(), false) : first.answer(row);
+    RetryRows.Outcome outcome = database.write(() -> insert(earlier, request));
+    NewRow row = Objects.requireNonNull(outcome.row());
+    return outcome.first() == null ? new Submitted(row.task(), false) : outcome.first().answer(row);
   }
 
-  /** Returns the new task, without storing it. */
-  public NewRow row(StoredTask earlier, Request request) {
+  /** Returns the new task, without storing it. Only a changed call can do without the arguments. */
+  public NewRow row(StoredTask earlier, Optional<Content> content, Request request) {
     Instant now = DatabaseTime.micros(clock.instant());
     UUID id = Objects.requireNonNullElseGet(request.id, () -> StoreIds.next(now.toEpochMilli()));
-    NewRow row;
-    if (request.change == null) {
-      Content content =
-          store
-              .content(earlier.id())
-              .orElseThrow(() -> Resubmission.argumentsRemoved(earlier.id()));
-      row = Resubmission.row(id, earlier, content, now);
-    } else {
-      row = changes.read(earlier, request.change).row(id, now, Json.forTrees());
-    }
+    NewRow row =
+        request.change == null
+            ? Resubmission.row(id, earlier, content.orElseThrow(), now)
+            : changes.read(earlier, request.change).row(id, now, Json.forTrees());
     String parent = trace.getIfAvailable(() -> () -> null).get();
     return row.with(row.task().options().tracedBy(parent)).keyedBy(request.key);
   }
 
-  /** Of two requests, the second waits for the lock, and then finds the retry of the first. */
-  private @Nullable Earlier insert(StoredTask earlier, NewRow row, Request request) {
-    database
-        .sql("select id from task where id = ? for update")
-        .param(earlier.id())
-        .query(UUID.class)
-        .list();
-    StoredTask stored = request.id == null ? null : store.find(request.id).orElse(null);
-    if (stored != null) {
-      return new Earlier("", stored.id(), stored, true);
+  private RetryRows.Outcome insert(StoredTask earlier, Request request) {
+    RetryRows rows = new RetryRows(database, steps.inserts(), repairs);
+    RetryRows.Rules rules = new RetryRows.Rules(null, request.from != null, request.change != null);
+    RetryRows.Outcome outcome =
+        rows.add(
+                List.of(earlier),
+                rules,
+                (task, content) -> {
+                  // This runs under the task's lock.
+                  if (request.unlessRetried && !isRepeated(request)) {
+                    requireNotRetried(task);
+                  }
+                  return row(task, content, request);
+                })
+            .get(0);
+    if (outcome.obstacle() != null) {
+      throw refusal(earlier, outcome.obstacle());
     }
-    TaskInserts inserts = steps.inserts();
-    if (request.unlessRetried && (request.key == null || !inserts.knows(request.key))) {
-      requireNotRetried(earlier);
+    if (outcome.first() == null && request.from != null) {
+      steps.keepStepsBefore(earlier, Objects.requireNonNull(outcome.row()), request.from);
     }
-    Earlier first = inserts.addNow(List.of(row)).get(0);
-    if (first == null && request.from != null) {
-      steps.keepStepsBefore(earlier, row, request.from);
-    }
-    return first;
+    return outcome;
+  }
+
+  private boolean isRepeated(Request request) {
+    return (request.id != null && store.find(request.id).isPresent())
+        || (request.key != null && steps.inserts().knows(request.key));
   }
 
   private void requireNotRetried(StoredTask earlier) {
