@@ -68,7 +68,9 @@ public record ReportedStatus<R>(
     view.put("waitsFor", plain(JsonMapper.shared().valueToTree(waitsFor())));
     view.put("attempts", attempts());
     view.put("labels", labels());
-    view.put("progress", json.has("progress") ? plain(json.get("progress")) : null);
+    view.put(
+        "progress",
+        json.has("progress") ? plain(JsonMapper.shared().valueToTree(progress())) : null);
     for (String name :
         List.of("submittedAt", "dueAt", "startedAt", "finishedAt", "parent", "retriedAs")) {
       view.put(name, json.path(name).stringValue(null));

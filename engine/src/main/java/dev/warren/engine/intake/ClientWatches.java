@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reports the changes of tasks to a client for {@link IntakeFormat#WATCH_FOR}. Thread-safe; blocks
@@ -119,7 +120,7 @@ record ClientWatches(
       }
     }
 
-    synchronized void report(Map<String, @Nullable Object> report, boolean isLast) {
+    synchronized void report(ObjectNode report, boolean isLast) {
       report.put("id", id.toString());
       if (revision != null) {
         String now = isLast ? "last" : Hash.uuid(report.toString()).toString();

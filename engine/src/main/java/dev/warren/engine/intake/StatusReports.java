@@ -1,5 +1,6 @@
 package dev.warren.engine.intake;
 
+import dev.warren.engine.api.TaskView;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.task.Identity;
@@ -7,36 +8,55 @@ import dev.warren.engine.task.ItemOutcomes;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
-/** What a client learns of tasks, as {@code ReportedStatus} reads it. Thread-safe. */
+/**
+ * Gives a Java client the {@link TaskView} of tasks, as {@code ReportedStatus} reads it: without
+ * what is for operators, and with the result as it is stored. Thread-safe.
+ */
 record StatusReports(Database database, PausedQueues paused) {
 
+  private static final Set<String> SHOWN =
+      Set.of(
+          "id",
+          "task",
+          "queue",
+          "state",
+          "parent",
+          "attempts",
+          "progress",
+          "submittedAt",
+          "dueAt",
+          "startedAt",
+          "finishedAt",
+          "error");
+
   /** Blocks for the database. */
-  Map<String, @Nullable Object> of(StoredTask task) {
+  ObjectNode of(StoredTask task) {
     return of(List.of(task)).get(0);
   }
 
   /** Blocks for the database. */
-  List<Map<String, @Nullable Object>> of(List<StoredTask> tasks) {
+  List<ObjectNode> of(List<StoredTask> tasks) {
     List<UUID> finished =
         tasks.stream().filter(task -> task.state().isFinished()).map(StoredTask::id).toList();
     Map<UUID, UUID> retries =
         finished.isEmpty()
             ? Map.of()
             : database.read(() -> new Identity(database).retries(finished));
-    List<Map<String, @Nullable Object>> reports = new ArrayList<>();
+    List<ObjectNode> reports = new ArrayList<>();
     for (StoredTask task : tasks) {
-      Map<String, @Nullable Object> report = brief(task);
+      ObjectNode report = brief(task);
       Optional.ofNullable(retries.get(task.id()))
           .ifPresent(retry -> report.put("retriedAs", retry.toString()));
       reports.add(report);
@@ -45,36 +65,25 @@ record StatusReports(Database database, PausedQueues paused) {
   }
 
   /** Leaves the retry out, which a task that has just changed cannot have. */
-  Map<String, @Nullable Object> brief(StoredTask task) {
-    Map<String, @Nullable Object> report = new LinkedHashMap<>();
-    report.put("id", task.id().toString());
-    report.put("task", task.task());
-    report.put("queue", task.queue());
-    report.put("state", task.state().name());
-    report.put("held", task.isHeld() ? true : null);
-    StepState.Wait wait = task.waitsFor();
-    if (wait != null) {
-      Map<String, @Nullable Object> waits =
-          new TreeMap<>(
-              Map.of("reason", wait.reason(), "signals", new TreeSet<>(wait.awaitedSignals())));
-      waits.put("step", wait.step());
-      report.put("waitsFor", waits);
-    } else if (task.dueAt() == null && (task.takesTurns() || paused.isPaused(task.queue()))) {
-      report.put("waitsFor", Map.of("reason", paused.isPaused(task.queue()) ? "pause" : "turn"));
+  ObjectNode brief(StoredTask task) {
+    ObjectNode view = JsonMapper.shared().valueToTree(TaskView.brief(task));
+    JsonNode labels = view.at("/options/labels");
+    JsonNode waiting = view.path("waitingFor");
+    ObjectNode report = view.retain(SHOWN).removeNulls();
+    if (labels.isObject()) {
+      report.set("labels", labels);
     }
-    StepState.ParentStep parent = task.steps().parent();
-    report.put("parent", parent == null ? null : parent.task().toString());
-    report.put("attempts", task.attempts());
-    report.put("labels", task.options().labels());
-    report.put("progress", task.progress());
-    report.put("submittedAt", task.submittedAt().toString());
-    report.put("dueAt", Objects.toString(task.dueAt(), null));
-    report.put("startedAt", Objects.toString(task.startedAt(), null));
-    report.put("finishedAt", Objects.toString(task.finishedAt(), null));
-    report.put("error", task.error());
-    report.put("result", result(task));
-    report.values().removeIf(Objects::isNull);
-    return report;
+    StepState.Wait wait = task.waitsFor();
+    if (waiting instanceof ObjectNode waits) {
+      report.put("held", task.isHeld()).set("waitsFor", waits.retain("reason", "step"));
+      if (wait != null) {
+        new TreeSet<>(wait.awaitedSignals()).forEach(waits.putArray("signals")::add);
+      }
+    } else if (task.dueAt() == null && (task.takesTurns() || paused.isPaused(task.queue()))) {
+      report.putObject("waitsFor").put("reason", paused.isPaused(task.queue()) ? "pause" : "turn");
+    }
+    RawValue result = result(task);
+    return result == null ? report : report.putRawValue("result", result);
   }
 
   /** A part of a map has the value of its one item, or the list of its items' values. */
