@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -43,6 +44,7 @@ public final class Outbox implements AutoCloseable {
   private final RecentRows recent = new RecentRows(this);
   private final StoredTasks direct;
   private final DataSource source;
+  private final SingleStatements statements;
   private final OutboxSender sender;
   private volatile String catalog = ""; // written by the first callers, all with the same
 
@@ -51,6 +53,7 @@ public final class Outbox implements AutoCloseable {
   private Outbox(StoredTasks direct, DataSource source, JdbcSettings settings) {
     this.direct = direct;
     this.source = source;
+    this.statements = new SingleStatements(source);
     this.sender =
         new OutboxSender(source, series, Intake.of(direct)::commit, settings.takeOverAfter());
   }
@@ -121,6 +124,10 @@ public final class Outbox implements AutoCloseable {
     return source;
   }
 
+  SingleStatements statements() {
+    return statements;
+  }
+
   OutboxSender sender() {
     return sender;
   }
@@ -138,7 +145,16 @@ public final class Outbox implements AutoCloseable {
     try {
       return rows.isEmpty()
           ? Map.of()
-          : SqlWork.apart(source, connection -> OutboxRows.read(connection, rows));
+          : statements.run(connection -> OutboxRows.read(connection, rows));
+    } catch (SQLException e) {
+      throw unreadable(e);
+    }
+  }
+
+  /** Returns whether a task has a committed row. */
+  boolean has(UUID task) {
+    try {
+      return !statements.run(connection -> OutboxRows.of(connection, task)).isEmpty();
     } catch (SQLException e) {
       throw unreadable(e);
     }

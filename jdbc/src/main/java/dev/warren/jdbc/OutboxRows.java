@@ -1,6 +1,7 @@
 package dev.warren.jdbc;
 
 import dev.warren.client.stored.Intake;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -20,10 +21,13 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements on {@code warren_outbox}. Each change names one row by its key: for a list of keys
- * MySQL may scan the table, and then waits for rows of open transactions.
+ * The statements on {@code warren_outbox}. Except on PostgreSQL, each change names one row by its
+ * key: for a list of keys MySQL may scan the table, and then waits for rows of open transactions.
  */
 final class OutboxRows {
+  /** The planner cannot see into a subquery, so one plan serves any number of ids. */
+  private static final String ANY_ID = "= any((select ?::varchar[])::varchar[])";
+
   private static final String SELECT_KEYS =
       "select task_id, nonce, octet_length(message), order_key from warren_outbox ";
 
@@ -120,14 +124,22 @@ final class OutboxRows {
     if (keys.isEmpty()) {
       return found;
     }
-    String places = String.join(", ", Collections.nCopies(keys.size(), "?"));
+    boolean hasArrays = isPostgres(connection);
+    String places =
+        hasArrays
+            ? ANY_ID
+            : "in (" + String.join(", ", Collections.nCopies(keys.size(), "?")) + ")";
     try (PreparedStatement select =
         connection.prepareStatement(
-            "select task_id, nonce, message, order_key from warren_outbox where task_id in ("
+            "select task_id, nonce, message, order_key from warren_outbox where task_id "
                 + places
-                + ") order by place")) {
-      for (int i = 0; i < keys.size(); i++) {
-        select.setString(i + 1, keys.get(i).task().toString());
+                + " order by place")) {
+      if (hasArrays) {
+        select.setArray(1, ids(connection, keys));
+      } else {
+        for (int i = 0; i < keys.size(); i++) {
+          select.setString(i + 1, keys.get(i).task().toString());
+        }
       }
       try (ResultSet row = select.executeQuery()) {
         Map<UUID, UUID> waitsIn = new HashMap<>();
@@ -181,6 +193,20 @@ final class OutboxRows {
   }
 
   static int[] delete(Connection connection, Collection<RowKey> keys) throws SQLException {
+    if (isPostgres(connection)) {
+      try (PreparedStatement delete =
+          connection.prepareStatement(
+              "delete from warren_outbox where task_id "
+                  + ANY_ID
+                  + " and array_position(?::bigint[], nonce) is not null")) {
+        delete.setArray(1, ids(connection, keys));
+        delete.setArray(
+            2,
+            connection.createArrayOf(
+                "bigint", keys.stream().map(RowKey::nonce).toArray(Long[]::new)));
+        return new int[] {delete.executeUpdate()};
+      }
+    }
     try (PreparedStatement delete =
         connection.prepareStatement("delete from warren_outbox where task_id = ? and nonce = ?")) {
       for (RowKey key : keys) {
@@ -240,19 +266,24 @@ final class OutboxRows {
    * Looks for rows in one statement. Outside a transaction, that takes no lock at any isolation.
    */
   static boolean hasAny(DataSource source) throws SQLException {
-    try (Connection connection = source.getConnection()) {
-      boolean wasAutomatic = connection.getAutoCommit();
-      connection.setAutoCommit(true);
-      try (PreparedStatement select =
-              connection.prepareStatement("select min(due_at) from warren_outbox");
-          ResultSet row = select.executeQuery()) {
-        return row.next() && row.getObject(1) != null;
-      } finally {
-        if (!wasAutomatic) {
-          connection.setAutoCommit(false);
-        }
-      }
-    }
+    return SqlWork.autoCommitted(
+        source,
+        connection -> {
+          try (PreparedStatement select =
+                  connection.prepareStatement("select min(due_at) from warren_outbox");
+              ResultSet row = select.executeQuery()) {
+            return row.next() && row.getObject(1) != null;
+          }
+        });
+  }
+
+  static boolean isPostgres(Connection connection) throws SQLException {
+    return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+  }
+
+  private static Array ids(Connection connection, Collection<RowKey> keys) throws SQLException {
+    return connection.createArrayOf(
+        "varchar", keys.stream().map(key -> key.task().toString()).toArray(String[]::new));
   }
 
   static boolean isEmpty(Connection connection) throws SQLException {

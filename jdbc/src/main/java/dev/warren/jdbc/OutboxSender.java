@@ -66,6 +66,7 @@ final class OutboxSender implements AutoCloseable {
   private record Answer(RowKey row, @Nullable Throwable failure) {}
 
   private final DataSource source;
+  private final SingleStatements statements;
   private final Series series;
   private final Function<Intake.Entry, CompletableFuture<Void>> intake;
   private final Duration lease;
@@ -104,6 +105,7 @@ final class OutboxSender implements AutoCloseable {
       Function<Intake.Entry, CompletableFuture<Void>> intake,
       Duration lease) {
     this.source = source;
+    this.statements = new SingleStatements(source);
     this.series = series;
     this.intake = intake;
     this.lease = lease;
@@ -204,7 +206,7 @@ final class OutboxSender implements AutoCloseable {
     watch.look();
     if (confirmed.size() >= BATCH
         || (!confirmed.isEmpty() && (isHurried || nextDelete.hasPassed() || !orders.isEmpty()))) {
-      SqlWork.apart(source, connection -> OutboxRows.delete(connection, confirmed));
+      statements.run(connection -> OutboxRows.delete(connection, confirmed));
       confirmed.clear();
       nextDelete = Deadline.in(DELETES);
     }
@@ -212,7 +214,7 @@ final class OutboxSender implements AutoCloseable {
       List<RowKey> rows = takeHints();
       rows.removeIf(row -> underWay.containsKey(row) || confirmed.contains(row)); // announced twice
       if (!rows.isEmpty()) {
-        send(SqlWork.apart(source, connection -> OutboxRows.read(connection, rows)));
+        send(statements.run(connection -> OutboxRows.read(connection, rows)));
       }
     }
     if (hasRoom() && isSweepDue()) {
@@ -237,8 +239,7 @@ final class OutboxSender implements AutoCloseable {
     if (free.isEmpty()) {
       return false;
     }
-    Map<UUID, RowKey> firsts =
-        SqlWork.apart(source, connection -> OutboxRows.firsts(connection, free));
+    Map<UUID, RowKey> firsts = statements.run(connection -> OutboxRows.firsts(connection, free));
     List<RowKey> rows = new ArrayList<>();
     long bytes = bytesUnderWay;
     for (UUID order : free) {
@@ -253,8 +254,8 @@ final class OutboxSender implements AutoCloseable {
       }
     }
     Map<RowKey, byte[]> ready =
-        SqlWork.apart(
-            source, connection -> withoutOvertakers(connection, OutboxRows.read(connection, rows)));
+        statements.run(
+            connection -> withoutOvertakers(connection, OutboxRows.read(connection, rows)));
     ready.forEach(this::send);
     return !ready.isEmpty() || rows.size() < free.size();
   }

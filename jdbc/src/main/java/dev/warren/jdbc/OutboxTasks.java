@@ -156,11 +156,15 @@ final class OutboxTasks extends ForwardingTasks {
     if (outbox.recent().hasBypassed(id.uuid())) {
       return super.result(id);
     }
-    List<RowKey> rows = committedRows(id);
+    // A row that this thread has just written needs no read, unless it may still be uncommitted.
+    List<RowKey> rows = outbox.recent().latest(id.uuid());
+    if (rows.isEmpty() || hasOpenTransaction()) {
+      rows = committedRows(id);
+    }
     outbox.sender().announce(rows);
     return rows.isEmpty()
         ? super.result(id)
-        : guarded(Intake.of(others()).result(id, () -> !outbox.committed(rows).isEmpty()));
+        : guarded(Intake.of(others()).result(id, () -> outbox.has(id.uuid())));
   }
 
   @Override

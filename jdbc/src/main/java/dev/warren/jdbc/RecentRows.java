@@ -54,6 +54,13 @@ final class RecentRows {
     return task.equals(lastBypass.get());
   }
 
+  /** Returns the row that this thread has written last, if it is this task's; else none. */
+  List<RowKey> latest(UUID task) {
+    List<RowKey> rows = rows();
+    RowKey last = rows.isEmpty() ? null : rows.get(rows.size() - 1);
+    return last != null && last.task().equals(task) ? List.of(last) : List.of();
+  }
+
   private List<RowKey> rows() {
     Written written = ofThisThread.get();
     return written == null || written.until.hasPassed() ? new ArrayList<>() : written.rows;

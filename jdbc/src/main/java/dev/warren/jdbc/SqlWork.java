@@ -9,6 +9,21 @@ import javax.sql.DataSource;
 interface SqlWork<T> {
   T run(Connection connection) throws SQLException;
 
+  /** Runs work whose statements commit by themselves. */
+  static <T> T autoCommitted(DataSource source, SqlWork<T> work) throws SQLException {
+    try (Connection connection = source.getConnection()) {
+      boolean wasAutomatic = connection.getAutoCommit();
+      connection.setAutoCommit(true);
+      try {
+        return work.run(connection);
+      } finally {
+        if (!wasAutomatic) {
+          connection.setAutoCommit(false);
+        }
+      }
+    }
+  }
+
   /**
    * Runs work in a short transaction of its own. That sees only what is committed and locks no
    * ranges, whatever the defaults of the pool are.

@@ -61,7 +61,7 @@ record ThreadTransaction(SpringTransactions transactions, Outbox outbox, Duratio
             || transactions
                 .isEnding() // a second connection could wait for the callers of all others
         ? transactions.use(select)
-        : SqlWork.apart(transactions.source(), select);
+        : outbox.statements().run(select);
   }
 
   /** The bean in front of the outbox refuses such calls itself. */

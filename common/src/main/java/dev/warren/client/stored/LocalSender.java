@@ -4,9 +4,13 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.rabbit.LocalEngine;
+import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Hands new tasks to the only engine that this client can reach, which is in its JVM. Thread-safe.
@@ -16,13 +20,39 @@ record LocalSender(EngineLine line, LocalEngine engine) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
+  /** Sends an entry. The future fails with a {@link TaskRefusedException} if the engine refuses. */
+  CompletableFuture<Void> send(Intake.Entry entry) {
+    CompletableFuture<Void> sent = handOver(entry, false, new CompletableFuture<>());
+    line.after(TIMEOUT, sent, () -> sent.completeExceptionally(uncommitted(entry, obstacle())));
+    return sent;
+  }
+
   /**
-   * Sends an entry. The future fails with a {@link TaskRefusedException} if the engine refuses.
+   * As {@link #send}, for a caller that waits with {@code get()}. That keeps the time, so a backlog
+   * needs no timer for each entry.
    *
    * @param mayBlock whether this thread may do the insert
    */
-  CompletableFuture<Void> send(Intake.Entry entry, boolean mayBlock) {
-    CompletableFuture<Void> sent = new CompletableFuture<>();
+  CompletableFuture<Void> sendAwaited(Intake.Entry entry, boolean mayBlock) {
+    Deadline end = Deadline.in(TIMEOUT);
+    return handOver(
+        entry,
+        mayBlock,
+        new CompletableFuture<>() {
+          @Override
+          public Void get() throws InterruptedException, ExecutionException {
+            try {
+              return super.get(end.leftNanos(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+              completeExceptionally(uncommitted(entry, obstacle()));
+              return super.get();
+            }
+          }
+        });
+  }
+
+  private CompletableFuture<Void> handOver(
+      Intake.Entry entry, boolean mayBlock, CompletableFuture<Void> sent) {
     var unused =
         engine
             .accept(List.of(entry.call()), mayBlock)
@@ -42,9 +72,6 @@ record LocalSender(EngineLine line, LocalEngine engine) {
                     sent.complete(null);
                   }
                 });
-    if (!sent.isDone()) {
-      line.after(TIMEOUT, sent, () -> sent.completeExceptionally(uncommitted(entry, obstacle())));
-    }
     return sent;
   }
 

@@ -115,7 +115,8 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   private CompletableFuture<Void> send(Entry entry, Origin origin, boolean mayBlock) {
     LocalEngine engine = line.onlyEngine();
     if (engine != null) {
-      return new LocalSender(line, engine).send(entry, mayBlock);
+      LocalSender local = new LocalSender(line, engine);
+      return origin == Origin.CALLER ? local.sendAwaited(entry, mayBlock) : local.send(entry);
     }
 
     return entry.changesSchedule() && line.hasSharedEngine()

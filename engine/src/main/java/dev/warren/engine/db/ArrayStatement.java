@@ -92,16 +92,27 @@ final class ArrayStatement {
   <T> int bind(
       PreparedStatement statement, int offset, List<T> items, Database.ItemBinding<T> binding)
       throws SQLException {
-    @Nullable String[][] columns = new String[types.size()][items.size()];
+    // A column that has only nulls stays empty, and unnest fills it up.
+    @Nullable String[][] columns = new String[types.size()][0];
     for (int i = 0; i < items.size(); i++) {
       int row = i;
       binding.bind(
-          new ParameterBinder((index, type, value) -> columns[index - 1][row] = text(value)),
+          new ParameterBinder(
+              (index, type, value) -> {
+                if (value != null) {
+                  if (columns[index - 1].length == 0) {
+                    columns[index - 1] = new String[items.size()];
+                  }
+                  columns[index - 1][row] = text(value);
+                }
+              }),
           items.get(i));
     }
     Connection connection = statement.getConnection();
+    Array empty = connection.createArrayOf("varchar", new String[0]);
     for (int i = 0; i < columns.length; i++) {
-      Array column = connection.createArrayOf("varchar", columns[i]);
+      Array column =
+          columns[i].length == 0 ? empty : connection.createArrayOf("varchar", columns[i]);
       statement.setArray(offset + i + 1, column);
       if (i == ids) {
         statement.setArray(offset + columns.length + 1, column);
@@ -111,11 +122,11 @@ final class ArrayStatement {
   }
 
   /** PostgreSQL reads years of five digits without their sign. */
-  private static @Nullable String text(@Nullable Object value) {
+  private static String text(Object value) {
     if (value instanceof OffsetDateTime time) {
       String text = time.toString();
       return text.startsWith("+") ? text.substring(1) : text;
     }
-    return value == null ? null : value.toString();
+    return value.toString();
   }
 }

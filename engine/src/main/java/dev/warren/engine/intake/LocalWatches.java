@@ -8,15 +8,19 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,10 @@ final class LocalWatches implements AutoCloseable {
   /** Each result may be as large as a message. */
   private static final int MAX_LOOKUPS = 50;
 
+  private static final Duration NEW_ID = Duration.ofMillis(100);
+  private static final Duration ARRIVAL = Duration.ofMillis(10);
+
+  private final ScheduledExecutorService timer = Threads.scheduler("warren-handles-timer");
   private final QueriesApi store;
   private final StatusReports reports;
   private final TaskWatch tasks;
@@ -57,9 +65,22 @@ final class LocalWatches implements AutoCloseable {
   Runnable watch(UUID id, LocalEngine.Watcher watcher) {
     Handle handle = new Handle(id, watcher);
     if (handle.register() && !cache.isJustUnderWay(id)) {
-      var unused = lookups.add(handle); // if that fails, the poll reads it
+      if (isArriving(id)) {
+        Threads.later(timer, ARRIVAL.toMillis(), handle::lookUpUnlessArrived);
+      } else {
+        var unused = lookups.add(handle); // if that fails, the poll reads it
+      }
     }
     return handle::cancel;
+  }
+
+  /** A new id that the cache would know is most likely on its way from an outbox. */
+  private boolean isArriving(UUID id) {
+    Instant made = id.version() == 7 ? TaskIds.createdAt(id.toString()) : null;
+    return made != null
+        && made.plus(NEW_ID).isAfter(Instant.now())
+        && cache.database().canWriteOptimistically()
+        && !cache.hasJustStartedOrEnded(id);
   }
 
   private List<Boolean> lookUp(List<Handle> handles) {
@@ -90,6 +111,7 @@ final class LocalWatches implements AutoCloseable {
 
   @Override
   public void close() {
+    timer.shutdownNow();
     lookups.close();
   }
 
@@ -127,6 +149,12 @@ final class LocalWatches implements AutoCloseable {
 
     void watchAgain() {
       if (register()) {
+        var unused = lookups.add(this);
+      }
+    }
+
+    void lookUpUnlessArrived() {
+      if (!isCancelled && !cache.isJustUnderWay(id)) {
         var unused = lookups.add(this);
       }
     }
