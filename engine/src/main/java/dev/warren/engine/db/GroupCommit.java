@@ -5,9 +5,9 @@ import dev.warren.rabbit.connection.Gathering;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -22,7 +22,8 @@ import java.util.function.ToLongFunction;
  */
 public final class GroupCommit<T, R> implements AutoCloseable {
 
-  private static final int MOST_WAITING = 20_000;
+  /** As many as a client may have on their way by default (warren.max-pending). */
+  private static final int MOST_WAITING = 100_000;
 
   /** A driver copies the values of a transaction several times. A single request may be larger. */
   static final long MAX_BYTES = 4 * 1024 * 1024;
@@ -33,7 +34,7 @@ public final class GroupCommit<T, R> implements AutoCloseable {
   private final int most;
   private final ToLongFunction<T> bytes;
   private final Function<List<T>, List<R>> work;
-  private final BlockingQueue<Entry<T, R>> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+  private final BlockingQueue<Entry<T, R>> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
   private final BackgroundLoop loop;
   private final Gathering gathering; // guarded by turn
   private final Lock turn = new ReentrantLock(); // held by the thread that works

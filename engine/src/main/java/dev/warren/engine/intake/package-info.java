@@ -12,10 +12,12 @@
  * 5 any other operation ───► warren.intake.requests → ClientRequests → the API; for an unknown id, first IntakeBarrier
  * }</pre>
  *
- * <p>An engine in the same application ({@code OwnDoor}) gets requests, claims, steps, replies, and
- * plain calls, also from the outbox, without RabbitMQ. If it fails or lacks its database ({@code
- * GivingWay}), they take the broker to any engine. The task itself always takes the broker, because
- * a redelivery reveals a dead worker.
+ * <p>A client in the engine's JVM calls {@code LocalCalls} with its requests and new tasks, also
+ * those of the outbox. Without RabbitMQ that is its only way, and {@code LocalWatches} completes
+ * its handles. With RabbitMQ, ordered calls take the intake, and so does all else while this engine
+ * fails or lacks its database ({@code GivingWay}). The application's worker gives its claims, steps
+ * and replies to {@code OwnDoor}. The task itself still takes RabbitMQ, because a redelivery
+ * reveals a dead worker.
  *
  * <h2>Why it is built this way</h2>
  *
