@@ -76,7 +76,7 @@ final class BulkBatches {
     this.database = database;
     this.walk = new TaskWalk(database);
     this.reads = new TaskReads(database);
-    this.retries = new RetryRows(database, inserts, repairs);
+    this.retries = new RetryRows(database, inserts, repairs, reads::content);
     this.cancels = cancels;
     this.retention = retention;
   }

@@ -101,7 +101,7 @@ public record Retries(
   }
 
   private RetryRows.Outcome insert(StoredTask earlier, Request request) {
-    RetryRows rows = new RetryRows(database, steps.inserts(), repairs);
+    RetryRows rows = new RetryRows(database, steps.inserts(), repairs, store::content);
     RetryRows.Rules rules = new RetryRows.Rules(null, request.from != null, request.change != null);
     RetryRows.Outcome outcome =
         rows.add(

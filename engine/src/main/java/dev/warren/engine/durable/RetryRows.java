@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,11 @@ import org.jspecify.annotations.Nullable;
  * Runs finished tasks again, as new tasks: the one retry behind {@link Retries}, bulk operations
  * and dead letters. Call it within a transaction.
  */
-public record RetryRows(Database database, TaskInserts inserts, Repairs repairs) {
+public record RetryRows(
+    Database database,
+    TaskInserts inserts,
+    Repairs repairs,
+    Function<UUID, Optional<Content>> arguments) {
 
   /** Why a task is left out that has run again already. */
   public static final String RETRIED = "retried";
@@ -77,7 +82,7 @@ public record RetryRows(Database database, TaskInserts inserts, Repairs repairs)
       List<StoredTask> tasks,
       Rules rules,
       BiFunction<StoredTask, Optional<Content>, NewRow> again) {
-    TaskReads reads = new TaskReads(database);
+
     Set<UUID> unretried = lock(tasks);
     List<Outcome> outcomes = new ArrayList<>();
     List<NewRow> rows = new ArrayList<>();
@@ -88,7 +93,7 @@ public record RetryRows(Database database, TaskInserts inserts, Repairs repairs)
           rules.isRetriedNow != null && !unretried.contains(task.id())
               ? new Obstacle(RETRIED, "")
               : obstacle(task, rules);
-      Optional<Content> content = obstacle == null ? reads.content(task.id()) : Optional.empty();
+      Optional<Content> content = obstacle == null ? arguments.apply(task.id()) : Optional.empty();
       if (obstacle == null && content.isEmpty() && !rules.isChanged) {
         obstacle = new Obstacle(WITHOUT_ARGUMENTS, "");
       }
@@ -99,7 +104,7 @@ public record RetryRows(Database database, TaskInserts inserts, Repairs repairs)
         characters += row.args().length() + row.kwargs().length();
       }
     }
-    Map<UUID, Earlier> firsts = insert(rows, reads);
+    Map<UUID, Earlier> firsts = insert(rows);
     outcomes.replaceAll(
         one -> one.row == null ? one : new Outcome(null, one.row, firsts.get(one.row.task().id())));
     return outcomes;
@@ -134,9 +139,9 @@ public record RetryRows(Database database, TaskInserts inserts, Repairs repairs)
   }
 
   /** Returns what stands for the rows that are not added, by their ids. */
-  private Map<UUID, Earlier> insert(List<NewRow> rows, TaskReads reads) {
+  private Map<UUID, Earlier> insert(List<NewRow> rows) {
     Map<UUID, Earlier> firsts = new HashMap<>();
-    reads
+    new TaskReads(database)
         .findAll(rows.stream().map(row -> row.task().id()).toList())
         .forEach(stored -> firsts.put(stored.id(), new Earlier("", stored.id(), stored, true)));
     List<NewRow> missing =
