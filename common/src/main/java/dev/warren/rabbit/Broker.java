@@ -22,6 +22,7 @@ import dev.warren.rabbit.publish.BrokerClock;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.QueueFullCheck;
+import dev.warren.wire.step.Claimers;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -71,6 +72,7 @@ public final class Broker implements AutoCloseable {
   private final AtomicInteger commands = new AtomicInteger();
   private final @Nullable InProcessBroker inProcess;
   private final OwnEngine ownEngine;
+  private @Nullable Claimers claimers; // written by a constructor
 
   /**
    * Prepares both connections; {@link #start} opens them.
@@ -86,6 +88,7 @@ public final class Broker implements AutoCloseable {
   /** Prepares both connections to a broker in this process, and takes its time. */
   public Broker(InProcessBroker inProcess, WarrenSettings settings, String name) {
     this(inProcess.factory(), InProcessBroker.ADDRESSES, settings, name, inProcess.clock());
+    claimers = inProcess.claimers();
   }
 
   /**
@@ -170,9 +173,12 @@ public final class Broker implements AutoCloseable {
     return inProcess;
   }
 
-  /** Whether a store is to keep the tasks of a queue for now, to spare this process's memory. */
-  public boolean isCrowded(String queue) {
-    return inProcess != null && inProcess.isCrowded(queue);
+  /**
+   * Returns the workers that claim stored tasks from their store; null if stored tasks pass the
+   * broker, as they do on RabbitMQ and in the test kit.
+   */
+  public @Nullable Claimers claimers() {
+    return isStepped() ? null : claimers;
   }
 
   /** The engine of this client's application. */

@@ -18,10 +18,7 @@ public final class OwnEngine {
     /** Returns what serves the application's client. */
     LocalEngine forClients();
 
-    /**
-     * Commits a run's request, and then completes the answer. Blocks only for a claim in one
-     * process.
-     */
+    /** Commits a run's request, and then completes the answer. Never blocks. */
     void step(StepRequest request, CompletableFuture<StepAnswer> answer);
 
     /**

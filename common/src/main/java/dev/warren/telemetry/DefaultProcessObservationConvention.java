@@ -38,7 +38,7 @@ public class DefaultProcessObservationConvention implements ProcessObservationCo
     TaskAttribute.MESSAGE_ID.addTo(all, task.id());
     String root = task.canvas().rootId();
     TaskAttribute.CONVERSATION_ID.addTo(all, root == null ? task.id() : root);
-    TaskAttribute.BODY_SIZE.addTo(all, processed.message().body().length);
+    TaskAttribute.BODY_SIZE.addTo(all, processed.bodyBytes());
     int items = ChunkMessage.items(task);
     TaskAttribute.BATCH_SIZE.addTo(all, items == 1 ? null : items);
     TaskAttribute.DELIVERY_TAG.addTo(all, processed.deliveryTag());
@@ -49,7 +49,7 @@ public class DefaultProcessObservationConvention implements ProcessObservationCo
     TaskAttribute.OUTCOME.addTo(all, context.outcome());
     TaskAttribute.LOST_ATTEMPTS.addTo(all, task.lostAttempts());
     TaskAttribute.ISOLATION.addTo(all, processed.isolation().get());
-    TaskAttribute.SCHEDULE.addTo(all, processed.message().headers().get("warren_schedule"));
+    TaskAttribute.SCHEDULE.addTo(all, processed.task().headers().get("warren_schedule"));
     return KeyValues.of(all);
   }
 }

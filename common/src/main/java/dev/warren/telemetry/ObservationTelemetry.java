@@ -134,7 +134,7 @@ public final class ObservationTelemetry implements WarrenTelemetry {
 
   @Override
   public Attempt begin(ProcessedTask task) {
-    Map<String, @Nullable Object> headers = task.message().headers();
+    Map<String, @Nullable Object> headers = task.task().headers();
     TraceContext parent = spans.context(headers.get(TraceHeaders.PARENT));
     if (parent != null && !Boolean.TRUE.equals(parent.sampled())) {
       return new UnsampledAttempt(spans.open(parent), headers);

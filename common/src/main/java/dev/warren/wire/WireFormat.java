@@ -14,6 +14,7 @@ import dev.warren.wire.codec.PackedValues;
 import dev.warren.wire.codec.PlainValues;
 import dev.warren.wire.codec.ValueCheck;
 import dev.warren.wire.codec.WireMessage;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Writes and reads tasks, replies and remote control commands. Tasks use Celery's message protocol
@@ -371,5 +373,22 @@ public final class WireFormat {
   /** As {@link #unpack}, for fields. */
   public PackedValues fields(byte[] frame, int start, int end, int count) {
     return new PackedValues(json.ofAnySize(), true, frame, start, end, count);
+  }
+
+  /**
+   * Returns a reply whose result is JSON text, for a store in this process. A result that cannot be
+   * written gives a failure, as in {@link #writeReplyOrFailure}.
+   */
+  public ReplyMessage encodeResult(ReplyMessage reply) {
+    if (reply.result() == null) {
+      return reply;
+    }
+    try {
+      byte[] text =
+          json.write("the result of task " + reply.taskId(), out -> out.writePOJO(reply.result()));
+      return reply.withResult(new RawValue(new String(text, StandardCharsets.UTF_8)));
+    } catch (EncodingException e) {
+      return reply.failed(String.valueOf(e.getMessage()));
+    }
   }
 }

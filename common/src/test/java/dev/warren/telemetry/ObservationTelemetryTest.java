@@ -135,7 +135,8 @@ class ObservationTelemetryTest {
   private TaskMessage attempt(WireMessage message) {
     TaskMessage task = wire.readTask(message).value();
     assertThat(task).isNotNull();
-    ProcessedTask processed = new ProcessedTask("q", task, message, 1, () -> "thread");
+    ProcessedTask processed =
+        new ProcessedTask("q", task.withHeaders(message.headers()), 0, 1, () -> "thread");
     try (WarrenTelemetry.Attempt attempt = telemetry.begin(processed)) {
       attempt.ended("failed", "IOException", "no");
       return attempt.trace(task);

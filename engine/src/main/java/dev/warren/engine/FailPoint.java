@@ -61,6 +61,8 @@ public enum FailPoint {
   INTAKE_ANSWERED,
   /** In one process, a task is committed as running; its code has not begun. */
   EAGER_COMMITTED,
+  /** Due tasks are claimed from the store, and no slot has them yet. */
+  CLAIM_COMMITTED,
   /** The ends of the application's own worker are committed; their tasks are not acknowledged. */
   OWN_REPLY_COMMITTED,
 

@@ -237,6 +237,7 @@ class ArchitectureTest {
           "result",
           "durable",
           "retention",
+          "claim",
           "submit",
           "group",
           "schedule",

@@ -6,18 +6,16 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Threads;
-import dev.warren.rabbit.connection.Topology;
+import dev.warren.wire.step.Claimers;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +41,9 @@ public final class InProcessBroker implements AutoCloseable {
   public static final List<Address> ADDRESSES = List.of(new Address("in-process", 0));
 
   private static final long EXPIRY_MILLIS = 100;
-  private static final long CROWDED_BYTES = 8L * 1024 * 1024;
 
-  private final UUID id = UUID.randomUUID();
   private final Notifier callbacks = new Notifier();
+  private final Claimers claimers = new Claimers();
   private final VirtualHost host;
   private final Clock clock;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-in-process-expiry");
@@ -75,29 +72,9 @@ public final class InProcessBroker implements AutoCloseable {
             this::expire, EXPIRY_MILLIS, EXPIRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Tells this broker from all others. */
-  public UUID id() {
-    return id;
-  }
-
-  /**
-   * Whether a task queue has as much as should wait in memory, or the delay levels have. A store
-   * then keeps its backlog.
-   */
-  public boolean isCrowded(String queue) {
-    synchronized (host) {
-      long own = 0;
-      long delayed = 0;
-      for (MessageQueue one : host.queues()) {
-        String name = one.name();
-        own +=
-            name.startsWith(queue) && (name.equals(queue) || name.equals(Topology.due(queue)))
-                ? one.memory()
-                : 0;
-        delayed += name.startsWith("warren.delay.") ? one.memory() : 0;
-      }
-      return own > CROWDED_BYTES || delayed > 4 * CROWDED_BYTES;
-    }
+  /** Returns the workers of this broker that take stored tasks from their store. */
+  public Claimers claimers() {
+    return claimers;
   }
 
   /** From now on each publish fails with this reason, because nobody could receive it. */
@@ -118,15 +95,6 @@ public final class InProcessBroker implements AutoCloseable {
   /** Returns the broker behind a factory, or behind its copy; null if it is another's. */
   public static @Nullable InProcessBroker behind(ConnectionFactory factory) {
     return factory instanceof Factory ours ? ours.broker() : null;
-  }
-
-  /**
-   * Publishes to a queue, and then calls its idle consumers and confirm listeners on this thread,
-   * which saves waking others. The caller holds no lock, waits for no confirm, and knows that these
-   * receivers do not block. On RabbitMQ it only publishes.
-   */
-  public static <T> T deliverInline(String queue, Supplier<T> publish) {
-    return Notifier.inline(queue, publish);
   }
 
   /** Removes what has expired. The broker does so by itself, ten times a second. */

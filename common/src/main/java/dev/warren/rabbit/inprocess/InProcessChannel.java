@@ -237,7 +237,6 @@ final class InProcessChannel extends ShutdownNotifierComponent {
     hasNack |= !isTaken;
     for (ConfirmListener listener : number == 0 ? List.<ConfirmListener>of() : confirmListeners) {
       connection.reader.add(
-          message.routingKey,
           isTaken
               ? () -> listener.handleAck(number, false)
               : () -> listener.handleNack(number, false));
@@ -338,7 +337,6 @@ final class InProcessChannel extends ShutdownNotifierComponent {
   void deliver(Subscription to, Entry entry) {
     Envelope envelope = hold(new Held(to.queue, entry, to), to.isAutoAck);
     deliveries.add(
-        to.queue.name(),
         () ->
             to.consumer.handleDelivery(
                 to.tag,

@@ -78,11 +78,6 @@ final class MessageQueue {
     return new InProcessBroker.QueueView(name, waiting, unacknowledged, consumers.size());
   }
 
-  /** The memory of all its messages, roughly. */
-  long memory() {
-    return memory;
-  }
-
   /** Postpones the expiry of the queue. */
   void use() {
     usedAt = host.now();

@@ -2,9 +2,6 @@ package dev.warren.rabbit.inprocess;
 
 import dev.warren.rabbit.connection.Threads;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
@@ -12,7 +9,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Notifier {
   private static final Logger log = LoggerFactory.getLogger(Notifier.class);
-
-  /** The lines that a publisher to a queue will run itself. */
-  private record Inline(String queue, List<Line> lines) {}
-
-  private static final ThreadLocal<@Nullable Inline> INLINE = new ThreadLocal<>();
 
   private final Executor threads =
       new ThreadPoolExecutor(
@@ -53,18 +44,6 @@ final class Notifier {
     return added.get();
   }
 
-  /** See {@link InProcessBroker#deliverInline}. */
-  static <T> T inline(String queue, Supplier<T> publish) {
-    List<Line> lines = new ArrayList<>();
-    INLINE.set(new Inline(queue, lines));
-    try {
-      return publish.get();
-    } finally {
-      INLINE.remove();
-      lines.forEach(Line::runFirst);
-    }
-  }
-
   Line line() {
     return new Line();
   }
@@ -76,11 +55,7 @@ final class Notifier {
 
     /** Never blocks. */
     void add(Call call) {
-      add(null, call);
-    }
 
-    /** Adds the delivery or the confirm of a message to a queue. */
-    void add(@Nullable String queue, Call call) {
       pending.incrementAndGet();
       added.incrementAndGet();
       synchronized (this) {
@@ -89,23 +64,6 @@ final class Notifier {
           return;
         }
         isRunning = true;
-      }
-      Inline inline = INLINE.get();
-      if (inline == null || !inline.queue.equals(queue)) {
-        threads.execute(this::runAll);
-      } else {
-        inline.lines.add(this);
-      }
-    }
-
-    /** Leaves later calls to the pool, because other threads may add them without end. */
-    private void runFirst() {
-      run(Objects.requireNonNull(next()));
-      synchronized (this) {
-        isRunning = !waiting.isEmpty();
-        if (!isRunning) {
-          return;
-        }
       }
       threads.execute(this::runAll);
     }

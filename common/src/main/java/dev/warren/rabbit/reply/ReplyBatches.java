@@ -69,7 +69,7 @@ public final class ReplyBatches implements AutoCloseable {
       this.replies = replies;
     }
 
-    List<ReplyMessage> replies() {
+    public List<ReplyMessage> replies() {
       return replies;
     }
   }

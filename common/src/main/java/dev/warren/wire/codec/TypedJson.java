@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -119,5 +120,11 @@ public final class TypedJson {
     }
     return new UUID(
         Long.parseUnsignedLong(hex, 0, 16, 16), Long.parseUnsignedLong(hex, 16, 32, 16));
+  }
+
+  /** Reads a text as the body of a message is read. */
+  public static JsonNode read(JsonMapper mapper, String text) {
+    JsonNode tree = mapper.readTree(text);
+    return text.contains(MARK) ? plain(tree) : tree;
   }
 }

@@ -162,9 +162,7 @@ public final class TaskInserts {
     markRetried(added);
     relatives.added(waiting);
     after.added(added.size());
-    if (added.stream().anyMatch(NewRow::isDue)) {
-      after.wakeRelay();
-    }
+    after.due(added.stream().filter(NewRow::isDue).map(NewRow::task).toList());
     after.count(
         added.stream()
             .filter(row -> row.accepted() && row.publishAt() != null)

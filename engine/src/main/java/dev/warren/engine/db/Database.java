@@ -84,6 +84,7 @@ public final class Database {
 
   private final RowCache rowCache = new RowCache();
   private final @Nullable PostgresConnections postgres;
+  private final boolean isOfThisProcess;
   private final WriteTurns turns;
   private final CommitGate gate;
   private final FailingJobs jobs = new FailingJobs(System::nanoTime);
@@ -97,12 +98,16 @@ public final class Database {
     HikariDataSource pool = poolOf(source);
     this.postgres =
         pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
+    this.isOfThisProcess =
+        pool != null
+            && String.valueOf(pool.getJdbcUrl())
+                .matches("(?i)jdbc:h2:(?!tcp:|ssl:|.*AUTO_SERVER).*");
     this.turns = new WriteTurns(pool);
     this.gate = new CommitGate(source);
     this.jdbc = new StoreTemplate(source);
     this.client = JdbcClient.create(jdbc);
     this.standalone = JdbcClient.create(new StandaloneTemplate(source));
-    this.idle = new IdleState(client, postgres);
+    this.idle = new IdleState(postgres);
     this.transactions = new TransactionTemplate(new JdbcTransactionManager(source));
   }
 
@@ -120,6 +125,16 @@ public final class Database {
 
   public boolean isPostgres() {
     return postgres != null;
+  }
+
+  /** Returns whether no other process can have this database open. */
+  public boolean isOfThisProcess() {
+    return isOfThisProcess;
+  }
+
+  /** As {@link #isOfThisProcess}, for one that outlasts the process. */
+  public boolean isFileOfThisProcess() {
+    return isOfThisProcess && turns.isFile();
   }
 
   /** Runs a transaction. */

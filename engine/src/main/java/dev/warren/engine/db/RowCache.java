@@ -52,7 +52,7 @@ public final class RowCache {
     return entries.get(id);
   }
 
-  synchronized void putAll(Map<UUID, Object> rows, String version) {
+  public synchronized void putAll(Map<UUID, Object> rows, String version) {
     evict(rows.keySet());
     Deadline recent = Deadline.in(RECENT);
     rows.forEach((id, row) -> entries.put(id, new Entry(row, version, recent)));

@@ -48,4 +48,8 @@ final class WriteTurns {
       turn.unlock();
     }
   }
+
+  boolean isFile() {
+    return turn != null;
+  }
 }

@@ -1,14 +1,12 @@
 package dev.warren.engine.dispatch;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.SerialScheduler;
-import dev.warren.rabbit.connection.Topology;
-import dev.warren.rabbit.inprocess.InProcessBroker;
+import dev.warren.wire.step.Claimers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,16 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether this engine gives the store's tasks to its broker. Only one broker may have them:
- * RabbitMQ, which all its engines share, or the broker in one process. Any other engine stands by.
- * It accepts, finds, signals and cancels tasks through the store. Thread-safe.
+ * Decides whether this engine runs the store's tasks. They run in one way at a time: through
+ * RabbitMQ, or claimed by instances without a broker. All engines of one way share this lease, and
+ * an engine of the other way stands by. It accepts, finds, signals and cancels tasks through the
+ * store. Thread-safe.
  *
  * <ol>
  *   <li><b>I1</b> A new holder first makes all tasks due again that the earlier one had handed out.
- *   <li><b>I2</b> An engine in one process serves only until shortly before its lease would end.
+ *   <li><b>I2</b> An engine without a broker serves only until shortly before the lease would end.
  *   <li><b>I3</b> An engine on RabbitMQ serves unless it has seen another holder. So an outage of
  *       the database changes nothing for it.
- *   <li><b>I4</b> An engine in one process takes no lease until its broker has a worker.
+ *   <li><b>I4</b> An engine without a broker takes no lease until it has a worker.
  *   <li><b>I5</b> Engines of another release count as another holder, also on the same RabbitMQ.
  *       The messages stay valid then, so this engine refuses no claim, and takes no task back.
  * </ol>
@@ -46,11 +45,12 @@ public final class EngineLease implements AutoCloseable {
   /** Skips every other turn. */
   private static final Duration WHILE_IDLE = Duration.ofMillis(1500);
 
-  private static final Duration IN_PROCESS = Duration.ofSeconds(5);
-  private static final Duration ON_RABBITMQ = Duration.ofSeconds(15);
+  private static final Duration LENGTH = Duration.ofSeconds(15);
+  private static final Duration WHILE_BUSY = Duration.ofSeconds(3);
   private static final Logger log = LoggerFactory.getLogger(EngineLease.class);
 
   private final LeaseRow row;
+  private final Database database;
   private final HandedOutTasks tasks;
   private final AfterCommit after;
   private final boolean isInProcess;
@@ -68,22 +68,15 @@ public final class EngineLease implements AutoCloseable {
   private Deadline renewal = Deadline.in(Duration.ZERO);
   private long cancels;
   private boolean isClosed;
-  private @Nullable InProcessBroker withoutWorker; // I4
+  private @Nullable Claimers withoutWorker; // I4
 
-  public EngineLease(
-      Database database,
-      HikariDataSource pool,
-      Broker broker,
-      HandedOutTasks tasks,
-      AfterCommit after) {
-    InProcessBroker inProcess = broker.inProcess();
-    this.isInProcess = inProcess != null;
+  public EngineLease(Database database, Broker broker, HandedOutTasks tasks, AfterCommit after) {
+
+    this.database = database;
+    this.isInProcess = broker.inProcess() != null;
     this.isForGood = broker.isStepped();
-    this.withoutWorker = broker.ownEngine().lacksWorker() && !isForGood ? inProcess : null;
-    this.row =
-        inProcess == null
-            ? new LeaseRow(database, pool, null, ON_RABBITMQ)
-            : new LeaseRow(database, pool, inProcess.id(), IN_PROCESS);
+    this.withoutWorker = broker.ownEngine().lacksWorker() ? broker.claimers() : null;
+    this.row = new LeaseRow(database, !isInProcess, LENGTH);
     this.tasks = tasks;
     this.after = after;
     this.serves = isInProcess ? Deadline.in(Duration.ZERO) : Deadline.NEVER;
@@ -109,7 +102,7 @@ public final class EngineLease implements AutoCloseable {
     return whyStandingBy != null ? Role.STANDS_BY : serves.hasPassed() ? Role.UNSURE : Role.SERVES;
   }
 
-  /** Whether engines of another release of Warren still run the tasks on RabbitMQ. Never blocks. */
+  /** Whether engines of another release of Warren still run the tasks. Never blocks. */
   public boolean awaitsOtherRelease() {
     return awaitsOtherRelease;
   }
@@ -119,12 +112,9 @@ public final class EngineLease implements AutoCloseable {
     return role() == Role.SERVES;
   }
 
-  /**
-   * Whether tasks that this engine has published may be in a broker that lets none begin. Never
-   * blocks.
-   */
-  boolean mayStrandTasks() {
-    return isInProcess && !serves();
+  /** Tries for the lease soon, because a worker has come. Never blocks. */
+  public void keepSoon() {
+    job.now(this::keep);
   }
 
   /** Tells the holder, if that is another engine, that tasks were cancelled. Never blocks. */
@@ -148,11 +138,10 @@ public final class EngineLease implements AutoCloseable {
     }
     int takenBack = 0;
     while (true) {
-      Deadline end =
-          isInProcess && !isForGood ? Deadline.in(IN_PROCESS.minus(EVERY)) : Deadline.NEVER;
-      if (serves() && row.renewIfIdle(cancels)) {
+      Deadline end = isInProcess && !isForGood ? Deadline.in(LENGTH.minus(EVERY)) : Deadline.NEVER;
+      if (serves() && database.isPostgres() && renew()) {
         serves = end;
-        renewal = Deadline.in(WHILE_IDLE);
+        renewal = Deadline.in(!isInProcess && database.idle().isIdle() ? WHILE_IDLE : WHILE_BUSY);
         return;
       }
       boolean isHeld = row.hold();
@@ -170,10 +159,18 @@ public final class EngineLease implements AutoCloseable {
     }
   }
 
+  /** Without a broker, the instance's own lease asks whether the store is idle. */
+  private boolean renew() {
+    return isInProcess
+        ? row.renew(cancels, "0").isPresent()
+        : database
+            .idle()
+            .probeAlone(idle -> row.renew(cancels, idle), answer -> answer.orElse(0))
+            .isPresent();
+  }
+
   private boolean lacksWorker() {
-    if (withoutWorker != null
-        && withoutWorker.queues(name -> name.endsWith(Topology.due(""))).stream()
-            .anyMatch(due -> due.consumers() > 0)) {
+    if (withoutWorker != null && !withoutWorker.all().isEmpty()) {
       withoutWorker = null;
     }
     return withoutWorker != null;
@@ -189,7 +186,7 @@ public final class EngineLease implements AutoCloseable {
     serves = end;
     whyStandingBy = null;
     awaitsOtherRelease = false;
-    renewal = Deadline.in(isInProcess ? Duration.ZERO : ON_RABBITMQ.dividedBy(5));
+    renewal = Deadline.in(WHILE_BUSY);
     if (!wasServing) {
       after.wakeAll();
     }
@@ -200,7 +197,7 @@ public final class EngineLease implements AutoCloseable {
   }
 
   private void standBy(LeaseRow.Holder holder) {
-    awaitsOtherRelease = holder.isOnRabbitMq() && !isInProcess;
+    awaitsOtherRelease = holder.isOnRabbitMq() != isInProcess;
     if (awaitsOtherRelease) {
       standBy(
           "engines of another release of Warren run the tasks of this store; this instance stores new tasks, and runs tasks about 15 s after the last of those engines has stopped");
@@ -209,8 +206,7 @@ public final class EngineLease implements AutoCloseable {
     standBy(
         holder.isOnRabbitMq()
             ? "engines on RabbitMQ run the tasks of this store; this instance has warren.embedded=true, and takes over when they have all stopped"
-            : ("an instance on %s has warren.embedded=true and runs the tasks of this store; this one takes over when it stops"
-                    + (isInProcess ? ". With RabbitMQ, all instances run tasks" : ""))
+            : "instances with warren.embedded=true run the tasks of this store, such as one on %s; this one takes over when they have all stopped"
                 .formatted(holder.host()));
   }
 
@@ -235,7 +231,7 @@ public final class EngineLease implements AutoCloseable {
     return details;
   }
 
-  /** Lets another instance take over at once. Other engines may share RabbitMQ's lease. */
+  /** The last instance without a broker lets others take over at once. */
   @Override
   public synchronized void close() {
     isClosed = true;

@@ -2,39 +2,55 @@ package dev.warren.engine.dispatch;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.ParameterBinder;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.CountedTask;
+import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskBuilder;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.step.GiveBack;
+import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** The tasks that a broker has, or a worker behind it. Thread-safe; blocks. */
+/** The tasks that a broker has, or a process that has claimed them. Thread-safe; blocks. */
 public final class HandedOutTasks {
-  private static final int BATCH = 500;
-  private static final String HANDED_OUT =
-      "select id from task where heard_at " + SqlValues.IS_SET + " and publish_at is null";
+  public static final String IS_HANDED_OUT =
+      "heard_at " + SqlValues.IS_SET + " and publish_at is null";
 
-  /** It keeps its place before later tasks. No message of the earlier broker can claim it. */
+  public static final GiveBack PROCESS_LOST = GiveBack.lost("the process that ran it has ended");
+
+  private static final int BATCH = 500;
+  private static final String HANDED_OUT = "select id from task where " + IS_HANDED_OUT;
+
   private static final String TAKE_BACK =
       """
-      update task set publish_at = submitted_at, heard_at = null, state = ?, dispatch = ?,
-        run_state = ?, stepless = ?, error_type = ?, error_message = ?,
-        progress_current = ?, progress_total = ?
+      update task set publish_at = ?, heard_at = ?, due_at = ?, state = ?, attempts = ?,
+        started_at = ?, dispatch = ?, run_state = ?, stepless = ?, error_type = ?,
+        error_message = ?, progress_current = ?, progress_total = ?
       where id = ?
       """;
 
-  private static final TaskError ENDED =
-      new TaskError(TaskError.WORKER_LOST, "the process that ran it has ended", null);
-
-  private static final TaskError STOPPED =
-      new TaskError(TaskError.WORKER_SHUTDOWN, "the process that ran it has stopped", null);
+  /**
+   * A task that is due again, unless its row has changed hands.
+   *
+   * @param owner the lease that has claimed it; 0 for none
+   */
+  public record Return(UUID id, long owner, int dispatch, GiveBack why) {}
 
   private final Database database;
   private final OutboxClaims claims;
@@ -49,7 +65,8 @@ public final class HandedOutTasks {
   }
 
   /**
-   * Makes some of them due again, because their broker is gone. Call it in a transaction.
+   * Makes some of them due again, because the store's tasks now run in another way. Call it in a
+   * transaction.
    *
    * @param wereLost whether a run that had begun counts as one that has lost its worker
    * @return how many it has found
@@ -57,32 +74,103 @@ public final class HandedOutTasks {
   int takeBack(boolean wereLost) {
     List<UUID> ids =
         database.sql(HANDED_OUT + " limit " + BATCH + " for update").query(UUID.class).list();
-    TaskReads reads = new TaskReads(database);
-    claims.revokeCancelled(ids, DatabaseTime.micros(clock.instant()));
-    List<StoredTask> tasks =
-        reads.findAll(ids).stream().filter(task -> !task.state().isFinished()).toList();
-    database.batch(
-        TAKE_BACK,
-        tasks,
-        (to, task) -> {
-          boolean hasBegun = task.state() == TaskState.STARTED;
-          boolean isLost = hasBegun && wereLost;
-          TaskError error =
-              isLost ? ENDED : hasBegun && task.steps().isDurable() ? STOPPED : task.error();
-          to.text(
-              (isLost ? TaskState.RETRYING : hasBegun ? TaskState.QUEUED : task.state()).name());
-          to.count(task.steps().current() + 1).text(task.steps().run().abandoned(isLost).text());
-          to.flag(!task.steps().isDurable());
-          to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
-          TaskRows.bindProgress(to, task.steps().isDurable() ? task.progress() : null)
-              .id(task.id());
+    makeDue(ids, id -> wereLost ? PROCESS_LOST : GiveBack.stopped(null));
+    return ids.size();
+  }
+
+  /** Makes claimed tasks due again, in one transaction. Returns how many were still handed out. */
+  public int giveBack(List<Return> tasks) {
+    Map<UUID, List<Return>> byId = tasks.stream().collect(Collectors.groupingBy(Return::id));
+    return database.write(
+        () -> {
+          Map<UUID, GiveBack> found = new HashMap<>();
+          database
+              .sql(
+                  "select id, owner, dispatch from task where id = any(:ids) and case when %s then true end order by id for update"
+                      .formatted(IS_HANDED_OUT),
+                  byId.keySet())
+              .query(
+                  row -> {
+                    for (Return task : byId.getOrDefault(TaskRows.uuid(row, "id"), List.of())) {
+                      if (task.owner == row.getLong("owner")
+                          && task.dispatch == row.getInt("dispatch")) {
+                        found.put(task.id, task.why);
+                      }
+                    }
+                  });
+          makeDue(List.copyOf(found.keySet()), id -> Objects.requireNonNull(found.get(id)));
+          return found.size();
         });
+  }
+
+  private void makeDue(List<UUID> locked, Function<UUID, GiveBack> why) {
+    if (locked.isEmpty()) {
+      return;
+    }
+    Instant now = DatabaseTime.micros(clock.instant());
+    database.rowCache().evict(locked);
+    claims.revokeCancelled(locked, now);
+    List<StoredTask> tasks =
+        new TaskReads(database)
+            .findAll(locked).stream().filter(task -> !task.state().isFinished()).toList();
+    List<StoredTask> due =
+        tasks.stream().map(task -> due(task, why.apply(task.id()), now)).toList();
+    database.batchAtOnce(TAKE_BACK, due, (to, task) -> bind(to, task, why.apply(task.id()), now));
     after.count(
         tasks.stream()
-            .filter(task -> wereLost && task.state() == TaskState.STARTED)
+            .filter(task -> task.state() == TaskState.STARTED)
+            .filter(task -> why.apply(task.id()).reason() == GiveBack.Reason.LOST)
             .map(task -> CountedTask.of(task, TaskOutcome.LOST))
             .toList());
-    return ids.size();
+    after.changed(due);
+    after.due(due.stream().filter(task -> why.apply(task.id()).delay().isZero()).toList());
+    if (tasks.size() < locked.size()) {
+      after.wakeAdmission(false);
+    }
+  }
+
+  /** The dispatch rises, so that neither an earlier run nor its message counts any more. */
+  private static StoredTask due(StoredTask task, GiveBack why, Instant now) {
+    boolean hasBegun = task.state() == TaskState.STARTED;
+    boolean isUnbegun = why.reason() == GiveBack.Reason.UNBEGUN;
+    TaskBuilder draft = new TaskBuilder(task);
+    if (hasBegun && isUnbegun) {
+      draft.attempts--;
+      draft.startedAt = null;
+      draft.state = draft.attempts == 0 ? TaskState.QUEUED : TaskState.RETRYING;
+    } else if (hasBegun) {
+      draft.state = TaskState.QUEUED;
+    }
+    if (why.error() != null && (hasBegun || isUnbegun)) {
+      draft.state = TaskState.RETRYING;
+      draft.error = TaskStateMachine.brief(why.error());
+    }
+    // Of a task that no worker knows, it is the time since which that is so.
+    boolean isUnknown = draft.error != null && draft.error.type().equals(TaskError.NOT_REGISTERED);
+    draft.dueAt = isUnknown ? Objects.requireNonNullElse(task.dueAt(), now) : null;
+    StepState steps = task.steps();
+    draft.progress = steps.isDurable() ? task.progress() : null;
+    draft.steps =
+        new StepState(
+            steps.current() + 1,
+            steps.run().abandoned(hasBegun && why.reason() == GiveBack.Reason.LOST),
+            steps.parent(),
+            !steps.isDurable(),
+            steps.durable());
+    return draft.done();
+  }
+
+  /** A delayed task is heard of in the future, so the admission gives its place to another. */
+  private static void bind(ParameterBinder to, StoredTask task, GiveBack why, Instant now)
+      throws SQLException {
+    Instant later = why.delay().isZero() ? null : now.plus(why.delay());
+    to.timestamp(later == null ? task.submittedAt() : later).timestamp(later);
+    to.timestamp(task.dueAt()).text(task.state().name()).count(task.attempts());
+    to.timestamp(task.startedAt()).count(task.steps().dispatch());
+    to.text(task.steps().run().text()).flag(task.steps().isStepless());
+    TaskError error = task.error();
+    to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
+    TaskRows.bindProgress(to, task.progress()).id(task.id());
   }
 
   /** Asks this engine's workers to stop the tasks that were cancelled while they ran. */

@@ -1,12 +1,10 @@
 package dev.warren.engine.dispatch;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.db.Database;
 import dev.warren.rabbit.connection.HostName;
 import dev.warren.wire.codec.ShortText;
 import java.time.Duration;
-import java.util.Map;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +19,8 @@ final class LeaseRow {
   /** Raise it in a release whose engines must not run tasks beside those of the last one. */
   private static final int PROTOCOL = 2;
 
-  /** Begins the names of the holders in this JVM. */
-  private static final String THIS_JVM = UUID.randomUUID() + "/";
+  /** As above, for all instances without a broker. */
+  private static final String STORE = "store";
 
   /** One statement, so that an engine which freezes holds no lock. */
   private static final String HOLD =
@@ -36,7 +34,7 @@ final class LeaseRow {
       """;
 
   private static final String RENEW =
-      "update engine_lease set held_until = current_timestamp + interval '%d' second where holder = :me and left_behind is null and cancels = :cancels";
+      "update engine_lease set held_until = current_timestamp + interval '%d' second where holder = :me and left_behind is null and cancels = :cancels returning ";
 
   private final Database database;
   private final String me;
@@ -58,20 +56,13 @@ final class LeaseRow {
     }
   }
 
-  /**
-   * @param broker names a broker in this process; null for RabbitMQ
-   */
-  LeaseRow(Database database, HikariDataSource pool, @Nullable UUID broker, Duration length) {
+  LeaseRow(Database database, boolean isOnRabbitMq, Duration length) {
     this.database = database;
-    this.me = broker == null ? RABBITMQ + "/" + PROTOCOL : THIS_JVM + broker;
-    this.peers = broker == null ? RABBITMQ + "%" : me;
-    // One process at a time opens such a database, so a holder in another one has ended.
-    boolean isAlone =
-        String.valueOf(pool.getJdbcUrl()).matches("(?i)jdbc:h2:(?!tcp:|ssl:|mem:|.*AUTO_SERVER).*");
+    this.me = (isOnRabbitMq ? RABBITMQ : STORE) + "/" + PROTOCOL;
+    this.peers = isOnRabbitMq ? RABBITMQ + "%" : me;
     this.renew = RENEW.formatted(length.toSeconds());
-    this.hold =
-        HOLD.formatted(
-            length.toSeconds(), isAlone ? "holder not like '" + THIS_JVM + "%'" : "false");
+    // A holder in another process has ended if only one at a time can open the database.
+    this.hold = HOLD.formatted(length.toSeconds(), database.isFileOfThisProcess());
   }
 
   /** Takes or extends the lease, unless another holder has it. Returns whether this one has it. */
@@ -87,9 +78,19 @@ final class LeaseRow {
         > 0;
   }
 
-  /** Extends the lease if neither its row nor the store has any news. Returns whether it has. */
-  boolean renewIfIdle(long cancels) {
-    return database.idle().probe(renew, Map.of("me", me, "cancels", cancels));
+  /**
+   * Extends the lease on PostgreSQL, unless its row has any news. The store stays idle.
+   *
+   * @param idle an expression for {@link dev.warren.engine.db.IdleState}
+   * @return its value; empty if the lease is not extended
+   */
+  Optional<Integer> renew(long cancels, String idle) {
+    return database
+        .standalone(renew + idle)
+        .param("me", me)
+        .param("cancels", cancels)
+        .query(Integer.class)
+        .optional();
   }
 
   Holder read() {
@@ -137,7 +138,8 @@ final class LeaseRow {
     database.read(
         () ->
             database
-                .sql("update engine_lease set held_until = null where holder = :me")
+                .sql(
+                    "update engine_lease set held_until = null where holder = :me and not exists (select 1 from instance_lease)")
                 .param("me", me)
                 .update());
   }

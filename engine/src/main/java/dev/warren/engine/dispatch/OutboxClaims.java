@@ -102,6 +102,19 @@ public final class OutboxClaims {
             limit);
   }
 
+  /** As {@link #claimDue}, for the tasks that the engine runs itself. */
+  List<Claim> claimDuePlans(Instant now, Instant leaseUntil, int limit, Set<String> except) {
+    return claim(
+        database.isPostgres()
+            ? " and task in " + TaskRows.PLANS + " and not queue = any(:queue)"
+            : " and id in (select id from task where due_rank = -1) and not queue = any(:queue)",
+        SqlValues.texts(except),
+        new DueScan(),
+        now,
+        leaseUntil,
+        limit);
+  }
+
   /** As {@link #claimDue}, for one queue. */
   public List<Claim> claimDueOf(String queue, Instant now, Instant leaseUntil, int limit) {
     return claim(" and queue = :queue", queue, scan(queue), now, leaseUntil, limit);
@@ -193,14 +206,6 @@ public final class OutboxClaims {
     if (!held.isEmpty() && database.tryOptimistically(() -> sentCached(held, now)).isEmpty()) {
       database.writeAroundLocks(skips -> sent(held, now, skips ? " skip locked" : ""));
     }
-  }
-
-  /** Makes tasks due again that were marked as {@link #sent} at a time, and are silent since. */
-  void unsend(Collection<Lease> leases, Instant sentAt) {
-    change(
-        "update task set publish_at = ? where id = ? and heard_at = ? and publish_at is null",
-        leases.stream().map(lease -> new Lease(lease.id(), sentAt)).toList(),
-        sentAt);
   }
 
   /**

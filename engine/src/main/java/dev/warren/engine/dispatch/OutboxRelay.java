@@ -27,7 +27,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,7 +87,8 @@ public final class OutboxRelay implements AutoCloseable {
   private final Semaphore wake = new Semaphore(0);
   private final BackgroundLoop loop = new BackgroundLoop("warren-relay", this::round);
   private volatile BooleanSupplier hasUnreadReplies = () -> true; // set once
-  private volatile Predicate<String> isCrowded = queue -> false; // set once
+  private volatile boolean takesOnlyPlans; // set once
+
   private Deadline attentive = Deadline.in(Duration.ZERO); // the thread's
   private boolean databaseAway; // the thread's
 
@@ -116,9 +116,11 @@ public final class OutboxRelay implements AutoCloseable {
     hasUnreadReplies = areWaiting;
   }
 
-  /** Sets which queues count as full, although the broker would take more. */
-  public void spares(Predicate<String> crowdedQueues) {
-    isCrowded = crowdedQueues;
+  /**
+   * Leaves the tasks of workers to the claims, and takes only those that the engine runs itself.
+   */
+  public void takeOnlyPlans() {
+    takesOnlyPlans = true;
   }
 
   /** Starts the thread. */
@@ -132,7 +134,8 @@ public final class OutboxRelay implements AutoCloseable {
    */
   public @Nullable Instant leaseFor(String queue) {
     boolean isFree =
-        broker.get() == Broker.State.UP
+        !takesOnlyPlans
+            && broker.get() == Broker.State.UP
             && !offers.containsKey(queue)
             && !paused.get().contains(queue);
     return isFree ? publisher.leaseEnd() : null;
@@ -206,6 +209,9 @@ public final class OutboxRelay implements AutoCloseable {
   /** Whether more tasks may be due right now. */
   private boolean publishDue() throws InterruptedException {
     Instant now = clock.instant(); // before the check: no lease that ends in a later pause is due
+    if (takesOnlyPlans) {
+      return publishAll(store.claimDuePlans(now, publisher.leaseEnd(), BATCH, paused.get())) > 0;
+    }
     if (attentive.hasPassed()) {
       awaitReplies();
     }
@@ -275,9 +281,7 @@ public final class OutboxRelay implements AutoCloseable {
       end(task, TaskStatus.REVOKED, 0, new TaskError(TaskError.REVOKED, "expired", null));
       return;
     }
-    if (isCrowded.test(task.queue())) {
-      full(task.queue());
-    }
+
     if (fullSince.containsKey(task.queue())) {
       marker.postponed(claim.lease(), soon());
       return;

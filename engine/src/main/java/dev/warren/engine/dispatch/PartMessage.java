@@ -1,6 +1,5 @@
 package dev.warren.engine.dispatch;
 
-import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
@@ -8,7 +7,6 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** What a part of a group is sent as: the items that have no outcome yet. */
 public final class PartMessage {
@@ -19,11 +17,9 @@ public final class PartMessage {
    * The message of a part. With one item it is the plain task, otherwise a chunk, which reports the
    * values before a failed item. Its id contains the part's generation.
    */
-  public static TaskMessage of(Claim claim, GroupPart part, JsonMapper mapper) {
-    StoredTask task = claim.task();
+  public static TaskMessage of(StoredTask task, GroupPart part, JsonNode items) {
     String id = StoreIds.inMessage(task.id(), part.generation()).toString();
-    List<JsonNode> left =
-        mapper.readTree(claim.args()).valueStream().skip(part.done()).limit(part.sent()).toList();
+    List<JsonNode> left = items.valueStream().skip(part.done()).limit(part.sent()).toList();
     TaskMessage message = ChunkMessage.of(id, task.task(), left, part.star());
     return left.size() == 1 ? message : message.wantingPartial();
   }

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,16 +38,14 @@ public final class PublishedMarker implements AutoCloseable {
   private record Mark(Lease lease, boolean sent, Instant until) {}
 
   private final OutboxClaims store;
-  private final EngineLease engine;
   private final Clock clock;
   private final LinkedBlockingQueue<Mark> waiting = new LinkedBlockingQueue<>(MOST);
   private final List<Mark> batch = new ArrayList<>(); // the loop's; kept until it is written
-  private @Nullable Instant firstTry; // of the batch; an earlier try may have written its marks
   private final BackgroundLoop loop =
       new BackgroundLoop("warren-marks", this::writeNext, this::flush);
 
-  public PublishedMarker(OutboxClaims store, EngineLease engine, Clock clock) {
-    this.engine = engine;
+  public PublishedMarker(OutboxClaims store, Clock clock) {
+
     this.store = store;
     this.clock = clock;
     loop.start();
@@ -103,7 +100,7 @@ public final class PublishedMarker implements AutoCloseable {
     try {
       write();
       batch.clear();
-      firstTry = null;
+
       return true;
     } catch (StoreUnavailableException e) {
       log.debug("Failed to record published tasks", e);
@@ -114,13 +111,8 @@ public final class PublishedMarker implements AutoCloseable {
   private void write() {
     List<Lease> sent = batch.stream().filter(Mark::sent).map(Mark::lease).toList();
     if (!sent.isEmpty()) {
-      Instant at = firstTry == null ? DatabaseTime.micros(clock.instant()) : firstTry;
-      firstTry = at;
-      store.sent(sent, at);
+      store.sent(sent, DatabaseTime.micros(clock.instant()));
       FailPoint.S4_MARKED.hit();
-      if (engine.mayStrandTasks()) { // a new holder takes back only what was marked before
-        store.unsend(sent, at);
-      }
     }
     List<Mark> postponed = batch.stream().filter(mark -> !mark.sent).toList();
     if (!postponed.isEmpty()) {

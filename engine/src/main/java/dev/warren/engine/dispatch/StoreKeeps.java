@@ -12,7 +12,7 @@ public record StoreKeeps(Broker broker, PausedQueues paused, EngineLease lease) 
 
   /** Whether a new task of this queue is accepted without being published. */
   public boolean tasksOf(String queue) {
-    return paused.isPaused(queue) || !lease.serves() || broker.isCrowded(queue);
+    return paused.isPaused(queue) || !lease.serves() || broker.claimers() != null;
   }
 
   /** Returns whether tasks can go to a queue now. */

@@ -2,7 +2,6 @@ package dev.warren.engine.dispatch;
 
 import dev.warren.WarrenSettings;
 import dev.warren.engine.task.Claim;
-import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.ScheduledTick;
@@ -17,6 +16,8 @@ import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.CustomHeaders;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.TypedJson;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.PlanFormat;
@@ -27,18 +28,19 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Writes the messages of stored tasks. Thread-safe.
+ * Turns stored tasks into the calls that workers get, and into messages. Thread-safe.
  *
  * @param clock the store's time
  * @param brokerClock the time by which workers judge what has expired
- * @param claimsAll makes the runs of all tasks claim them, which a broker in this process needs.
- *     Only so does the store know which runs had begun when the process ended
+ * @param claimsAll makes the runs of all tasks claim them, as in the test kit
  * @param epoch gives each message the store's {@link Ticket#EPOCH}
  */
 public record TaskMessages(
@@ -65,32 +67,11 @@ public record TaskMessages(
    */
   public WireMessage of(Claim claim) {
     StoredTask task = claim.task();
-    TaskMessage message =
-        task.part() == null ? plain(claim) : PartMessage.of(claim, task.part(), wire.mapper());
     TaskOptions options = task.options();
-    Map<String, @Nullable Object> headers = headers(task);
-    if (headers.remove(FollowUp.PARENT) instanceof String failed) {
-      message = message.in(new Canvas(failed, failed, null, null, List.of(), List.of(), List.of()));
-    }
-    StepState.ParentStep parent = task.steps().parent();
-    if (parent != null && task.part() == null) {
-      String id = parent.task().toString();
-      message = message.in(new Canvas(id, id, null, null, List.of(), List.of(), List.of()));
-    }
-    StepState.Run run = task.steps().run();
-    int losses = run.owner() == null ? run.losses() : 0; // those before its broker was gone
-    WireMessage written =
-        wire.writeTask(
-            message
-                .withHeaders(headers)
-                .replyingTo(replyQueue.get())
-                .expiringAt(byTheBroker(options.expires()))
-                .withPriority(options.priority())
-                .softlyLimitedTo(options.softTimeLimit())
-                .limitedTo(options.timeLimit())
-                .retriedTimes(Math.max(0, task.attempts() - losses))
-                .trackingStart()
-                .bundlingReplies());
+    TaskMessage call =
+        call(task, claim.args(), claim.kwargs(), task.attempts(), wire.mapper()::readTree);
+    int losses = call.lostAttempts();
+    WireMessage written = wire.writeTask(call.trackingStart().bundlingReplies());
     Map<String, Object> more = new LinkedHashMap<>();
     if (options.eta() != null && task.attempts() == 0) {
       // lets the worker measure how long the task waits from now on
@@ -101,9 +82,9 @@ public record TaskMessages(
     }
     if (losses > 0) {
       more.put(WireFormat.LOST_ATTEMPTS, losses);
-      more.put(WireFormat.FORGIVEN_LOSSES, run.forgiven());
+      more.put(WireFormat.FORGIVEN_LOSSES, task.steps().run().forgiven());
     }
-    if (options.flow().order() != Flow.Order.NONE || !options.flow().limits().isEmpty()) {
+    if (options.flow().isExclusive()) {
       more.put(Ticket.CLAIM, Ticket.descendant(""));
     } else if (claimsAll || task.steps().isStepless() || task.task().equals(PlanFormat.ERASE)) {
       more.put(Ticket.CLAIM, true);
@@ -118,11 +99,7 @@ public record TaskMessages(
     if (task.steps().current() > 0) {
       more.put(Ticket.DISPATCH, task.steps().current());
     }
-    ScheduledTick scheduled = options.origin().scheduled();
-    if (scheduled != null) {
-      more.put(WireFormat.SCHEDULE, scheduled.schedule());
-      more.put(WireFormat.SCHEDULED_FOR, scheduled.tick().toString());
-    }
+
     return more.isEmpty() ? written : with(written, more);
   }
 
@@ -142,7 +119,11 @@ public record TaskMessages(
           .forEachEntry((name, value) -> headers.putIfAbsent(name, CustomHeaders.plain(value)));
     }
     headers.put(
-        RetryBudget.HEADER, new RetryBudget(task.retries(), task.options().maxRetries()).text());
+        RetryBudget.HEADER,
+        new RetryBudget(
+                task.retries() - task.steps().durable().retriesBefore(),
+                task.options().maxRetries())
+            .text());
     GroupPart part = task.part();
     if (part != null) {
       headers.put(ItemPlace.HEADER, new ItemPlace(task.id().toString(), part.done()).text());
@@ -152,6 +133,11 @@ public record TaskMessages(
     }
     if (task.options().more().fromJava() != null) {
       headers.put(CustomHeaders.FROM_JAVA, true);
+    }
+    ScheduledTick scheduled = task.options().origin().scheduled();
+    if (scheduled != null) {
+      headers.put(WireFormat.SCHEDULE, scheduled.schedule());
+      headers.put(WireFormat.SCHEDULED_FOR, scheduled.tick().toString());
     }
     headers.put(WireFormat.WANTS_LOG, true);
     return headers;
@@ -179,10 +165,58 @@ public record TaskMessages(
     return ahead.abs().compareTo(SAME_TIME) <= 0 ? expires : expires.plus(ahead);
   }
 
-  private TaskMessage plain(Claim claim) {
-    List<JsonNode> args = List.copyOf(wire.mapper().readTree(claim.args()).values());
-    Map<String, JsonNode> kwargs = new LinkedHashMap<>();
-    wire.mapper().readTree(claim.kwargs()).forEachEntry(kwargs::put);
-    return TaskMessage.of(claim.task().id().toString(), claim.task().task(), args, kwargs);
+  /**
+   * Returns a task as a worker would read it from its message.
+   *
+   * @param earlier how many attempts came before this one
+   */
+  public TaskMessage call(StoredTask task, String args, String kwargs, int earlier) {
+    TaskMessage call =
+        call(task, args, kwargs, earlier, text -> TypedJson.read(wire.mapper(), text));
+    Map<String, @Nullable Object> route =
+        Map.of(
+            "exchange",
+            "",
+            "routing_key",
+            task.queue(),
+            "priority",
+            Objects.requireNonNullElse(task.options().priority(), 0),
+            "redelivered",
+            false);
+    return call.withHeaders(CustomHeaders.of(call.headers()))
+        .deliveredAs(Map.of("delivery_info", route));
+  }
+
+  private TaskMessage call(
+      StoredTask task, String args, String kwargs, int earlier, Function<String, JsonNode> json) {
+    TaskMessage message =
+        task.part() == null
+            ? TaskMessage.of(
+                task.id().toString(),
+                task.task(),
+                List.copyOf(json.apply(args).values()),
+                kwargs.equals("{}") ? Map.of() : Json.members(json.apply(kwargs)))
+            : PartMessage.of(task, task.part(), json.apply(args));
+    Map<String, @Nullable Object> headers = headers(task);
+    if (headers.remove(FollowUp.PARENT) instanceof String failed) {
+      message = message.in(new Canvas(failed, failed, null, null, List.of(), List.of(), List.of()));
+    }
+    StepState.ParentStep parent = task.steps().parent();
+    if (parent != null && task.part() == null) {
+      String id = parent.task().toString();
+      message = message.in(new Canvas(id, id, null, null, List.of(), List.of(), List.of()));
+    }
+    StepState.Run run = task.steps().run();
+    int losses = run.owner() == null ? run.losses() : 0; // those that the store has counted
+    TaskOptions options = task.options();
+    return message
+        .withHeaders(headers)
+        .replyingTo(replyQueue.get())
+        .expiringAt(byTheBroker(options.expires()))
+        .withPriority(options.priority())
+        .softlyLimitedTo(options.softTimeLimit())
+        .limitedTo(options.timeLimit())
+        .retriedTimes(Math.max(0, earlier - losses))
+        .withLostAttempts(losses);
   }
 }

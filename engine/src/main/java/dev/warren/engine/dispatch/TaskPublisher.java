@@ -6,7 +6,6 @@ import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.SerialScheduler;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;
@@ -109,7 +108,7 @@ public final class TaskPublisher implements AutoCloseable {
     inFlight.put(lease.id(), pending);
     CompletableFuture<PublishOutcome> answered;
     try {
-      answered = InProcessBroker.deliverInline(queue, () -> sender.send(queue, message));
+      answered = sender.send(queue, message);
     } catch (RuntimeException e) {
       answered = CompletableFuture.failedFuture(e);
     }

@@ -15,9 +15,11 @@ import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.codec.OneLine;
+import dev.warren.wire.step.Claimer;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.Ticket;
 import dev.warren.wire.step.UntakenSignal;
 import java.time.Clock;
 import java.time.Instant;
@@ -110,13 +112,28 @@ public final class DurableTasks {
             && request.steps().stream().allMatch(step -> step.kind() == StepRecord.Kind.STEP);
   }
 
-  /** The answer to a claim, and the task after it. */
-  public record Claimed(StepAnswer answer, StoredTask task) {}
+  /** Returns a new task as the claim of its first attempt leaves it. Writes nothing. */
+  public StoredTask started(StoredTask task, UUID run, Claimer.Offer worker, boolean isDurable) {
+    return RunClaims.claimed(
+        task,
+        run,
+        new StepRequest.RunClaim(
+            new Ticket(0, 0),
+            0,
+            task.task(),
+            worker.worker(),
+            clock.instant(),
+            task.life(),
+            isDurable ? null : 1,
+            isDurable ? worker.durableCode() : worker.plainCode(),
+            null),
+        false);
+  }
 
-  /** Judges the claim of a task that is not stored yet. Writes nothing. */
-  public Claimed claimNew(StoredTask task, StepRequest request) {
-    Instant now = now();
-    return new RunClaims(store.rows(now), calls, now).claimNew(task, request);
+  /** Returns the answer to the claim that has {@link #started} a task. */
+  public static StepAnswer firstGrant(StoredTask task) {
+    return StepPages.paged(
+        StepAnswer.Verdict.GO_ON, RunClaims.grant(task), new StepTables.StepPage(List.of(), false));
   }
 
   /**

@@ -52,17 +52,6 @@ final class RunClaims {
     return requests.stream().map(this::answer).toList();
   }
 
-  /** Needs no transaction, because a new task has no steps to read. */
-  DurableTasks.Claimed claimNew(StoredTask task, StepRequest request) {
-    held.put(task.id(), new Locked(task, false));
-    StepAnswer answer = answer(request);
-    return new DurableTasks.Claimed(
-        answer,
-        answer.verdict() == Verdict.GO_ON
-            ? Objects.requireNonNull(held.get(task.id())).task()
-            : task);
-  }
-
   private StepAnswer answer(StepRequest request) {
     Locked row = held.get(StoreIds.inStore(request.task()));
     if (row == null) {
@@ -165,7 +154,7 @@ final class RunClaims {
   }
 
   /** A run after a wait goes on with the same attempt. */
-  private StoredTask claimed(StoredTask task, UUID run, RunClaim claim, boolean hasSteps) {
+  static StoredTask claimed(StoredTask task, UUID run, RunClaim claim, boolean hasSteps) {
     Run before = task.steps().run();
     boolean hasAwaitedABuild =
         task.error() != null && task.error().type().equals(TaskError.NOT_REGISTERED);
@@ -184,7 +173,8 @@ final class RunClaims {
     draft.startedAt = TaskStateMachine.timestamp(claim.at());
     draft.dueAt = null;
     draft.error = null;
-    DurableState durable = task.steps().durable().runBy(claim.code(), hasSteps);
+    boolean isCodeKept = claim.attempt() == null || task.steps().parent() != null; // for repairs
+    DurableState durable = task.steps().durable().runBy(isCodeKept ? claim.code() : null, hasSteps);
     draft.steps =
         new StepState(
             task.steps().current(),

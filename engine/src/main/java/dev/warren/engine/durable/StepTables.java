@@ -167,9 +167,7 @@ public final class StepTables {
     if (!tasks.isEmpty()) {
       after.changed(tasks.stream().map(StoredTask::shown).toList());
     }
-    if (tasks.stream().anyMatch(task -> task.dueAt() != null && !task.dueAt().isAfter(now))) {
-      after.wakeRelay();
-    }
+    after.due(tasks.stream().filter(task -> task.isDueAt(now)).toList());
     moved.clear();
     noted.clear();
     newTasks.clear();

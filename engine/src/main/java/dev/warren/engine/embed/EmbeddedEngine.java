@@ -176,8 +176,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     if (was != null) {
       Broker broker = was.context().getBean(Broker.class);
       boolean ranAllTasks =
-          broker.inProcess() != null
-              && was.context().getBean(EngineLease.class).role() != EngineLease.Role.STANDS_BY;
+          broker.inProcess() != null && was.context().getBean(EngineLease.class).serves();
       broker.ownEngine().stopped();
       was.context().close();
       if (ranAllTasks) {
@@ -192,7 +191,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       long waiting =
           JdbcClient.create(store)
               .sql(
-                  "select count(*) from (select 1 from task where state in ('QUEUED', 'STARTED', 'RETRYING') limit ?) due")
+                  "select count(*) from (select 1 from task where state in ('QUEUED', 'STARTED', 'RETRYING') and not exists (select 1 from instance_lease) limit ?) due")
               .param(MAX_COUNTED)
               .query(Long.class)
               .single();

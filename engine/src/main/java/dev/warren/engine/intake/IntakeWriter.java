@@ -79,18 +79,18 @@ record IntakeWriter(
     Instant now = DatabaseTime.micros(clock.instant());
     String id = entry == null ? "" : entry.at("/kwargs/schedule").asString("");
     String refusal = "schedule '%s' is not changed: %s".formatted(id, why);
-    acceptor.accept(List.of(rules.refused(offer, entry, refusal, now)), false);
+    acceptor.accept(List.of(rules.refused(offer, entry, refusal, now)));
     return Optional.of(refusal);
   }
 
   /** Takes the calls of messages, and answers. Throws if they have to come again. */
   void write(List<Offer> offers) {
-    answer(offers, store(offers, false));
+    answer(offers, store(offers));
     FailPoint.INTAKE_ANSWERED.hit();
   }
 
   /** Returns for each call why it is refused, if it is. Throws if they have to come again. */
-  List<Optional<String>> store(List<Offer> offers, boolean areOwn) {
+  List<Optional<String>> store(List<Offer> offers) {
     if (!offers.stream().allMatch(Offer::changesSchedule)) {
       capacity.require(1);
     }
@@ -106,7 +106,7 @@ record IntakeWriter(
         arrivals.add(rules.judge(offer, now, absent));
       }
     }
-    Iterator<Verdict> verdicts = acceptor.accept(arrivals, areOwn).iterator();
+    Iterator<Verdict> verdicts = acceptor.accept(arrivals).iterator();
     for (int i = 0; i < offers.size(); i++) {
       if (!offers.get(i).changesSchedule()) {
         refusals.set(i, Optional.ofNullable(verdicts.next().refusal()));

@@ -102,7 +102,7 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
     try {
       refusals =
           hasBroker || batches.get(0).caller.equals(Thread.currentThread())
-              ? requests.helpers().writer().store(offers, true)
+              ? requests.helpers().writer().store(offers)
               : storePatiently(offers);
     } catch (RuntimeException | Error e) {
       throw new OutcomeUnknownException("the engine has not committed it", "", e);
@@ -121,7 +121,7 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
     try {
       for (boolean isFirst = true; ; isFirst = false) {
         try {
-          return requests.helpers().writer().store(offers, true);
+          return requests.helpers().writer().store(offers);
         } catch (StoreUnavailableException | BrokerUnavailableException | NotAcceptedException e) {
           if (isFirst) {
             requests.barrier().include(over);

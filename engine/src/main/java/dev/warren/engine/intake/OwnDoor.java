@@ -3,7 +3,6 @@ package dev.warren.engine.intake;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.result.ResultConsumer;
-import dev.warren.engine.submit.EagerStart;
 import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.OwnEngine;
 import dev.warren.wire.codec.WireMessage;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the steps and replies of the engine's own application, without the broker. They go to the
- * same code as those from the broker. Thread-safe; only a claim in one process blocks.
+ * same code as those from the broker. Thread-safe; never blocks.
  */
 @NullMarked
 final class OwnDoor implements OwnEngine.Door, AutoCloseable {
@@ -31,15 +30,12 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
 
   private final LocalCalls clients;
 
-  private final EagerStart eager;
-
   private final GroupCommit<StepRequests.Call, Boolean> steps;
   private final ResultConsumer results;
   private final GroupCommit<WireMessage, Boolean> replies;
 
-  OwnDoor(LocalCalls clients, ClientRequests requests, ResultConsumer results, EagerStart eager) {
+  OwnDoor(LocalCalls clients, ClientRequests requests, ResultConsumer results) {
     this.clients = clients;
-    this.eager = eager;
     this.results = results;
     this.steps =
         together("warren-own-steps", MOST_STEPS, OwnDoor::bytes, requests.runs().steps()::commit);
@@ -85,11 +81,7 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
           new TaskRefusedException(request.task().toString(), String.valueOf(e.getMessage())));
       return;
     }
-    // A claim in one process comes before the task's code, so its slot can do the write.
-    boolean mayRunHere = eager.isEnabled() && request.verb() == StepRequest.Verb.CLAIM;
-    var unused =
-        (mayRunHere ? steps.addOrRun(call) : steps.add(call))
-            .exceptionally(answer::completeExceptionally);
+    var unused = steps.add(call).exceptionally(answer::completeExceptionally);
   }
 
   @Override

@@ -6,7 +6,6 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.intake.ClientRequests.Request;
-import dev.warren.engine.submit.EagerStart;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
@@ -20,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
 /** Answers the requests of durable tasks' runs, many in one transaction. One thread; blocks. */
-record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease, EagerStart eager) {
+record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
   static boolean is(Request request) {
     String operation = request.body().path("operation").asString("");
     return IntakeFormat.Operation.STEP.name().equals(operation);
@@ -66,14 +65,7 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease, Eage
       switch (call.request.verb() == StepRequest.Verb.CLAIM
           ? lease.role()
           : EngineLease.Role.SERVES) {
-        case SERVES -> {
-          StepAnswer started = eager.tryClaim(call.request);
-          if (started == null) {
-            open.add(call);
-          } else {
-            call.answer.complete(started);
-          }
-        }
+        case SERVES -> open.add(call);
         case UNSURE ->
             call.answer.completeExceptionally(
                 new EngineUnavailableException("the engine cannot renew its lease"));

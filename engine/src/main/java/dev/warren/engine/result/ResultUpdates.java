@@ -48,7 +48,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -83,7 +82,6 @@ public final class ResultUpdates {
   private final ErrorGroups errors;
   private final AttemptLogs logs;
   private volatile long skipUntil = System.nanoTime(); // written by any thread that applies
-  private volatile Consumer<UUID> beforeUpdate = task -> {}; // set once
 
   public ResultUpdates(Database database, AfterCommit after, Relatives relatives) {
     this.database = database;
@@ -94,18 +92,13 @@ public final class ResultUpdates {
     this.logs = new AttemptLogs(database);
   }
 
-  /** Sets what waits for the insert of a task that was published before it. */
-  public void beforeUpdate(Consumer<UUID> awaitInsert) {
-    beforeUpdate = awaitInsert;
-  }
-
   /**
    * Applies updates in their order, in one transaction. Waits for locked rows, which keeps the
    * replies of a task in order. Once that has taken too long, it leaves locked rows out, until it
    * has met none for a while.
    */
   public Applied apply(List<TaskUpdate> updates, Instant timestamp) {
-    updates.forEach(update -> beforeUpdate.accept(update.id()));
+
     Instant now = DatabaseTime.micros(timestamp);
     Applied applied =
         System.nanoTime() - skipUntil >= 0
@@ -160,6 +153,7 @@ public final class ResultUpdates {
     List<StoredTask> shown = changed.stream().map(StoredTask::shown).toList();
     after.count(batch.counted);
     after.changed(shown);
+    after.due(changed.stream().filter(task -> task.isDueAt(now)).toList());
     relatives.changed(changed, now);
     changed.stream()
         .filter(task -> task.state() == TaskState.RETRYING && batch.cancelled.contains(task.id()))
@@ -374,7 +368,14 @@ public final class ResultUpdates {
       if (!flow.turn().covers(demanded)) { // else an older copy of its message has come back
         TaskBuilder draft =
             new TaskBuilder(task.with(task.options().withFlow(flow.with(demanded))));
-        draft.state = task.attempts() == 0 ? TaskState.QUEUED : TaskState.RETRYING;
+        if (task.state() == TaskState.STARTED) { // by a claim, after which nothing has run
+          draft.attempts--;
+          draft.startedAt = null;
+        }
+        if (task.steps().isClaimed()) {
+          draft.steps = task.steps().next(null);
+        }
+        draft.state = draft.attempts == 0 ? TaskState.QUEUED : TaskState.RETRYING;
         draft.dueAt = now;
         tasks.put(task.id(), draft.done());
         changed.put(task.id(), draft.done());

@@ -1,6 +1,5 @@
 package dev.warren.engine.runtime;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.QueueType;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.ControlSender;
@@ -11,6 +10,7 @@ import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.accept.ChangedRetry;
 import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.bulk.BulkOperations;
+import dev.warren.engine.claim.ClaimLoop;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.OldRows;
 import dev.warren.engine.dispatch.EngineLease;
@@ -42,7 +42,6 @@ import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.retention.TaskRetention;
 import dev.warren.engine.submit.Acceptor;
-import dev.warren.engine.submit.EagerStart;
 import dev.warren.engine.submit.FirstDispatch;
 import dev.warren.engine.submit.FirstPublish;
 import dev.warren.engine.submit.StoredSubmissions;
@@ -57,6 +56,7 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Claimers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
@@ -67,6 +67,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -86,7 +87,7 @@ import org.springframework.context.annotation.Import;
 @Import({
   Acceptor.class,
   FirstDispatch.class,
-  EagerStart.class,
+  ClaimLoop.Writers.class,
   StoredSubmissions.Store.class,
   PublishedMarker.class,
   DurableTasks.class,
@@ -119,12 +120,9 @@ class TaskConfiguration {
   @Bean(initMethod = "start", destroyMethod = "close")
   @DependsOn("pausedQueues") // which asks who had the lease before
   EngineLease engineLease(
-      Database database,
-      HikariDataSource pool,
-      Broker broker,
-      HandedOutTasks tasks,
-      AfterCommit after) {
-    return new EngineLease(database, pool, broker, tasks, after);
+      Database database, Broker broker, HandedOutTasks tasks, AfterCommit after) {
+
+    return new EngineLease(database, broker, tasks, after);
   }
 
   /** The test kit has no classes of health. */
@@ -301,10 +299,30 @@ class TaskConfiguration {
             store,
             end -> updates.apply(List.of(end), clock.instant()),
             clock);
-    relay.spares(broker::isCrowded);
+    if (broker.claimers() != null) {
+      relay.takeOnlyPlans();
+    }
     after.onDue(relay::wake);
     relay.start();
     return relay;
+  }
+
+  /** Returns null if stored tasks pass a broker. */
+  @Bean(initMethod = "start", destroyMethod = "close")
+  @DependsOn("resultConsumer")
+  @Nullable ClaimLoop claimLoop(
+      Broker broker,
+      Database database,
+      StoreKeeps keeps,
+      TaskMessages messages,
+      ClaimLoop.Writers writers,
+      WorkerRegistry workers,
+      AfterCommit after,
+      Clock clock) {
+    Claimers claimers = broker.claimers();
+    return claimers == null
+        ? null
+        : new ClaimLoop(claimers, database, keeps, messages, writers, workers, after, clock);
   }
 
   @Bean
@@ -343,7 +361,8 @@ class TaskConfiguration {
       EngineLease lease,
       PausedQueues paused,
       Clock clock) {
-    Supplier<Set<String>> queues = () -> lease.serves() ? broker.knownQueues().names() : Set.of();
+    Supplier<Set<String>> queues =
+        () -> lease.serves() && broker.claimers() == null ? broker.knownQueues().names() : Set.of();
     return results -> {
       Reconciler reconciler = new Reconciler(queues, paused::isPaused, store, results, clock);
       relay.readsRepliesFirst(reconciler::hasUnheardReplies);

@@ -47,13 +47,12 @@ public final class Acceptor {
   /**
    * Stores calls, and returns the verdict of each in the same order.
    *
-   * @param areOwn whether they come from the engine's own application, one batch at a time
    * @throws StoreUnavailableException if the database fails; earlier calls may be stored
    */
-  public List<Verdict> accept(List<Arrival> arrivals, boolean areOwn) {
+  public List<Verdict> accept(List<Arrival> arrivals) {
     List<Verdict> verdicts = new ArrayList<>(arrivals.size());
     while (verdicts.size() < arrivals.size()) {
-      verdicts.addAll(store(nextBatch(arrivals, verdicts.size()), areOwn));
+      verdicts.addAll(store(nextBatch(arrivals, verdicts.size())));
     }
     for (int i = 0; i < verdicts.size(); i++) {
       String why = verdicts.get(i).refusal();
@@ -77,14 +76,14 @@ public final class Acceptor {
     return arrivals.subList(from, to);
   }
 
-  private List<Verdict> store(List<Arrival> batch, boolean areOwn) {
+  private List<Verdict> store(List<Arrival> batch) {
     try {
-      return dispatch.around(batch, areOwn, this::insert);
+      return dispatch.around(batch, this::insert);
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       throw e;
     } catch (RuntimeException e) {
       if (batch.size() > 1) {
-        return batch.stream().map(one -> store(List.of(one), false).get(0)).toList();
+        return batch.stream().map(one -> store(List.of(one)).get(0)).toList();
       }
       Arrival call = batch.get(0);
       log.error("Failed to store task {}; it is refused", call.id(), e);

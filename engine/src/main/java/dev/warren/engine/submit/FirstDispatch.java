@@ -1,23 +1,26 @@
 package dev.warren.engine.submit;
 
+import dev.warren.engine.FailPoint;
+import dev.warren.engine.claim.ClaimLoop;
+import dev.warren.engine.claim.EagerClaims;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides what an insert does for tasks that can run at once, so that they need no claim by the
- * relay. Thread-safe.
+ * Decides what an insert does for tasks that can run at once, so that they need no claim of their
+ * own: it starts them in free slots of this process, or leases and publishes them. Thread-safe.
  */
-public record FirstDispatch(OutboxRelay relay, EagerStart eager) {
+public record FirstDispatch(OutboxRelay relay, Optional<ClaimLoop> claims) {
 
   private static final Logger log = LoggerFactory.getLogger(FirstDispatch.class);
 
@@ -26,17 +29,11 @@ public record FirstDispatch(OutboxRelay relay, EagerStart eager) {
    *
    * @param insert commits calls, and returns their verdicts
    */
-  List<Verdict> around(
-      List<Arrival> arrivals, boolean areOwn, Function<List<Arrival>, List<Verdict>> insert) {
-    List<Arrival> leased = arrivals.stream().map(this::leased).toList();
-    Arrival first = leased.get(0);
-    if (areOwn
-        && leased.size() == 1
-        && isLeased(first, arrivals.get(0))
-        && !first.mayBeKnown()
-        && eager.suits(first.row())) {
-      return startEagerly(first, insert);
+  List<Verdict> around(List<Arrival> arrivals, Function<List<Arrival>, List<Verdict>> insert) {
+    if (claims.isPresent()) {
+      return start(claims.get(), arrivals, insert);
     }
+    List<Arrival> leased = arrivals.stream().map(this::leased).toList();
     List<Verdict> verdicts = insert.apply(leased);
     publish(
         IntStream.range(0, leased.size())
@@ -60,17 +57,28 @@ public record FirstDispatch(OutboxRelay relay, EagerStart eager) {
     return lease == null ? arrival : arrival.with(row.leasedUntil(lease, true));
   }
 
-  private List<Verdict> startEagerly(Arrival call, Function<List<Arrival>, List<Verdict>> insert) {
-    NewRow row = call.row();
-    List<Verdict> verdicts = new ArrayList<>(1);
-    eager.publishAndInsert(
-        row.task(),
-        () -> publish(List.of(row.claim())),
-        task -> {
-          NewRow changed = new NewRow(task, row.args(), row.kwargs(), row.publishAt(), true, null);
-          verdicts.addAll(insert.apply(List.of(call.with(changed))));
-          return verdicts.get(0).isAdded();
-        });
+  private static List<Verdict> start(
+      ClaimLoop claims, List<Arrival> arrivals, Function<List<Arrival>, List<Verdict>> insert) {
+    EagerClaims eager =
+        arrivals.stream().allMatch(call -> call.refusal() == null)
+            ? claims.reserve(arrivals.stream().map(Arrival::row).toList())
+            : null;
+    if (eager == null) {
+      return insert.apply(arrivals);
+    }
+    List<Verdict> verdicts;
+    try {
+      verdicts =
+          insert.apply(
+              IntStream.range(0, arrivals.size())
+                  .mapToObj(i -> arrivals.get(i).with(eager.rows().get(i)))
+                  .toList());
+    } catch (RuntimeException | Error e) {
+      eager.failed();
+      throw e;
+    }
+    FailPoint.EAGER_COMMITTED.hit();
+    eager.inserted(i -> verdicts.get(i).isAdded());
     return verdicts;
   }
 

@@ -109,7 +109,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
             BATCH,
             call -> (long) call.row().args().length() + call.row().kwargs().length(),
             Gathering.FOR_CALLERS,
-            calls -> store.acceptor.accept(calls, false));
+            calls -> store.acceptor.accept(calls));
     this.isPaused = isPaused;
     this.json = json;
     this.clock = clock;

@@ -1,11 +1,15 @@
 package dev.warren.engine.task;
 
 import dev.warren.engine.db.Database;
+import dev.warren.wire.step.PlanFormat;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects what follows the commit of a transaction. Code inside a transaction only adds to it, so
@@ -19,6 +23,7 @@ public final class AfterCommit {
   private volatile Consumer<UUID> outputEnds = task -> {};
   private volatile Consumer<List<UUID>> engines = tasks -> {};
   private volatile Runnable relay = () -> {};
+  private volatile @Nullable Runnable claims;
   private volatile Consumer<Boolean> admission = onlyStarts -> {};
   private volatile IntConsumer capacity = tasks -> {};
   private volatile Consumer<CountedTask> series = task -> {};
@@ -45,9 +50,31 @@ public final class AfterCommit {
     Database.afterCommit(() -> workers.accept(tasks));
   }
 
-  /** Wakes the relay, because tasks are due. */
+  /** Wakes whoever takes due tasks: the relay, or without a broker the claims. */
   public void wakeRelay() {
-    Database.afterCommit(relay);
+    Database.afterCommit(Objects.requireNonNullElse(claims, relay));
+  }
+
+  /** As {@link #wakeRelay}, for these tasks. Only the relay takes those that the engine runs. */
+  public void due(List<StoredTask> tasks) {
+    if (tasks.stream().anyMatch(task -> PlanFormat.is(task.task()))) {
+      Database.afterCommit(relay);
+    }
+    if (tasks.stream().anyMatch(task -> !PlanFormat.is(task.task()))) {
+      wakeRelay();
+    }
+  }
+
+  /** Tells those who wait, and the admission, that a committed statement has started tasks. */
+  public void started(List<StoredTask> tasks) {
+    tasks.forEach(waiters);
+    if (tasks.stream().anyMatch(StoredTask::takesTurns)) {
+      admission.accept(true);
+    }
+  }
+
+  public void onClaimable(Runnable receiver) {
+    claims = receiver;
   }
 
   /** Wakes the admission, and tells it whether tasks have only started. */
@@ -58,6 +85,7 @@ public final class AfterCommit {
   /** Wakes the relay and the admission now, outside a transaction. */
   public void wakeAll() {
     relay.run();
+    Optional.ofNullable(claims).ifPresent(Runnable::run);
     admission.accept(false);
   }
 

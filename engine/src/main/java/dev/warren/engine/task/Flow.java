@@ -1,5 +1,6 @@
 package dev.warren.engine.task;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.warren.wire.Turn;
 import java.time.Duration;
@@ -121,5 +122,11 @@ public record Flow(
   /** These options for a call that is to run now. */
   public Flow undebounced() {
     return new Flow(key, weight, order, limits, unique, null);
+  }
+
+  /** Whether the task holds an order or a limit while it runs. */
+  @JsonIgnore
+  public boolean isExclusive() {
+    return order != Order.NONE || !limits.isEmpty();
   }
 }

@@ -25,7 +25,10 @@ public record NewRow(
 
   /** Whether the relay can publish it at once. */
   public boolean isDue() {
-    return publishAt != null && !publishAt.isAfter(task.submittedAt()) && !task.takesTurns();
+    return publishAt != null
+        && !publishAt.isAfter(task.submittedAt())
+        && !task.takesTurns()
+        && !isStarted();
   }
 
   /** An accepted task, which the relay or the admission takes when it is due. */
@@ -64,6 +67,10 @@ public record NewRow(
 
   public Content content() {
     return new Content(args, kwargs);
+  }
+
+  public NewRow with(StoredTask other) {
+    return new NewRow(other, args, kwargs, publishAt, accepted, idempotency);
   }
 
   public NewRow with(TaskOptions options) {

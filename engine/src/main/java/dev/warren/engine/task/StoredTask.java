@@ -95,6 +95,11 @@ public record StoredTask(
     return first == null ? startedAt : first;
   }
 
+  /** Whether a wait is over at this time, and no admission follows. */
+  public boolean isDueAt(Instant now) {
+    return dueAt != null && !dueAt.isAfter(now) && !takesTurns();
+  }
+
   /** Whether it waits for a repair. */
   public boolean isHeld() {
     return StepState.Wait.REPAIR.equals(waitsFor());

@@ -33,6 +33,13 @@ public record TaskCache(Database database) {
     }
   }
 
+  /** Notes a task that a statement has just claimed, with its row's new version. */
+  public void claimed(StoredTask task, boolean isCancelled, String version) {
+    database
+        .rowCache()
+        .putAll(Map.of(task.id(), isCancelled ? Placeholder.OTHER : entry(task)), version);
+  }
+
   /** Reads the tasks that are not cached, so that the further writes of their runs need no read. */
   public void load(Collection<UUID> ids) {
     RowCache cache = database.rowCache();

@@ -49,6 +49,10 @@ public final class TaskRows {
 
   public static final String UNFINISHED = "('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING')";
 
+  /** The names of {@link PlanFormat#is}, as the index of such tasks has them. */
+  public static final String PLANS =
+      "('%s', '%s', '%s')".formatted(PlanFormat.WORKFLOW, PlanFormat.UNDO, PlanFormat.SIGNAL);
+
   /** See {@link StoredTask#isHeld}. An undo without an error only waits for too long. */
   public static final String HELD =
       "(repair_since is not null and state = 'SCHEDULED' and (task <> '"
@@ -91,7 +95,8 @@ public final class TaskRows {
               "stepless",
               "durable_state",
               "application",
-              "app_version"));
+              "app_version",
+              "owner"));
 
   private static final String INSERT_LABEL =
       "insert into task_label (name, label_value, task_id) values (?, ?, ?)";
@@ -168,7 +173,8 @@ public final class TaskRows {
     to.count(steps.dispatch()).text(steps.run().text()).flag(steps.isStepless());
     to.text(steps.durable().text())
         .text(steps.durable().application())
-        .text(steps.durable().version());
+        .text(steps.durable().version())
+        .number(present(steps.run().owner()).getMostSignificantBits()); // the run's lease
   }
 
   /** Gives a task whose row is locked other arguments and options. */

@@ -81,7 +81,7 @@ public final class TaskStateMachine {
       case STARTED, PROGRESS -> started(task, update, now);
       case RETRY -> delayed(task, update);
       case FAILURE ->
-          isOldFailure(task, update.attempt())
+          !namesItsRun(task, update) && isOldFailure(task, update.attempt())
               ? task
               : failed(task, update, now, jitter, mayRunAgain);
       case SUCCESS ->
@@ -233,6 +233,11 @@ public final class TaskStateMachine {
     draft.state = TaskState.RETRYING;
     draft.error = brief(update.error());
     return draft.done();
+  }
+
+  /** Each failure of a claimed task raises its dispatch, so only the first reply has its ticket. */
+  private static boolean namesItsRun(StoredTask task, TaskUpdate update) {
+    return task.steps().isClaimed() && update.worker() != null && update.extras().ticket() != null;
   }
 
   /** Whether the failed attempt has already been followed by another one (I2). */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The workers that this producer has heard of, Warren's and Celery's. Each producer keeps its own
@@ -74,6 +75,21 @@ public final class WorkerRegistry {
       }
     }
     workers.put(event.worker(), new Heard(complete, now, rates));
+  }
+
+  /** Records that the worker of an event has ended, unless it has been heard of since. */
+  public synchronized void end(WorkerEvent last) {
+    Heard heard = workers.get(last.worker());
+    if (heard != null && heard.event.equals(last)) {
+      ObjectNode fields = (ObjectNode) last.fields().deepCopy();
+      add(
+          new WorkerEvent(
+              last.worker(),
+              fields.put("type", "worker-offline"),
+              last.queues(),
+              last.slots(),
+              last.clockSkew()));
+    }
   }
 
   private static boolean hasRestarted(QueueShare before, QueueShare now) {

@@ -2,7 +2,6 @@ package dev.warren.engine.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
@@ -82,6 +81,6 @@ class PartMessageTest {
 
   private TaskMessage message(String args, GroupPart part) {
     StoredTask task = StoredTask.submitted(id, "a.task", "tasks", TaskOptions.NONE, NOW, part);
-    return PartMessage.of(new Claim(task, args, "{}", NOW), part, wire.mapper());
+    return PartMessage.of(task, part, wire.mapper().readTree(args));
   }
 }

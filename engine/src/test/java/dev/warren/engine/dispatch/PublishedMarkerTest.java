@@ -7,7 +7,6 @@ import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.when;
 
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.Claim.Lease;
@@ -27,11 +26,10 @@ class PublishedMarkerTest {
   private static final Instant NOW = Instant.parse("2026-12-25T12:00:00Z");
 
   private final OutboxClaims store = mock();
-  private final EngineLease engine = mock();
 
   @AutoClose
   private final PublishedMarker marker =
-      new PublishedMarker(store, engine, Clock.fixed(NOW, ZoneOffset.UTC));
+      new PublishedMarker(store, Clock.fixed(NOW, ZoneOffset.UTC));
 
   @Test
   void aMarkIsKeptUntilTheDatabaseIsBack() {
@@ -44,34 +42,6 @@ class PublishedMarkerTest {
     marker.sent(lease);
 
     verify(store, timeout(PATIENCE_MILLIS).times(2)).sent(List.of(lease), NOW);
-  }
-
-  @Test
-  void aTaskInTheBrokerOfAnInstanceThatHasLostItsLeaseIsDueAtOnce() {
-    when(engine.mayStrandTasks()).thenReturn(true);
-    Lease lease = lease();
-
-    marker.sent(lease);
-
-    verify(store, timeout(PATIENCE_MILLIS)).unsend(List.of(lease), NOW);
-  }
-
-  @Test
-  void takingATaskBackAfterAnOutageUsesTheTimeOfItsMark() {
-    Clock clock = mock();
-    when(clock.instant()).thenReturn(NOW, NOW.plusSeconds(1));
-    when(engine.mayStrandTasks()).thenReturn(true);
-    doThrow(new StoreUnavailableException("away", null, true))
-        .doNothing()
-        .when(store)
-        .unsend(any(), any());
-    Lease lease = lease();
-
-    try (PublishedMarker ticking = new PublishedMarker(store, engine, clock)) {
-      ticking.sent(lease);
-
-      verify(store, timeout(PATIENCE_MILLIS).times(2)).unsend(List.of(lease), NOW);
-    }
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.engine.dispatch.PartMessage;
-import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
@@ -106,7 +105,7 @@ class ChunkerTest {
     StoredTask task =
         StoredTask.submitted(
             StoreIds.nextPart(NOW.toEpochMilli()), "a.task", "tasks", TaskOptions.NONE, NOW, part);
-    TaskMessage message = PartMessage.of(new Claim(task, args, "{}", NOW), part, wire.mapper());
+    TaskMessage message = PartMessage.of(task, part, wire.mapper().readTree(args));
     return wire.writeTask(message).body().length;
   }
 }

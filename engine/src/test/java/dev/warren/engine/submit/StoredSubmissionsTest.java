@@ -73,7 +73,7 @@ class StoredSubmissionsTest {
               wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, false, () -> 0),
           store.outbox,
           clock);
-  private final PublishedMarker marker = new PublishedMarker(store.outbox, mock(), clock);
+  private final PublishedMarker marker = new PublishedMarker(store.outbox, clock);
   private final TaskCapacity capacity = store.capacity(2);
   private final Acceptor acceptor =
       new Acceptor(

@@ -20,7 +20,6 @@ import dev.warren.engine.problem.FoundProblem;
 import dev.warren.engine.problem.ProblemList;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Task;
 import java.util.ArrayList;
@@ -100,8 +99,7 @@ class OneProcessTest {
       List<TaskId<Integer>> ids =
           Stream.generate(() -> one.tasks().enqueue(LENGTH.with(text))).limit(120).toList();
 
-      assertThat(one.beans.getBean(InProcessBroker.class).queues("tasks"::equals).get(0).ready())
-          .isBetween(1, 60);
+      assertThat(ids).allMatch(id -> one.status(id).state() == TaskStatus.State.QUEUED);
       Chores.release(one.jdbc, "held");
       for (TaskId<Integer> id : ids) {
         assertThat(one.result(id)).isEqualTo(text.length());

@@ -43,6 +43,11 @@ public final class WorkerQueues {
     return queues.keySet().stream().filter(paused::contains).toList();
   }
 
+  /** Returns whether the worker has a queue, and it is not paused. */
+  public synchronized boolean isServed(String queue) {
+    return queues.containsKey(queue) && !paused.contains(queue);
+  }
+
   synchronized boolean contains(String queue) {
     return queues.containsKey(queue);
   }

@@ -66,7 +66,7 @@ public final class ControlCommands {
     this.registry = subjects.registry();
     this.consumers = subjects.consumers();
     this.replies = subjects.replies();
-    this.runs = new RunCommands(subjects.runner(), subjects.executor());
+    this.runs = new RunCommands(subjects.running(), subjects.executor());
     this.events = events;
     this.taskEvents = taskEvents;
     this.pauses = pauses;

@@ -6,11 +6,11 @@ import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Replies;
 import dev.warren.worker.slot.DurableRuns;
 import dev.warren.worker.slot.Revocations;
-import dev.warren.worker.slot.TaskRunner;
+import dev.warren.worker.slot.RunningTasks;
 
 /** The parts of a worker that commands query and change. */
 public record ControlSubjects(
-    TaskRunner runner,
+    RunningTasks running,
     Revocations revocations,
     HeldTasks held,
     Consumers consumers,

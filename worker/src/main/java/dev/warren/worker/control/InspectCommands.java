@@ -117,7 +117,7 @@ public final class InspectCommands {
   // --- tasks -------------------------------------------------------------------------------------
 
   private List<Map<String, @Nullable Object>> active() {
-    return subjects.runner().running().stream().map(info::of).toList();
+    return subjects.running().all().stream().map(info::of).toList();
   }
 
   /** The tasks that wait for a slot. */

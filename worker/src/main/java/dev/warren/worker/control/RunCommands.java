@@ -2,7 +2,7 @@ package dev.warren.worker.control;
 
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.ThreadStack;
-import dev.warren.worker.slot.TaskRunner;
+import dev.warren.worker.slot.RunningTasks;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,25 +18,25 @@ final class RunCommands {
 
   private static final long TIMEOUT_MILLIS = 1_000;
 
-  private final TaskRunner runner;
+  private final RunningTasks running;
   private final TaskExecutor executor;
 
-  RunCommands(TaskRunner runner, TaskExecutor executor) {
-    this.runner = runner;
+  RunCommands(RunningTasks running, TaskExecutor executor) {
+    this.running = running;
     this.executor = executor;
   }
 
   /** Answers which code a task executes. The answer has no runs if it does not run here. */
   Object stack(CommandArguments arguments) {
     String id = arguments.text("id");
-    Thread thread = runner.threadOf(id);
+    Thread thread = running.threadOf(id);
     if (thread == null) {
       return Map.of("runs", List.of());
     }
     return reply(
         executor.stacks(thread),
         // The thread may have begun another task meanwhile.
-        stacks -> Map.of("runs", thread == runner.threadOf(id) ? runs(stacks) : List.of()));
+        stacks -> Map.of("runs", thread == running.threadOf(id) ? runs(stacks) : List.of()));
   }
 
   private static List<Map<String, Object>> runs(List<ThreadStack> stacks) {
@@ -62,7 +62,7 @@ final class RunCommands {
   Object log(CommandArguments arguments) {
     String id = arguments.text("id");
     int after = arguments.numberOr("after", 0);
-    Thread thread = runner.threadOf(id);
+    Thread thread = running.threadOf(id);
     if (thread == null) {
       return Map.of("lines", List.of());
     }

@@ -368,6 +368,16 @@ public record Outcome(
     return of(Kind.REVOKED, TaskError.REVOKED, message);
   }
 
+  /** The run was interrupted, because its process could not show that it still owns the task. */
+  public static Outcome fenced() {
+    return of(Kind.ABANDONED, TaskError.WORKER_LOST, "its process could not renew its lease");
+  }
+
+  /** Whether the task has not run, because it lacks the limits that its code declares. */
+  public boolean lacksLimits() {
+    return error != null && error.type().equals(Turn.NEEDED);
+  }
+
   /** The worker shuts down. */
   public static Outcome abandoned() {
     return of(Kind.ABANDONED, TaskError.WORKER_SHUTDOWN, "the worker shut down");

@@ -11,6 +11,7 @@ import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.wire.step.StepRequest.Verb;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -18,6 +19,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One run of a claimed task, as its worker sees it. Thread-safe.
@@ -30,8 +33,13 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class StepRun implements StepLine {
+  /** No cancel interrupts an undo replay, so it needs a bound of its own. */
+  private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Logger log = LoggerFactory.getLogger(StepRun.class);
+
   private final UUID task;
-  private final UUID run = UUID.randomUUID();
+  private final UUID run;
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
   private final Function<StepRequest, StepAnswer> store;
@@ -52,11 +60,13 @@ public final class StepRun implements StepLine {
    */
   public StepRun(
       UUID task,
+      UUID run,
       WireFormat wire,
       WarrenTelemetry telemetry,
       Function<StepRequest, StepAnswer> store,
       Runnable progressed) {
     this.task = task;
+    this.run = run;
     this.wire = wire;
     this.telemetry = telemetry;
     this.store = store;
@@ -67,7 +77,10 @@ public final class StepRun implements StepLine {
   public @Nullable Outcome claim(RunClaim claim) {
     isDurable = claim.attempt() == null;
     claimed = send(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null));
-    return claimed.verdict() == Verdict.GO_ON || isUndoReplay() ? null : ended(Outcome.revoked());
+    if (isUndoReplay()) { // code that is no longer durable would repeat its effects in a replay
+      return isDurable ? null : Outcome.revoked();
+    }
+    return claimed.verdict() == Verdict.GO_ON ? null : ended(Outcome.revoked());
   }
 
   @Override
@@ -109,12 +122,28 @@ public final class StepRun implements StepLine {
     return Objects.requireNonNull(claimed.grant());
   }
 
-  /** The message with the store's counts. A wait is no attempt, and the store holds each retry. */
+  /**
+   * Returns a durable task with the store's counts. A wait is no attempt, and the store holds each
+   * retry.
+   */
   public TaskMessage counted(TaskMessage message) {
+    if (!isDurable) {
+      return message;
+    }
     Grant grant = grant();
-    return message
-        .withHeader(RetryBudget.HEADER, new RetryBudget(grant.retries(), grant.maxRetries()).text())
-        .retriedTimes(Math.max(0, grant.attempt() - 1 - message.lostAttempts()));
+    TaskMessage counted =
+        message
+            .withHeader(
+                RetryBudget.HEADER, new RetryBudget(grant.retries(), grant.maxRetries()).text())
+            .retriedTimes(Math.max(0, grant.attempt() - 1 - message.lostAttempts()));
+    if (!isUndoReplay()) {
+      return counted;
+    }
+    log.info(
+        "task {} is cancelled; replaying it to record its undo calls, with a time limit of {} s",
+        task,
+        REPLAY_TIMEOUT.toSeconds());
+    return counted.limitedTo(REPLAY_TIMEOUT);
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -122,5 +123,11 @@ public final class TaskRateLimit {
   /** Records the end of a task. */
   public synchronized void end() {
     running--;
+  }
+
+  /** Adds jitter to the wait of a deferred task, so that such tasks spread out. */
+  public static Duration spread(Duration wait) {
+    long half = Math.min(wait.toMillis(), LONGEST_WAIT.toMillis()) / 2;
+    return wait.plusMillis(ThreadLocalRandom.current().nextLong(Math.max(1, half)));
   }
 }

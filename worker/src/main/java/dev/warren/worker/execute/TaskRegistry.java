@@ -234,7 +234,12 @@ public final class TaskRegistry {
 
   /** Returns the code of a task; null if the worker has no durable task, and so no build id. */
   public @Nullable CodeVersion codeOf(String name) {
-    return durable.isEmpty() ? null : build.code(isDurable(name));
+    return code(isDurable(name));
+  }
+
+  /** As {@link #codeOf}, for all tasks with steps, or all without. */
+  public @Nullable CodeVersion code(boolean hasSteps) {
+    return durable.isEmpty() ? null : build.code(hasSteps);
   }
 
   /** As below, inside the context that carriers restore. */

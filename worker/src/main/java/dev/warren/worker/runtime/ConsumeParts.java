@@ -3,10 +3,13 @@ package dev.warren.worker.runtime;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.delay.DelayMover;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.claim.ClaimParts;
+import dev.warren.worker.claim.StoreSource;
 import dev.warren.worker.consume.CeleryDelays;
 import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.consume.DeliveryRenewals;
 import dev.warren.worker.consume.WorkerQueues;
+import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -17,6 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param mover moves delayed tasks through the delay levels
  * @param celeryDelays declares Celery's delayed delivery, if the worker is configured to
+ * @param stored takes stored tasks from their store, if they pass no broker
  */
 record ConsumeParts(
     WorkerQueues queues,
@@ -24,11 +28,13 @@ record ConsumeParts(
     UnsettledDeliveries unsettled,
     DeliveryRenewals renewals,
     DelayMover mover,
-    Optional<CeleryDelays> celeryDelays) {
+    Optional<CeleryDelays> celeryDelays,
+    Optional<StoreSource> stored) {
 
   private static final Logger log = LoggerFactory.getLogger(ConsumeParts.class);
 
-  static ConsumeParts assemble(WorkerContext context, SettlementParts settle, SlotParts slot) {
+  static ConsumeParts assemble(
+      WorkerContext context, SettlementParts settle, SlotParts slot, TaskEvents events) {
     Broker broker = context.broker();
     WorkerProperties properties = context.properties();
     WorkerQueues queues = new WorkerQueues(context.queues(), settle.shared()::isShared);
@@ -41,13 +47,38 @@ record ConsumeParts(
             slot.revocations()::isRevoked,
             unsettled::released);
     slot.revocations().onRevoked(mover::revoked);
+    ClaimParts claims =
+        new ClaimParts(
+            properties,
+            slot.registry(),
+            queues,
+            slot.threads(),
+            slot.jobs(),
+            slot.batches(),
+            slot.limit(),
+            slot.revocations(),
+            unsettled,
+            slot.durable(),
+            settle.continuations(),
+            slot.reports(),
+            events,
+            settle.settlement().signs(),
+            context.telemetry(),
+            context.timer(),
+            context.clock());
     return new ConsumeParts(
         queues,
         new Consumers(broker, slot.slots(), unsettled, queues, properties.concurrency()),
         unsettled,
         settle.renewals(),
         mover,
-        celeryDelays(context));
+        celeryDelays(context),
+        Optional.ofNullable(broker.claimers()).map(engines -> new StoreSource(engines, claims)));
+  }
+
+  /** Takes no more stored tasks, and returns how many it has given back unrun. */
+  int stopClaiming() {
+    return stored.map(StoreSource::stop).orElse(0);
   }
 
   private static Optional<CeleryDelays> celeryDelays(WorkerContext context) {

@@ -62,7 +62,7 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
 
   static ControlSubjects subjects(SettlementParts settle, SlotParts slot, ConsumeParts consume) {
     return new ControlSubjects(
-        slot.runner(),
+        slot.running(),
         slot.revocations(),
         new HeldTasks(consume.mover(), consume.unsettled(), settle.shared(), settle.replies()),
         consume.consumers(),

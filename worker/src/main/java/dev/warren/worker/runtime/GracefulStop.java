@@ -2,6 +2,7 @@ package dev.warren.worker.runtime;
 
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Threads;
+import dev.warren.worker.claim.StoreSource;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import java.time.Duration;
 import java.util.List;
@@ -31,14 +32,16 @@ final class GracefulStop {
   private static final Duration REQUEUE_TIMEOUT = Duration.ofSeconds(2);
 
   private final SlotParts slot;
+  private final ConsumeParts consume;
   private final UnsettledDeliveries unsettled;
   private final Duration drainTimeout;
   private final Duration publishTimeout;
   private volatile Deadline drain = Deadline.NEVER; // written by the thread that stops
 
-  GracefulStop(WorkerContext context, SlotParts slot, UnsettledDeliveries unsettled) {
+  GracefulStop(WorkerContext context, SlotParts slot, ConsumeParts consume) {
     this.slot = slot;
-    this.unsettled = unsettled;
+    this.consume = consume;
+    this.unsettled = consume.unsettled();
     this.drainTimeout = context.properties().drainTimeout();
     this.publishTimeout = context.broker().settings().publishTimeout();
   }
@@ -62,10 +65,13 @@ final class GracefulStop {
    * @param cancels the actions that end deliveries
    */
   public void run(List<String> queues, Runnable... cancels) throws InterruptedException {
+    int givenBack = consume.stopClaiming();
     Threads.bounded("warren-cancel", CANCEL_TIMEOUT, cancels);
     log.info("stopping 1/4: consumers of '{}' are cancelled", String.join("', '", queues));
-    log.info("stopping 2/4: requeued {} tasks that had not begun", slot.slots().requeueWaiting());
-    slot.runner().abandonExiting();
+    log.info(
+        "stopping 2/4: requeued {} tasks that had not begun",
+        givenBack + slot.slots().requeueWaiting());
+    slot.running().abandonExiting();
     log.info(
         "stopping 3/4: {} tasks run and have {} s to end",
         slot.threads().running(),
@@ -99,6 +105,7 @@ final class GracefulStop {
     int left = awaitRequeued();
     if (left > 0) {
       slot.runner().requeueRunning();
+      consume.stored().ifPresent(StoreSource::giveBackRunning);
       left = awaitRequeued();
     }
     return left;

@@ -8,7 +8,7 @@ import dev.warren.worker.event.Events;
 import dev.warren.worker.event.HostFacts;
 import dev.warren.worker.event.QueueTotals.Totals;
 import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.settle.Delivery;
+import dev.warren.worker.settle.HeldTask;
 import dev.warren.worker.settle.StallSigns;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -83,7 +83,7 @@ public final class HeartbeatFields {
     fields.put("slots", consume.consumers().slotCount().all());
     fields.put("busy", slot.threads().running());
     fields.put("blocked", blocked.getAsInt());
-    fields.put("overdue", slot.runner().running().stream().filter(signs::isOverdue).count());
+    fields.put("overdue", slot.running().all().stream().filter(signs::isOverdue).count());
     Map<String, String> stalled = new HashMap<>(signs.jobs().stalled());
     stalled.putAll(leaderless.problems());
     fields.put(FailingJobs.ANNOUNCED, stalled);
@@ -111,7 +111,7 @@ public final class HeartbeatFields {
   }
 
   private Map<String, Object> queues() {
-    Map<String, Long> running = count(slot.runner().running());
+    Map<String, Long> running = count(slot.running().all());
     Map<String, Long> held = count(consume.unsettled().unsettled());
     Map<String, Long> renewed = count(consume.renewals().renewed());
     Map<String, Object> queues = new LinkedHashMap<>();
@@ -130,8 +130,8 @@ public final class HeartbeatFields {
     return queues;
   }
 
-  private static Map<String, Long> count(Collection<Delivery> deliveries) {
+  private static Map<String, Long> count(Collection<? extends HeldTask> deliveries) {
     return deliveries.stream()
-        .collect(Collectors.groupingBy(Delivery::queue, Collectors.counting()));
+        .collect(Collectors.groupingBy(HeldTask::queue, Collectors.counting()));
   }
 }

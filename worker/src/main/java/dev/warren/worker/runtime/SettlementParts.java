@@ -21,6 +21,7 @@ record SettlementParts(
     Replies replies,
     Republisher republisher,
     Settlement settlement,
+    Continuations continuations,
     Chords chords,
     SharedQueues shared,
     DeliveryRenewals renewals) {
@@ -60,6 +61,7 @@ record SettlementParts(
         replies,
         republisher,
         settlement,
+        continuations,
         chords,
         shared,
         new DeliveryRenewals(context.broker(), context.properties().renewAfter()));

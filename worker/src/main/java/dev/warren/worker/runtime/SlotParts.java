@@ -12,6 +12,7 @@ import dev.warren.worker.slot.JobRunner;
 import dev.warren.worker.slot.LostAttempts;
 import dev.warren.worker.slot.MaxTasks;
 import dev.warren.worker.slot.Revocations;
+import dev.warren.worker.slot.RunningTasks;
 import dev.warren.worker.slot.SlotPool;
 import dev.warren.worker.slot.SlotThreads;
 import dev.warren.worker.slot.TaskReporter;
@@ -31,7 +32,14 @@ record SlotParts(
     TaskRegistry registry,
     TaskExecutor executor,
     DurableRuns durable,
-    Batches batches) {
+    Batches batches,
+    JobRunner jobs,
+    TaskReporter reports,
+    MaxTasks limit) {
+
+  RunningTasks running() {
+    return jobs.running();
+  }
 
   /**
    * @param factory creates the slots' threads
@@ -79,17 +87,17 @@ record SlotParts(
             settle.replies(),
             settle.republisher(),
             settle.settlement());
+    JobRunner jobs = new JobRunner(registry, executor, revocations, threads, batches);
+    MaxTasks limit = new MaxTasks(context.properties().maxTasks(), beforeLast);
+    TaskReporter reports =
+        new TaskReporter(settle.replies(), events, executor, registry, context.telemetry());
     TaskRunner runner =
         new TaskRunner(
             registry,
-            new JobRunner(registry, executor, revocations, threads, batches),
-            new TaskRunner.Reservations(
-                settle.chords(),
-                new MaxTasks(context.properties().maxTasks(), beforeLast),
-                durable,
-                limits),
+            jobs,
+            new TaskRunner.Reservations(settle.chords(), limit, durable, limits),
             settle.settlement(),
-            new TaskReporter(settle.replies(), events, executor, registry, context.telemetry()),
+            reports,
             context.clock());
     SlotPool slots =
         new SlotPool(
@@ -99,6 +107,17 @@ record SlotParts(
             new AdmissionPolicy(context.wire(), revocations, lostAttempts, context.clock()),
             runner,
             settle.settlement());
-    return new SlotParts(threads, runner, slots, revocations, registry, executor, durable, batches);
+    return new SlotParts(
+        threads,
+        runner,
+        slots,
+        revocations,
+        registry,
+        executor,
+        durable,
+        batches,
+        jobs,
+        reports,
+        limit);
   }
 }

@@ -4,10 +4,12 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.Threads;
+import dev.warren.worker.claim.StoreSource;
 import dev.warren.worker.consume.AdaptivePrefetch;
 import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.consume.DeliveryRenewals;
 import dev.warren.worker.control.CommandLog;
+import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import dev.warren.worker.slot.SpareSlots;
 import java.time.Clock;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,6 +43,7 @@ final class Upkeep implements Executor, AutoCloseable {
 
   private final Broker broker;
   private final SlotParts slot;
+  private final Optional<StoreSource> stored;
   private final Consumers consumers;
   private final DeliveryRenewals renewals;
   private final RedeliveryThrottle throttle;
@@ -53,6 +57,7 @@ final class Upkeep implements Executor, AutoCloseable {
   Upkeep(WorkerContext context, SlotParts slot, ConsumeParts consume) {
     this.broker = context.broker();
     this.slot = slot;
+    this.stored = consume.stored();
     this.consumers = consume.consumers();
     this.renewals = consume.renewals();
     this.throttle = new RedeliveryThrottle(broker, slot.slots());
@@ -75,6 +80,7 @@ final class Upkeep implements Executor, AutoCloseable {
       repeat(SWEEP, new ConnectionWatchdog(broker, jobs));
     }
     repeat(SWEEP, this::offerWaitingLong);
+    stored.ifPresent(source -> repeat(SWEEP, source::giveBackOverdue));
     if (!broker.isStepped()) {
       repeat(PREFETCH_CHECK, this::adaptPrefetch);
     }
@@ -116,7 +122,7 @@ final class Upkeep implements Executor, AutoCloseable {
     try {
       spare.update();
       Instant longAgo = clock.instant().minus(AdaptivePrefetch.LONG);
-      if (slot.runner().running().stream().anyMatch(running -> running.hasRunSince(longAgo))) {
+      if (slot.running().all().stream().anyMatch(running -> running.hasRunSince(longAgo))) {
         prefetching.isSlow();
       }
       prefetching.atLeast(slot.batches().wanted(consumers.slotCount().all()));
@@ -130,7 +136,11 @@ final class Upkeep implements Executor, AutoCloseable {
 
   private void renewRunningLong() {
     try {
-      renewals.renew(unsettled.unsettled());
+      renewals.renew(
+          unsettled.unsettled().stream()
+              .filter(Delivery.class::isInstance)
+              .map(Delivery.class::cast)
+              .toList());
     } catch (RuntimeException e) {
       log.error("failed to renew the deliveries of tasks that run for long", e);
     }

@@ -14,6 +14,7 @@ import dev.warren.wire.step.RehearsalSource;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.claim.StoreSource;
 import dev.warren.worker.consume.CeleryDelays;
 import dev.warren.worker.consume.SlotCount;
 import dev.warren.worker.event.Events;
@@ -106,7 +107,7 @@ public final class WorkerRuntime {
             executors.apply(timer),
             factory,
             this::takeNoMore);
-    this.consume = ConsumeParts.assemble(context, settle, slot);
+    this.consume = ConsumeParts.assemble(context, settle, slot, taskEvents);
     this.health = new WorkerHealth(broker, slot, consume.consumers(), timer);
     this.upkeep = new Upkeep(context, slot, consume);
     this.sweeper = new BlobSweeper(broker, sharedWire, settle.settlement().signs().jobs());
@@ -127,7 +128,7 @@ public final class WorkerRuntime {
             taskEvents,
             upkeep,
             () -> spent.complete(null));
-    this.gracefulStop = new GracefulStop(context, slot, consume.unsettled());
+    this.gracefulStop = new GracefulStop(context, slot, consume);
   }
 
   /** Returns the queues that this worker consumes from its start. */
@@ -201,6 +202,7 @@ public final class WorkerRuntime {
     }
     settle.replies().start();
     events.start();
+    consume.stored().ifPresent(StoreSource::start);
     isConsuming = true;
     log.info(
         broker.state() == Broker.State.DOWN
@@ -312,6 +314,7 @@ public final class WorkerRuntime {
   private void takeNoMore() {
     heartbeat.drains();
     log.info("worker {} takes no more tasks: its last one begins", context.worker());
+    consume.stopClaiming();
     Threads.bounded("warren-cancel", STOP_TIMEOUT, consume.consumers()::stop);
     slot.slots().requeueWaiting();
     Threads.named("warren-spent").newThread(this::awaitLastTasks).start();

@@ -125,6 +125,17 @@ public final class ContinuationPublisher {
         : broker.publisher().publish(Topology.due(queue), properties, message.body());
   }
 
+  /** Sends a task to a broker in this process, which is never unavailable. */
+  CompletableFuture<Void> sendOnce(String queue, WireMessage message) {
+    return publishToOwn(queue, message)
+        .thenAccept(
+            outcome -> {
+              if (outcome != PublishOutcome.ACCEPTED) {
+                throw new IllegalStateException("no worker of this process has queue " + queue);
+              }
+            });
+  }
+
   /** As {@link #send}, to a queue of other workers. */
   CompletableFuture<Void> sendToOthers(Delivery delivery, Message message) {
     return RetryingRepublish.to(

@@ -139,6 +139,26 @@ public final class Continuations {
     }
   }
 
+  /**
+   * As above, for a task that was claimed from its store. The replacement consists of direct tasks,
+   * and the last one replies to the store.
+   *
+   * @throws EncodingException if an argument cannot be written
+   */
+  public CompletableFuture<Void> replace(String queue, TaskMessage task, @Nullable Object steps) {
+    Continuation continuation = new Continuation(task, queue, clock.instant(), inheritsPriority);
+    List<EncodedCall> calls =
+        encode(continuation.inPlace(Replacement.of(task, steps, wire.mapper())));
+    return chordQueues
+        .declareFor(calls.stream().map(EncodedCall::task), queue)
+        .thenCompose(
+            done ->
+                all(
+                    calls.stream()
+                        .map(one -> publisher.sendOnce(one.queue(), one.message()))
+                        .toList()));
+  }
+
   private CompletableFuture<Void> failed(Delivery delivery, TaskMessage task, TaskReport report) {
     Continuation continuation = continuation(delivery, task);
     List<CompletableFuture<Void>> sent = new ArrayList<>();

@@ -36,6 +36,9 @@ public final class DeclaredLimits {
   /** Callers take a silent task for lost, unless they are told how long it may wait. */
   private static final Duration LONGEST_WAIT = Duration.ofDays(7);
 
+  private static final String NOT_FOR_CHUNKS =
+      "a chunk of a map cannot wait for them item by item; enqueue the items as stored tasks";
+
   private final Broker broker;
   private final Payloads payloads;
   private final Replies replies;
@@ -72,10 +75,7 @@ public final class DeclaredLimits {
     if (obstacle != null) {
       refuse(delivery, task, needed, obstacle);
     } else if (String.valueOf(task.replyTo()).startsWith(WireFormat.STORE_REPLIES)) {
-      Outcome outcome =
-          Outcome.limitNotHeld(
-              reason(needed, "its engine is too old for that; upgrade it"),
-              TurnNote.demanding(needed));
+      Outcome outcome = demand(needed);
       delivery.willComeAgain();
       delivery.ackAfter(
           replies.end(delivery, task, TaskReport.of(TaskStatus.FAILURE, outcome, null)));
@@ -83,6 +83,27 @@ public final class DeclaredLimits {
       forward(delivery, task, rule.of(task.args(), task.kwargs(), this::opened));
     }
     return false;
+  }
+
+  /**
+   * As {@link #areHeld}, for a task that was claimed from its store. Returns null if it may run.
+   */
+  public static @Nullable Outcome refusalOfStored(
+      TaskMessage task, @Nullable TurnRule rule, Turn held) {
+    Turn needed =
+        rule == null || rule.limits().isEmpty() ? null : rule.of(task.args(), task.kwargs());
+    if (needed == null || held.covers(needed)) {
+      return null;
+    }
+    return ChunkMessage.is(task.task())
+        ? Outcome.limitNotHeld(reason(needed, NOT_FOR_CHUNKS), null)
+        : demand(needed);
+  }
+
+  private static Outcome demand(Turn needed) {
+    return Outcome.limitNotHeld(
+        reason(needed, "they do not fit beside the limits of its call"),
+        TurnNote.demanding(needed));
   }
 
   /** The engine may have no codec, so it cannot take the key from an encoded argument. */
@@ -96,7 +117,7 @@ public final class DeclaredLimits {
 
   private static @Nullable String obstacle(Delivery delivery, TaskMessage task) {
     if (ChunkMessage.is(task.task())) {
-      return "a chunk of a map cannot wait for them item by item; enqueue the items as stored tasks";
+      return NOT_FOR_CHUNKS;
     }
     if (task.canvas().isFollowed()
         || !task.task().equals(WireFormat.taskName(delivery.message()))) {

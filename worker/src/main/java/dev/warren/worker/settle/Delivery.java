@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * broker redelivers the message. A delivery that is held for long can be replaced by a newer
  * delivery of the same message. Thread-safe.
  */
-public final class Delivery implements Comparable<Delivery>, ReplySending.Holder {
+public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySending.Holder {
 
   private static final Logger log = LoggerFactory.getLogger(Delivery.class);
 
@@ -104,6 +104,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
     return consumer == null || consumer.takesNoMore();
   }
 
+  @Override
   public WireMessage message() {
     return message;
   }
@@ -198,6 +199,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   }
 
   /** The task queue that the message belongs to, even if the task was deferred. */
+  @Override
   public String queue() {
     return queue;
   }
@@ -218,6 +220,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   }
 
   /** Whether the message was delivered before, on a channel that ended or requeued it. */
+  @Override
   public boolean isRedelivered() {
     return redelivered;
   }
@@ -392,14 +395,19 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   }
 
   /** When the task began to run; null if it has not. */
+  @Override
   public @Nullable Instant begunAt() {
     return begunAt;
   }
 
-  /** Whether the task began to run before a given time. */
-  public boolean hasRunSince(Instant timestamp) {
-    Instant begun = begunAt;
-    return begun != null && begun.isBefore(timestamp);
+  @Override
+  public @Nullable String taskId() {
+    return WireFormat.taskId(message);
+  }
+
+  @Override
+  public @Nullable String taskName() {
+    return WireFormat.taskName(message);
   }
 
   /**
@@ -410,6 +418,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   }
 
   /** Whether some worker receives the task again after this delivery is settled. */
+  @Override
   public boolean comesAgain() {
     return comesAgain;
   }
@@ -431,6 +440,7 @@ public final class Delivery implements Comparable<Delivery>, ReplySending.Holder
   }
 
   /** Completes when the delivery is settled. */
+  @Override
   public CompletableFuture<Void> done() {
     return done;
   }

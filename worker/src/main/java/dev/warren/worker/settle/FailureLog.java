@@ -8,6 +8,7 @@ import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.EndNote;
 import dev.warren.worker.execute.ChunkOutcome;
 import dev.warren.worker.execute.Outcome;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,30 @@ public final class FailureLog {
         task.id(),
         outcome.retryAfter(),
         line(outcome.error()));
+  }
+
+  /** Logs that a stored task is held, or waits in its store until a time. */
+  public void retriedByStore(TaskMessage task, Outcome outcome, Instant dueAt) {
+    String error = line(outcome.error());
+    if (outcome.isHeld()) {
+      log.warn("task {} {} is held until it is repaired: {}", task.task(), task.id(), error);
+    } else {
+      log.info(
+          "task {} {} {}, and the store sends it again at {}: {}",
+          ChunkMessage.called(task),
+          task.id(),
+          verb(outcome),
+          dueAt,
+          error);
+    }
+  }
+
+  /** Says why a task runs again. */
+  static String verb(Outcome retry) {
+    boolean yields = retry.error() != null && retry.error().continuesChunk();
+    return EndNote.in(retry.value()) == EndNote.SNOOZED
+        ? "snoozes"
+        : yields ? "reports its finished items" : "failed";
   }
 
   /** Logs that a task has lost its child process, and runs again. */

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -282,9 +281,7 @@ public final class Settlement {
   /** Defers a task that exceeds the limits of its name, with jitter so that tasks spread out. */
   public void delayFor(Delivery delivery, TaskMessage task, Duration wait) {
     signs.handled(delivery.queue());
-    long half = Math.min(wait.toMillis(), TaskRateLimit.LONGEST_WAIT.toMillis()) / 2;
-    long spread = ThreadLocalRandom.current().nextLong(Math.max(1, half));
-    delays.defer(delivery, task, wait.plusMillis(spread), Map.of());
+    delays.defer(delivery, task, TaskRateLimit.spread(wait), Map.of());
   }
 
   /** Defers the callback of a chord; a worker checks it again after the wait. */

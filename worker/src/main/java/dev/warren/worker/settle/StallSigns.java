@@ -1,7 +1,6 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.FailingJobs;
-import dev.warren.wire.WireFormat;
 import dev.warren.worker.execute.Outcome;
 import java.time.Clock;
 import java.time.Duration;
@@ -41,11 +40,11 @@ public final class StallSigns {
   }
 
   /** Counts a delivery that has ended, or was put off on purpose. */
-  void handled(String queue) {
+  public void handled(String queue) {
     handled.computeIfAbsent(queue, first -> new LongAdder()).increment();
   }
 
-  void settled(String queue, String task, Outcome outcome, @Nullable Instant startedAt) {
+  public void settled(String queue, String task, Outcome outcome, @Nullable Instant startedAt) {
     if (outcome.kind() == Outcome.Kind.NOT_STARTED) {
       jobs.failed(task, "its tasks cannot begin", NEXT_TRY);
       return;
@@ -64,8 +63,8 @@ public final class StallSigns {
   }
 
   /** Whether a task runs far longer than any of its name has so far. */
-  public boolean isOverdue(Delivery delivery) {
-    RunTimes times = byTask.get(String.valueOf(WireFormat.taskName(delivery.message())));
+  public boolean isOverdue(HeldTask delivery) {
+    RunTimes times = byTask.get(String.valueOf(delivery.taskName()));
     return times != null
         && times.count.sum() >= FEWEST_RUNS
         && delivery.hasRunSince(

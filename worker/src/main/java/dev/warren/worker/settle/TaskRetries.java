@@ -1,6 +1,6 @@
 package dev.warren.worker.settle;
 
-import dev.warren.wire.ChunkMessage;
+import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
@@ -42,6 +42,7 @@ final class TaskRetries {
   private final DeadLetterPublisher deadLetters;
   private final Clock clock;
   private final TaskEvents events;
+  private final FailureLog failures = new FailureLog(new OncePerMinute());
 
   TaskRetries(
       Replies replies,
@@ -65,20 +66,8 @@ final class TaskRetries {
     Instant eta = clock.instant().plus(wait);
     String error = FailureLog.line(outcome.error());
     boolean snoozes = EndNote.in(outcome.value()) == EndNote.SNOOZED;
-    boolean yields = outcome.error() != null && outcome.error().continuesChunk();
-    String verb = snoozes ? "snoozes" : yields ? "reports its finished items" : "failed";
     if (RetryBudget.of(task.headers()) != null) {
-      if (outcome.isHeld()) {
-        log.warn("task {} {} is held until it is repaired: {}", task.task(), task.id(), error);
-      } else {
-        log.info(
-            "task {} {} {}, and the store sends it again at {}: {}",
-            ChunkMessage.called(task),
-            task.id(),
-            verb,
-            eta,
-            error);
-      }
+      failures.retriedByStore(task, outcome, eta);
       events.ended(delivery.queue(), task, outcome, startedAt);
       delivery.ackAfter(
           replies.end(
@@ -102,7 +91,13 @@ final class TaskRetries {
     if (!delivery.canBeCopied(headers)) {
       headers.keySet().removeAll(List.of(ERRORS, TraceHeaders.PREVIOUS));
     }
-    log.info("task {} {} {}, and runs again at {}: {}", task.task(), task.id(), verb, eta, error);
+    log.info(
+        "task {} {} {}, and runs again at {}: {}",
+        task.task(),
+        task.id(),
+        FailureLog.verb(outcome),
+        eta,
+        error);
     events.ended(delivery.queue(), task, outcome, startedAt);
     TaskReport report = TaskReport.of(TaskStatus.RETRY, outcome, startedAt).dueAt(eta);
     delivery.willComeAgain();

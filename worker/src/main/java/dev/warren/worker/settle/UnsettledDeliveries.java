@@ -1,7 +1,6 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.BoundedMaps;
-import dev.warren.wire.WireFormat;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -41,19 +40,19 @@ public final class UnsettledDeliveries {
   private static final Duration AFTERWARDS = Duration.ofSeconds(10);
   private static final int MOST_RELEASED = 10_000;
 
-  private final Set<Delivery> unsettled = ConcurrentHashMap.newKeySet();
+  private final Set<HeldTask> unsettled = ConcurrentHashMap.newKeySet();
 
   /** When each task was released, by {@link System#nanoTime()}; guarded by itself. */
   private final Map<String, Long> released = BoundedMaps.fifo(MOST_RELEASED);
 
-  public void add(Delivery delivery) {
+  public void add(HeldTask delivery) {
     unsettled.add(delivery);
     delivery.done().whenComplete((done, failure) -> remove(delivery));
   }
 
-  private void remove(Delivery delivery) {
-    String id = WireFormat.taskId(delivery.message());
-    if (id != null && delivery.comesAgain()) {
+  private void remove(HeldTask delivery) {
+    String id = delivery.comesAgain() ? delivery.taskId() : null;
+    if (id != null) {
       released(id);
     }
     unsettled.remove(delivery);
@@ -68,7 +67,7 @@ public final class UnsettledDeliveries {
   }
 
   /** The deliveries that are not settled yet. */
-  public Set<Delivery> unsettled() {
+  public Set<HeldTask> unsettled() {
     return unsettled;
   }
 
@@ -86,7 +85,7 @@ public final class UnsettledDeliveries {
       throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(longest);
     boolean ended = false;
-    for (Delivery next = anyUnsettled(); next != null; next = anyUnsettled()) {
+    for (HeldTask next = anyUnsettled(); next != null; next = anyUnsettled()) {
       long now = System.nanoTime();
       if (!ended && running.getAsInt() == 0) {
         ended = true;
@@ -106,27 +105,25 @@ public final class UnsettledDeliveries {
     return (int) open().count();
   }
 
-  private @Nullable Delivery anyUnsettled() {
+  private @Nullable HeldTask anyUnsettled() {
     return open().findAny().orElse(null);
   }
 
   /** The unsettled deliveries, without those that were settled just now and are not removed yet. */
-  private Stream<Delivery> open() {
+  private Stream<HeldTask> open() {
     return unsettled.stream().filter(delivery -> !delivery.done().isDone());
   }
 
   /** Finds the unsettled delivery of a task. */
-  public Optional<Delivery> find(String id) {
-    return unsettled.stream()
-        .filter(delivery -> id.equals(WireFormat.taskId(delivery.message())))
-        .findAny();
+  public Optional<HeldTask> find(String id) {
+    return unsettled.stream().filter(delivery -> id.equals(delivery.taskId())).findAny();
   }
 
   /** The ids among these of tasks that are held. */
   public Set<String> heldOf(Set<String> ids) {
     Set<String> held = new LinkedHashSet<>();
-    for (Delivery delivery : unsettled) {
-      String id = WireFormat.taskId(delivery.message());
+    for (HeldTask delivery : unsettled) {
+      String id = delivery.taskId();
       if (id != null && ids.contains(id)) {
         held.add(id);
       }

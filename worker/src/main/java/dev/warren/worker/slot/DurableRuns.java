@@ -38,9 +38,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class DurableRuns implements AutoCloseable {
 
-  /** No cancel interrupts an undo replay, so it needs a bound of its own. */
-  private static final Duration REPLAY_TIMEOUT = Duration.ofSeconds(10);
-
   private static final Logger log = LoggerFactory.getLogger(DurableRuns.class);
 
   /** The {@link Ticket#EPOCH} of each store, by its result queue. Written by control commands. */
@@ -126,6 +123,7 @@ public final class DurableRuns implements AutoCloseable {
     String intake = Ticket.intake(delivery.message().headers());
     return new StepRun(
         UUID.fromString(task.id()),
+        UUID.randomUUID(),
         wire,
         telemetry,
         request -> ask(intake, task, request),
@@ -185,19 +183,8 @@ public final class DurableRuns implements AutoCloseable {
         : lookup.ask(() -> engine.hasSucceeded(Ticket.intake(headers), id));
   }
 
-  /** The message as it runs: only the store knows how often a durable task has waited. */
-  TaskMessage counted(TaskMessage task, StepRun run) {
-    if (run.isUndoReplay()) {
-      log.info(
-          "task {} is cancelled; replaying it to record its undo calls, with a time limit of {} s",
-          task.id(),
-          REPLAY_TIMEOUT.toSeconds());
-      return run.counted(task).limitedTo(REPLAY_TIMEOUT);
-    }
-    return registry.isDurable(task.task()) ? run.counted(task) : task;
-  }
-
-  private StepAnswer ask(@Nullable String intake, TaskMessage task, StepRequest request) {
+  /** Sends a request of a task's run to its store, and blocks for the answer. */
+  public StepAnswer ask(@Nullable String intake, TaskMessage task, StepRequest request) {
     StepAnswer answer = engine.ask(intake, Operation.STEP, request);
     if (answer.verdict() == Verdict.UNFIT && request.verb() == StepRequest.Verb.WRITE) {
       return StepAnswer.of(
@@ -223,8 +210,7 @@ public final class DurableRuns implements AutoCloseable {
     StepRun run = run(delivery, task, losses);
     Outcome refused = run.claim(claim(delivery, task, losses, clock.instant()));
     boolean isAnswered = refused == null || refused.kind() != Outcome.Kind.NOT_STARTED;
-    // Code that is no longer durable would repeat its effects in a replay.
-    if (run.isUndoReplay() ? !mayHaveSteps(task) : (isRevoked && isAnswered)) {
+    if (isRevoked && isAnswered && !run.isUndoReplay()) {
       refused = Outcome.revoked();
     }
     if (refused != null) {
@@ -251,7 +237,7 @@ public final class DurableRuns implements AutoCloseable {
       if (run.isUndoReplay()) {
         settlement.settle(delivery, task, Outcome.undoReplayFailed(TaskError.WORKER_LOST), null);
       } else {
-        settlement.workerLost(delivery, counted(task, run));
+        settlement.workerLost(delivery, run.counted(task));
       }
       return null;
     }

@@ -5,7 +5,6 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.settle.Delivery;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,13 +29,10 @@ final class EarlierRuns {
   private static final List<String> ATTEMPT =
       List.of(Life.HEADER, RetryBudget.EARLIER_ATTEMPTS, "retries");
 
-  private final Collection<Delivery> running;
+  private final RunningTasks running;
   private final Map<String, Delivery> ended = new ConcurrentHashMap<>(); // by task id
 
-  /**
-   * @param running a live view
-   */
-  EarlierRuns(Collection<Delivery> running) {
+  EarlierRuns(RunningTasks running) {
     this.running = running;
   }
 
@@ -51,7 +47,7 @@ final class EarlierRuns {
 
   /** Returns the run of a task, if any. One that has ended is returned only once. */
   @Nullable Delivery take(String id) {
-    for (Delivery run : running) {
+    for (Delivery run : running.deliveries()) {
       if (id.equals(WireFormat.taskId(run.message())) && isCutOff(run)) {
         return run;
       }

@@ -50,6 +50,7 @@ public final class JobRunner {
   private final Revocations revocations;
   private final SlotThreads threads;
   private final Batches batches;
+  private final RunningTasks running = new RunningTasks();
 
   @SuppressWarnings("ThreadLocalUsage") // of this worker's slots
   private final ThreadLocal<SlotNumbers.@Nullable Held> holding = new ThreadLocal<>();
@@ -76,6 +77,11 @@ public final class JobRunner {
   /** Sets what surrounds each run on its slot's thread, and may change its outcome. */
   public void surround(BiFunction<TaskMessage, Supplier<Outcome>, Outcome> runs) {
     around = runs;
+  }
+
+  /** Returns where sources note the tasks that they run. */
+  public RunningTasks running() {
+    return running;
   }
 
   /** Changes the number of slots. A slot with a task ends after that task. */

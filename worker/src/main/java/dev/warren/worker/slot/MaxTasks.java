@@ -25,7 +25,7 @@ public final class MaxTasks {
   }
 
   /** Whether one more task may begin. */
-  boolean begin() {
+  public boolean begin() {
     if (most == null) {
       return true;
     }

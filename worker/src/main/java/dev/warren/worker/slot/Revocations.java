@@ -102,6 +102,12 @@ public final class Revocations {
     return terminated;
   }
 
+  /** Interrupts one run of a task, and lets later ones begin. */
+  @SuppressWarnings("ReferenceEquality") // each run has its own object
+  public void interrupt(TaskMessage task) {
+    running.stream().filter(run -> run.task == task).forEach(Run::interrupt);
+  }
+
   public boolean isRevoked(String id) {
     return revoked.contains(id);
   }

@@ -9,6 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,8 @@ public final class SlotThreads {
   private final SlotNumbers numbers;
   private final Set<Thread> busy = new HashSet<>(); // guarded by itself, as is the next
   private boolean isInterrupted;
+  private final AtomicInteger taken = new AtomicInteger(); // actions that wait or run
+  private volatile Runnable onFree = () -> {}; // set once
   private int slots; // guarded by this
   private int stuck; // guarded by this; below 0 if an end is counted before its begin
 
@@ -49,7 +52,23 @@ public final class SlotThreads {
 
   /** Runs an action in the next free slot. */
   public void execute(Runnable action) {
+    taken.incrementAndGet();
     threads.execute(() -> run(action));
+  }
+
+  /** Sets what runs whenever a slot may have come free. It must not block. */
+  public void onFree(Runnable listener) {
+    onFree = listener;
+  }
+
+  /** Returns the number of slots, with those that stand in for stuck ones. */
+  public int size() {
+    return threads.getCorePoolSize();
+  }
+
+  /** Returns how many slots no action has or waits for; negative if actions wait. */
+  public int free() {
+    return size() - taken.get();
   }
 
   private void run(Runnable action) {
@@ -66,6 +85,8 @@ public final class SlotThreads {
       synchronized (busy) {
         busy.remove(thread);
       }
+      taken.decrementAndGet();
+      onFree.run();
     }
   }
 
@@ -158,5 +179,6 @@ public final class SlotThreads {
       threads.setCorePoolSize(size);
       threads.setMaximumPoolSize(size);
     }
+    onFree.run();
   }
 }

@@ -53,18 +53,18 @@ public final class TaskReporter {
   }
 
   /** Begins the span of an attempt, which the calling thread must close. */
-  WarrenTelemetry.Attempt begin(Delivery delivery, TaskMessage task) {
+  public WarrenTelemetry.Attempt begin(String queue, TaskMessage task, int bytes, long tag) {
     return telemetry.begin(
         new ProcessedTask(
-            delivery.queue(),
+            queue,
             task,
-            delivery.message(),
-            delivery.tag(),
+            bytes,
+            tag,
             () -> executor.isolation(task).name().toLowerCase(Locale.ROOT)));
   }
 
   /** Records how an attempt ended, before it is settled. */
-  static void ended(WarrenTelemetry.Attempt attempt, Outcome outcome) {
+  public static void ended(WarrenTelemetry.Attempt attempt, Outcome outcome) {
     TaskError error = OutcomeWord.error(outcome);
     attempt.ended(
         OutcomeWord.of(outcome),
@@ -72,17 +72,17 @@ public final class TaskReporter {
         error == null ? null : error.message());
   }
 
-  /** Reports that the worker has read the task's message. */
-  void received(Delivery delivery, TaskMessage task) {
-    if (registry.knows(task)) { // Celery sends no event of an unknown task
-      Map<String, @Nullable Object> headers = delivery.message().headers();
-      if (secrets.mayHaveSecrets(task.task()) && events.isEnabled()) {
-        headers = new HashMap<>(headers);
-        headers.keySet().removeAll(List.of("argsrepr", "kwargsrepr")); // the caller's own texts
-        events.received(delivery.queue(), secrets.hide(task), headers);
-      } else {
-        events.received(delivery.queue(), task, headers);
-      }
+  /** Reports that the worker has read a task. */
+  public void received(String queue, TaskMessage task, Map<String, @Nullable Object> headers) {
+    if (!events.isEnabled() || !registry.knows(task)) { // Celery sends no event of an unknown task
+      return;
+    }
+    if (secrets.mayHaveSecrets(task.task())) {
+      Map<String, @Nullable Object> shown = new HashMap<>(headers);
+      shown.keySet().removeAll(List.of("argsrepr", "kwargsrepr")); // the caller's own texts
+      events.received(queue, secrets.hide(task), shown);
+    } else {
+      events.received(queue, task, headers);
     }
   }
 

@@ -20,7 +20,6 @@ import dev.warren.worker.settle.Settlement;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -54,8 +53,8 @@ public final class TaskRunner {
   private final TaskReporter reports;
   private final MaxTasks limit;
   private final Clock clock;
-  private final Map<Thread, Delivery> running = new ConcurrentHashMap<>();
-  private final EarlierRuns earlierRuns = new EarlierRuns(running.values());
+  private final RunningTasks running;
+  private final EarlierRuns earlierRuns;
 
   /** The deliveries whose tasks still run, but have their outcomes. */
   private final Set<Delivery> endedEarly = ConcurrentHashMap.newKeySet();
@@ -75,6 +74,8 @@ public final class TaskRunner {
       Clock clock) {
     this.registry = registry;
     this.jobs = jobs;
+    this.running = jobs.running();
+    this.earlierRuns = new EarlierRuns(running);
     this.chords = reservations.chords();
     this.durable = reservations.durable();
 
@@ -99,20 +100,6 @@ public final class TaskRunner {
     jobs.surround(runs);
   }
 
-  /** The deliveries of the running tasks. */
-  public List<Delivery> running() {
-    return List.copyOf(running.values());
-  }
-
-  /** The thread of the slot that runs a task; null if the task does not run here. */
-  public @Nullable Thread threadOf(String id) {
-    return running.entrySet().stream()
-        .filter(one -> id.equals(WireFormat.taskId(one.getValue().message())))
-        .map(Map.Entry::getKey)
-        .findAny()
-        .orElse(null);
-  }
-
   /** Changes the number of slots. A slot with a task ends after that task. */
   void resize(int slots) {
     jobs.resize(slots);
@@ -121,7 +108,7 @@ public final class TaskRunner {
   /** Reports that a slot has read the task's message. */
   void received(Delivery delivery, TaskMessage task) {
     if (!ChordMessage.is(task)) { // a chord is read repeatedly, and reported when it is called
-      reports.received(delivery, task);
+      reports.received(delivery.queue(), task, delivery.message().headers());
     }
   }
 
@@ -179,7 +166,7 @@ public final class TaskRunner {
       return; // settled, or deferred until more results are there
     }
     if (ChordMessage.is(task)) {
-      reports.received(delivery, called);
+      reports.received(delivery.queue(), called, delivery.message().headers());
     }
     boolean isGivenBack = !ChunkMessage.isStored(called) && registry.apart(called) != null;
     if (isGivenBack || declared.areHeld(delivery, called, registry.turnRule(called))) {
@@ -281,12 +268,13 @@ public final class TaskRunner {
   private void claimAndBegin(Delivery delivery, TaskMessage task, boolean isRevoked) {
     StepRun steps = durable.claim(delivery, task, isRevoked);
     if (steps != null) {
-      begin(delivery, durable.counted(task, steps), steps);
+      begin(delivery, steps.counted(task), steps);
     }
   }
 
   private void begin(Delivery delivery, TaskMessage task, @Nullable StepRun steps) {
-    try (WarrenTelemetry.Attempt attempt = reports.begin(delivery, task)) {
+    try (WarrenTelemetry.Attempt attempt =
+        reports.begin(delivery.queue(), task, delivery.message().body().length, delivery.tag())) {
       run(delivery, attempt.trace(task), attempt, steps);
     }
   }
@@ -318,7 +306,7 @@ public final class TaskRunner {
   private @Nullable Outcome execute(
       Delivery delivery, TaskMessage task, Instant startedAt, Consumer<Outcome> settle) {
     delivery.begins(startedAt);
-    running.put(Thread.currentThread(), delivery);
+    running.begin(delivery);
     long began = System.nanoTime();
     ProgressReports progress = reports.progressOf(delivery, task, startedAt);
     try {
@@ -340,7 +328,7 @@ public final class TaskRunner {
     } finally {
       progress.close();
       earlierRuns.ended(delivery);
-      running.remove(Thread.currentThread());
+      running.end();
       endedEarly.remove(delivery);
       listener.accept(System.nanoTime() - began);
     }
@@ -365,32 +353,8 @@ public final class TaskRunner {
    */
   public void requeueRunning() {
     jobs.abandonChunks();
-    running().stream().filter(one -> !endedEarly.contains(one)).forEach(settlement::requeue);
-  }
-
-  /**
-   * Abandons tasks that called {@code System.exit}: that call waits for the worker to stop, and the
-   * worker would wait for the task. The broker redelivers them and counts a lost attempt.
-   */
-  public void abandonExiting() {
-    running.forEach(
-        (thread, delivery) -> {
-          if (isExiting(thread)) {
-            log.warn(
-                "task {} called System.exit, which ends this worker",
-                WireFormat.taskId(delivery.message()));
-            delivery.abandon();
-          }
-        });
-  }
-
-  private static boolean isExiting(Thread thread) {
-    for (StackTraceElement frame : thread.getStackTrace()) {
-      if (frame.getClassName().equals(Runtime.class.getName())
-          && frame.getMethodName().equals("exit")) {
-        return true;
-      }
-    }
-    return false;
+    running.deliveries().stream()
+        .filter(one -> !endedEarly.contains(one))
+        .forEach(settlement::requeue);
   }
 }

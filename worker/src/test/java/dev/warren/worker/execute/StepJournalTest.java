@@ -35,7 +35,9 @@ class StepJournalTest {
           return StepAnswer.of(StepAnswer.Verdict.GO_ON);
         };
     when(context.message()).thenReturn(TaskMessage.of(id.toString(), "task", List.of(), Map.of()));
-    StepRun run = new StepRun(id, mock(RETURNS_DEEP_STUBS), WarrenTelemetry.NONE, store, () -> {});
+    StepRun run =
+        new StepRun(
+            id, UUID.randomUUID(), mock(RETURNS_DEEP_STUBS), WarrenTelemetry.NONE, store, () -> {});
     return new StepJournal(run, mock(), context);
   }
 

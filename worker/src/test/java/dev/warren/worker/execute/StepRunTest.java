@@ -25,7 +25,13 @@ class StepRunTest {
     when(granted.verdict()).thenReturn(StepAnswer.Verdict.GO_ON);
     when(granted.steps()).thenReturn(List.of(mock(StepRecord.class)));
     StepRun run =
-        new StepRun(UUID.randomUUID(), mock(), WarrenTelemetry.NONE, request -> granted, () -> {});
+        new StepRun(
+            UUID.randomUUID(),
+            UUID.randomUUID(),
+            mock(),
+            WarrenTelemetry.NONE,
+            request -> granted,
+            () -> {});
     run.claim(new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
 
     assertThat(run.ended(Outcome.revoked())).isEqualTo(Outcome.beforeUndoReplay());
@@ -36,7 +42,8 @@ class StepRunTest {
   void aRunWhoseProcessIsKilledAfterAnEarlySignalGetsAnUndoReplay(StepRequest.Verb wait) {
     StepAnswer goOn = StepAnswer.of(StepAnswer.Verdict.GO_ON);
     UUID id = UUID.randomUUID();
-    StepRun run = new StepRun(id, mock(), WarrenTelemetry.NONE, request -> goOn, () -> {});
+    StepRun run =
+        new StepRun(id, UUID.randomUUID(), mock(), WarrenTelemetry.NONE, request -> goOn, () -> {});
     run.claim(new RunClaim(new Ticket(0, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
     run.ask(new StepRequest(wait, id, id, null, List.of(), List.of(mock(StepRecord.class)), null));
 
@@ -51,7 +58,9 @@ class StepRunTest {
             new StepRecord("u", 1, StepRecord.Kind.UNDO, "{}", null, null, Instant.EPOCH, null));
     StepAnswer cancelled = new StepAnswer(StepAnswer.Verdict.CANCELLED, null, undo, false, null);
     UUID id = UUID.randomUUID();
-    StepRun run = new StepRun(id, mock(), WarrenTelemetry.NONE, request -> cancelled, () -> {});
+    StepRun run =
+        new StepRun(
+            id, UUID.randomUUID(), mock(), WarrenTelemetry.NONE, request -> cancelled, () -> {});
     run.claim(new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
     run.ask(
         new StepRequest(

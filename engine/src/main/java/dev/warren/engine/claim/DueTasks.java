@@ -1,0 +1,264 @@
+package dev.warren.engine.claim;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.DurableState;
+import dev.warren.engine.task.StepState;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskCache;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.TaskError;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.springframework.jdbc.support.SqlArrayValue;
+
+/**
+ * The statement that claims due tasks. Thread-safe; blocks, and throws {@link
+ * dev.warren.engine.db.StoreUnavailableException}. Unless that is certain, rows may be claimed.
+ *
+ * <p>A claimed row is handed out, as one that a broker has: {@code publish_at} is null, and {@code
+ * heard_at} is the time since which it was due.
+ */
+public final class DueTasks {
+
+  /** A claim ends with the task that reaches this many bytes of arguments. */
+  static final int MAX_BYTES = 4_000_000;
+
+  private static final String IS_CLAIMED =
+      "owner = :owner, heard_at = publish_at, publish_at = null, accepted = true,"
+          + " due_at = case when error_type = '%s' then due_at end"
+              .formatted(TaskError.NOT_REGISTERED);
+
+  private static final String QUEUED = "case when state = 'SCHEDULED' then 'QUEUED' else state end";
+
+  /** For such a row, the claim rule needs nothing but the task's name. */
+  private static final String IS_FIRST =
+      "dispatch is null and attempts = 0 and expires is null and error_type is null and not cancel_requested";
+
+  private static final String IS_WANTED =
+      "task not in %s and not queue || ' ' || task = any(%%s)".formatted(TaskRows.PLANS);
+
+  private static final String CLAIMED =
+      TaskRows.COLUMNS
+          + ", heard_at, content_bytes,"
+          + " (select args from task_content where task_id = task.id) as args,"
+          + " (select kwargs from task_content where task_id = task.id) as kwargs";
+
+  /**
+   * Each parameter that the planner would look at is in a subquery, so that it keeps one plan. The
+   * recursion finds the priorities that wait, and ends with 0.
+   */
+  private static final String ON_POSTGRES =
+      """
+      update task set %1$s,
+        (state, attempts, worker, started_at, dispatch, run_state, stepless, durable_state, application, app_version) = (
+          select 'STARTED', 1, :worker, :now::timestamptz, 0, :run, true, case when parent_id is not null then :childState end, null, null
+            where %2$s and task = any((select :plain)::varchar[])
+          union all select 'STARTED', 1, :worker, :now::timestamptz, 0, :run, false, :durableState, :application, :version
+            where %2$s and task = any((select :durable)::varchar[])
+          union all select %3$s, attempts, worker, started_at, dispatch, run_state, stepless, durable_state, application, app_version
+          limit 1)
+      where ctid = any(array(
+        select row_id from (
+          select row_id, sum(bytes) over (rows unbounded preceding) - bytes as bytes_before
+          from unnest((select :queues)::varchar[], (select :shares)::int[], (select :cursors)::timestamptz[]) as lane (name, share, since),
+          lateral (
+            with recursive level (rank) as (
+              select 256
+              union all select coalesce((select coalesce(priority, 0) from task
+                where queue = lane.name and publish_at is not null and coalesce(priority, 0) between 1 and level.rank - 1
+                order by 1 desc limit 1), 0) from level where rank > 0)
+            select due.* from level, lateral (
+              select ctid as row_id, content_bytes as bytes from task
+              where queue = lane.name and coalesce(priority, 0) = level.rank
+                and publish_at between lane.since and (select :now::timestamptz) and %4$s
+              order by publish_at limit lane.share for update skip locked) as due
+            where level.rank < 256 limit lane.share) as of_lane
+          limit (select :limit::int)) as picked
+        where bytes_before < %5$d))
+      returning xmin, %6$s
+      """
+          .formatted(
+              IS_CLAIMED,
+              IS_FIRST,
+              QUEUED,
+              IS_WANTED.formatted("(select :elsewhere)::varchar[]"),
+              MAX_BYTES,
+              CLAIMED);
+
+  private static final String ON_H2 =
+      "select id, content_bytes from task use index (%s) where %s and queue = :queue and publish_at between :since and :now and "
+          + IS_WANTED.formatted(":elsewhere")
+          + " order by %s limit :limit for update skip locked";
+
+  private static final List<String> BY_PRIORITY_ON_H2 =
+      List.of(
+          ON_H2.formatted("task_due_rank", "due_rank > 0", "due_rank desc, publish_at"),
+          ON_H2.formatted("task_publish_at", "due_rank is null", "publish_at"));
+
+  private static final Comparator<Row> ORDER =
+      Comparator.comparingInt((Row row) -> -row.priority()).thenComparing(Row::dueSince);
+
+  /**
+   * The tasks of one queue that a claim may take.
+   *
+   * @param share the most of them
+   * @param since no task that was due earlier is looked for
+   */
+  record Lane(String queue, int share, Instant since) {}
+
+  /**
+   * What a claim asks for.
+   *
+   * @param lanes in the order in which they give tasks
+   * @param elsewhere queue and name, joined by a space, of the tasks that other workers should run
+   * @param run a durable task as the claim rule leaves it, for the columns of first attempts
+   * @param child what that rule leaves in a child without steps
+   * @param plain the names whose first attempts begin with the claim, as do those of {@code
+   *     durable}
+   */
+  record Request(
+      long owner,
+      List<Lane> lanes,
+      int limit,
+      Set<String> elsewhere,
+      StoredTask run,
+      DurableState child,
+      Set<String> plain,
+      Set<String> durable,
+      Instant now) {}
+
+  /** A claimed task, with its arguments as JSON. */
+  record Row(
+      StoredTask task,
+      String args,
+      String kwargs,
+      Instant dueSince,
+      long bytes,
+      boolean isCancelled) {
+
+    int priority() {
+      return Objects.requireNonNullElse(task.options().priority(), 0);
+    }
+  }
+
+  private record Picked(UUID id, long bytes) {}
+
+  private final Database database;
+
+  public DueTasks(Database database) {
+    this.database = database;
+  }
+
+  /** Returns the claimed tasks, those with a higher priority first. */
+  List<Row> claim(Request request) {
+    List<Row> rows =
+        new ArrayList<>(
+            database.isPostgres()
+                ? database.read(() -> claimAtOnce(request))
+                : database.write(() -> claimOnH2(request)));
+    rows.sort(ORDER);
+    return rows;
+  }
+
+  private List<Row> claimAtOnce(Request request) {
+    StepState steps = request.run.steps();
+    TaskCache cache = new TaskCache(database);
+    return database
+        .sql(ON_POSTGRES)
+        .param("owner", request.owner)
+        .param("worker", request.run.worker(), Types.VARCHAR)
+        .param("now", SqlValues.time(request.now))
+        .param("run", steps.run().text(), Types.VARCHAR)
+        .param("durableState", steps.durable().text(), Types.VARCHAR)
+        .param("childState", request.child.text(), Types.VARCHAR)
+        .param("application", steps.durable().application(), Types.VARCHAR)
+        .param("version", steps.durable().version(), Types.VARCHAR)
+        .param("plain", SqlValues.texts(request.plain))
+        .param("durable", SqlValues.texts(request.durable))
+        .param("queues", column(request.lanes, Lane::queue))
+        .param("shares", column(request.lanes, Lane::share))
+        .param("cursors", column(request.lanes, Lane::since))
+        .param("elsewhere", SqlValues.texts(request.elsewhere))
+        .param("limit", request.limit)
+        .query(
+            (result, index) -> {
+              Row row = row(result, index);
+              cache.claimed(row.task, row.isCancelled, TaskRows.text(result, "xmin"));
+              return row;
+            })
+        .list();
+  }
+
+  private static SqlArrayValue column(List<Lane> lanes, Function<Lane, Object> value) {
+    return SqlValues.texts(lanes.stream().map(value).map(Object::toString).toList());
+  }
+
+  /** It only takes the rows. Each run then asks for its attempt. */
+  private List<Row> claimOnH2(Request request) {
+    List<Picked> picked = new ArrayList<>();
+    for (Lane lane : request.lanes) {
+      int end = Math.min(request.limit, picked.size() + lane.share);
+      for (String sql : BY_PRIORITY_ON_H2) {
+        if (picked.size() < end) {
+          picked.addAll(
+              database
+                  .sql(sql)
+                  .param("queue", lane.queue)
+                  .param("since", SqlValues.time(lane.since))
+                  .param("now", SqlValues.time(request.now))
+                  .param("elsewhere", SqlValues.texts(request.elsewhere))
+                  .param("limit", end - picked.size())
+                  .query((row, index) -> new Picked(TaskRows.uuid(row, "id"), row.getLong(2)))
+                  .list());
+        }
+      }
+    }
+    if (picked.isEmpty()) {
+      return List.of();
+    }
+    List<UUID> ids =
+        SqlValues.reaching(picked, Picked::bytes, MAX_BYTES).stream().map(Picked::id).toList();
+    database
+        .sql(
+            "update task set %s, state = %s where id = any(:ids)".formatted(IS_CLAIMED, QUEUED),
+            ids)
+        .param("owner", request.owner)
+        .update();
+    return database
+        .sql("select " + CLAIMED + " from task where id = any(:ids) order by id", ids)
+        .query(DueTasks::row)
+        .list();
+  }
+
+  private static Row row(ResultSet row, int index) throws SQLException {
+    return new Row(
+        TaskRows.task(row, index),
+        TaskRows.text(row, "args"),
+        TaskRows.text(row, "kwargs"),
+        TaskRows.instant(row, "heard_at"),
+        row.getLong("content_bytes"),
+        row.getBoolean("cancel_requested"));
+  }
+
+  /** Ends the pause of the tasks that wait for a worker with one of these names. */
+  void wakeUnknown(Set<String> names, Instant now) {
+    database
+        .standalone(
+            "update task set publish_at = :now where id in (select id from task where state = 'RETRYING'"
+                + " and error_type = :unknown and publish_at > :now and task = any(:names) for update skip locked)")
+        .param("now", SqlValues.time(now))
+        .param("unknown", TaskError.NOT_REGISTERED)
+        .param("names", SqlValues.texts(names))
+        .update();
+  }
+}

@@ -1,0 +1,114 @@
+package dev.warren.engine.claim;
+
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.IdleState;
+import dev.warren.engine.task.TaskRows;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The table of leases. All times are the database's. Thread-safe; blocks. */
+final class InstanceRows {
+
+  /** It is no change of the store, so the store stays idle. */
+  private static final String RENEW =
+      "update instance_lease set renewed_at = current_timestamp, changes = :changes, heartbeats = :heartbeats where id = :id";
+
+  private static final String READ =
+      "select id, %s as lapsed, changes, serves, heartbeats, %%s as renewed, %%s as idle from instance_lease";
+
+  /**
+   * Another instance.
+   *
+   * @param isLapsed whether it has not renewed its lease in time
+   */
+  record Peer(long id, boolean isLapsed, long changes, String serves, String heartbeats) {}
+
+  /**
+   * What a renewal has found.
+   *
+   * @param isRenewed false if another instance has ended the lease
+   * @param idle the answer for {@link IdleState}
+   */
+  record Renewal(boolean isRenewed, List<Peer> peers, int idle) {}
+
+  private final Database database;
+  private final String isLapsed;
+
+  InstanceRows(Database database, Duration lease) {
+    this.database = database;
+    this.isLapsed =
+        "renewed_at < current_timestamp - interval '%d' second".formatted(lease.toSeconds());
+  }
+
+  void add(long id, String serves) {
+    database
+        .standalone(
+            "insert into instance_lease (id, renewed_at, changes, serves, heartbeats) values (?, current_timestamp, 0, ?, '[]')")
+        .params(id, serves)
+        .update();
+  }
+
+  void setServes(long id, String serves) {
+    database
+        .standalone("update instance_lease set serves = ? where id = ?")
+        .params(serves, id)
+        .update();
+  }
+
+  /**
+   * Renews a lease, and reads the others. On PostgreSQL that is one statement, so an instance that
+   * freezes holds no lock.
+   *
+   * @param idle an expression for the answer to {@link IdleState}
+   */
+  Renewal renew(long id, long changes, String heartbeats, String idle) {
+    Map<String, Object> values = Map.of("id", id, "changes", changes, "heartbeats", heartbeats);
+    String read = READ.formatted(isLapsed);
+    return database.read(
+        () -> {
+          String sql =
+              database.isPostgres()
+                  ? "with renewal as (%s returning id) ".formatted(RENEW)
+                      + read.formatted("(select count(*) from renewal)", idle)
+                  : read.formatted(database.sql(RENEW).params(values).update(), idle);
+          return database.sql(sql).params(values).query((ResultSet rows) -> renewal(id, rows));
+        });
+  }
+
+  private static Renewal renewal(long id, ResultSet rows) throws SQLException {
+    List<Peer> peers = new ArrayList<>();
+    boolean isRenewed = false;
+    int idle = 0;
+    while (rows.next()) {
+      isRenewed = rows.getInt("renewed") > 0;
+      idle = rows.getInt("idle");
+      if (rows.getLong("id") != id) {
+        peers.add(
+            new Peer(
+                rows.getLong("id"),
+                rows.getBoolean("lapsed"),
+                rows.getLong("changes"),
+                TaskRows.text(rows, "serves"),
+                TaskRows.text(rows, "heartbeats")));
+      }
+    }
+    return new Renewal(isRenewed, peers, idle);
+  }
+
+  /** Ends another's lease, unless it has just been renewed. Returns whether it has. */
+  boolean removeLapsed(long id) {
+    return database
+            .standalone("delete from instance_lease where id = ? and " + isLapsed)
+            .param(id)
+            .update()
+        > 0;
+  }
+
+  void remove(long id) {
+    database.standalone("delete from instance_lease where id = ?").param(id).update();
+  }
+}

@@ -1,0 +1,258 @@
+package dev.warren.worker.claim;
+
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.step.ClaimedTask;
+import dev.warren.wire.step.Claimer;
+import dev.warren.wire.step.Claimers;
+import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.settle.HeldTask;
+import dev.warren.worker.slot.SlotThreads;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the slots the tasks that the engine has claimed for them. The slots also run direct tasks.
+ * Thread-safe; never blocks.
+ *
+ * <ul>
+ *   <li>S1: A task is claimed only for a free slot, or as one of the {@link ClaimPrefetch}.
+ *   <li>S2: A task that waits here for long goes back to the store, for another instance.
+ *   <li>S3: While direct tasks keep the slots busy, one claimed task waits for its turn among them.
+ * </ul>
+ */
+public final class StoreSource implements Claimer {
+  private static final Duration MAX_WAIT = Duration.ofMillis(500);
+  private static final Duration MAX_WAIT_FOR_TURN = Duration.ofSeconds(10);
+  private static final Duration OFFER_VALID = Duration.ofSeconds(1);
+  private static final long MAX_WAITING_BYTES = 16L * 1024 * 1024;
+
+  /** Bounds the memory for outcomes while the store is slow. */
+  private static final int MAX_UNCOMMITTED = 4 * ClaimPrefetch.MAX;
+
+  private record Waiting(ClaimedJob job, Deadline patience) {}
+
+  private record Names(Set<String> all, Set<String> plain, Set<String> durable, Deadline valid) {}
+
+  private final Claimers engines;
+  private final ClaimParts parts;
+  private final ClaimSettlement settlement;
+  private final ClaimPrefetch prefetch = new ClaimPrefetch();
+  private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+  private final AtomicLong waitingBytes = new AtomicLong();
+  private final AtomicInteger withoutOutcome = new AtomicInteger();
+  private final AtomicInteger unsettled = new AtomicInteger();
+  private volatile int reserved; // written under this lock
+  private volatile int gathered; // how many calls the batches want; written by the slots
+  private volatile @Nullable Names names;
+  private volatile boolean isStopped;
+
+  public StoreSource(Claimers engines, ClaimParts parts) {
+    this.engines = engines;
+    this.parts = parts;
+    this.settlement = new ClaimSettlement(parts);
+  }
+
+  public void start() {
+    parts.threads().onFree(this::announceRoom);
+    engines.add(this);
+  }
+
+  @Override
+  public Offer offer() {
+    Names known = names;
+    if (known == null || known.valid.hasPassed()) {
+      known = readNames();
+      names = known;
+    }
+    Map<String, Integer> weights = new LinkedHashMap<>();
+    for (ConsumedQueue queue : parts.queues().all()) {
+      if (parts.queues().isServed(queue.name())) {
+        weights.put(queue.name(), queue.weight());
+      }
+    }
+    return new Offer(
+        parts.properties().name(),
+        weights,
+        known.all,
+        known.plain,
+        known.durable,
+        parts.registry().code(false),
+        parts.registry().code(true));
+  }
+
+  /** A task may wait for the limits of its name, or behind a task that takes several slots. */
+  private Names readNames() {
+    TaskRegistry registry = parts.registry();
+    Set<String> all = registry.names();
+    List<TaskMessage> calls =
+        all.stream().map(name -> TaskMessage.of(name, name, List.of(), Map.of())).toList();
+    boolean sharesSlots = calls.stream().anyMatch(call -> registry.slotsOf(call) > 1);
+    Map<Boolean, Set<String>> atOnce =
+        calls.stream()
+            .filter(call -> !sharesSlots && !registry.hasQuota(call))
+            .map(TaskMessage::task)
+            .collect(Collectors.partitioningBy(registry::isDurable, Collectors.toSet()));
+    return new Names(
+        all,
+        atOnce.getOrDefault(false, Set.of()),
+        atOnce.getOrDefault(true, Set.of()),
+        Deadline.in(OFFER_VALID));
+  }
+
+  @Override
+  public synchronized Room reserve() {
+    int ahead = ahead();
+    int free = free(ahead);
+    if (isWorthAClaim(free, ahead)) {
+      return reserved(new Room(free, true));
+    }
+    return needsTurn() ? reserved(new Room(1, false)) : Room.NONE;
+  }
+
+  @Override
+  public synchronized Room reserve(int tasks) {
+    return free(ahead()) < tasks ? Room.NONE : reserved(new Room(tasks, true));
+  }
+
+  private synchronized Room reserved(Room room) {
+    reserved += room.tasks();
+    return room;
+  }
+
+  private int ahead() {
+    return waitingBytes.get() > MAX_WAITING_BYTES ? 0 : prefetch.size(parts.threads().size());
+  }
+
+  /** The call of a batched task leaves its slot before it has an outcome. */
+  private int free(int ahead) {
+    if (isStopped || unsettled.get() - withoutOutcome.get() > MAX_UNCOMMITTED) {
+      return 0;
+    }
+    SlotThreads threads = parts.threads();
+    return Math.min(threads.free(), threads.size() + gathered - withoutOutcome.get())
+        + ahead
+        - reserved;
+  }
+
+  private static boolean isWorthAClaim(int free, int ahead) {
+    return free > ahead / 2;
+  }
+
+  private boolean needsTurn() { // S3
+    SlotThreads threads = parts.threads();
+    return !isStopped
+        && reserved == 0
+        && waiting.isEmpty()
+        && threads.free() <= 0
+        && parts.jobs().running().hasDeliveries();
+  }
+
+  private void announceRoom() {
+    int ahead = ahead();
+    if (isWorthAClaim(free(ahead), ahead) || needsTurn()) {
+      engines.hasRoom();
+    }
+  }
+
+  @Override
+  public void run(Room room, List<? extends ClaimedTask> tasks) {
+    Deadline patience = Deadline.in(room.beginsAtOnce() ? MAX_WAIT : MAX_WAIT_FOR_TURN);
+    synchronized (this) {
+      for (ClaimedTask task : tasks) {
+        ClaimedJob job = new ClaimedJob(task, parts, settlement, this);
+        withoutOutcome.incrementAndGet();
+        unsettled.incrementAndGet();
+        parts.unsettled().add(job);
+        if (isStopped) {
+          job.giveBack();
+        } else {
+          waitingBytes.addAndGet(task.facts().bytes());
+          waiting.add(new Waiting(job, patience));
+          parts.threads().execute(this::takeNext);
+        }
+      }
+      reserved -= room.tasks();
+    }
+  }
+
+  /** Runs once for each task, and finds none if one was given back. */
+  private void takeNext() {
+    ClaimedJob job = left(waiting.poll());
+    if (job == null) {
+      return;
+    }
+    long began = System.nanoTime();
+    job.admit();
+    prefetch.ran(System.nanoTime() - began);
+  }
+
+  private @Nullable ClaimedJob left(@Nullable Waiting one) {
+    if (one == null) {
+      return null;
+    }
+    waitingBytes.addAndGet(-one.job.bytes());
+    return one.job;
+  }
+
+  /** Lets as many calls be claimed as the batches of a task can take. */
+  void gathers(String task) {
+    gathered = parts.batches().wanted(parts.threads().size(), task);
+  }
+
+  void hasOutcome() {
+    withoutOutcome.decrementAndGet();
+  }
+
+  void isSettled() {
+    unsettled.decrementAndGet();
+    announceRoom();
+  }
+
+  /** Keeps S2. Call it regularly. */
+  public void giveBackOverdue() {
+    Waiting first = waiting.peek();
+    if (first != null && first.patience.hasPassed()) {
+      prefetch.reset();
+      giveBackWaiting();
+    }
+  }
+
+  private int giveBackWaiting() {
+    int count = 0;
+    for (ClaimedJob job = left(waiting.poll()); job != null; job = left(waiting.poll())) {
+      job.giveBack();
+      count++;
+    }
+    return count;
+  }
+
+  /** Takes no more tasks, and gives back those that have not begun. Returns their number. */
+  public int stop() {
+    synchronized (this) {
+      isStopped = true;
+    }
+    engines.remove(this);
+    return giveBackWaiting();
+  }
+
+  /** Gives back the tasks that ignore their interrupt. */
+  public void giveBackRunning() {
+    for (HeldTask task : parts.jobs().running().all()) {
+      if (task instanceof ClaimedJob job) {
+        job.settle(Outcome.abandoned());
+      }
+    }
+  }
+}

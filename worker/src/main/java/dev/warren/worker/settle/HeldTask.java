@@ -1,0 +1,42 @@
+package dev.warren.worker.settle;
+
+import dev.warren.wire.codec.WireMessage;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A task that a worker answers for: a delivery of the broker, or a claim of the store. */
+public interface HeldTask {
+
+  String queue();
+
+  /** Returns null if the task's message has no id. */
+  @Nullable String taskId();
+
+  @Nullable String taskName();
+
+  /** Returns the task as Celery's monitors know it. */
+  WireMessage message();
+
+  boolean isRedelivered();
+
+  /** Returns whether this worker can still settle the task. */
+  boolean isOpen();
+
+  /** Returns when the task began to run; null if it has not. */
+  @Nullable Instant begunAt();
+
+  default boolean hasRunSince(Instant timestamp) {
+    Instant begun = begunAt();
+    return begun != null && begun.isBefore(timestamp);
+  }
+
+  /** Returns whether a message of the task is on its way to a worker once this one is settled. */
+  boolean comesAgain();
+
+  /** Completes when the task is settled. */
+  CompletableFuture<Void> done();
+
+  /** Ends the task without an outcome, which counts as a lost attempt. */
+  void abandon();
+}
