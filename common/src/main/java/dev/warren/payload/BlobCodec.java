@@ -2,7 +2,6 @@ package dev.warren.payload;
 
 import dev.warren.PayloadCodec;
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.codec.BlobName;
 import java.io.IOException;
@@ -32,8 +31,7 @@ public final class BlobCodec implements PayloadCodec {
   public static final Duration DEFAULT_KEEP = Duration.ofDays(7);
 
   private static final int TRIES = 4;
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-  private static final Duration MAX_PAUSE = Duration.ofMillis(800);
+  private static final long FIRST_PAUSE_MILLIS = 100;
 
   private final BlobStore store;
   private final int threshold;
@@ -116,25 +114,32 @@ public final class BlobCodec implements PayloadCodec {
     return content;
   }
 
-  private byte @Nullable [] patiently(
-      String name, RetryLoop.Attempt<byte @Nullable [], IOException> access) throws IOException {
-    try {
-      return new RetryLoop(FIRST_PAUSE, MAX_PAUSE)
-          .on(IOException.class::isInstance)
-          .maxAttempts(TRIES)
-          .call(access);
-    } catch (IOException e) {
-      if (Thread.currentThread().isInterrupted()) {
+  private interface Access {
+    byte @Nullable [] run() throws IOException;
+  }
+
+  private byte @Nullable [] patiently(String name, Access access) throws IOException {
+    for (int tried = 1; ; tried++) {
+      try {
+        return access.run();
+      } catch (IOException e) {
+        if (tried == TRIES && e instanceof AccessDeniedException) {
+          throw new IOException(
+              "%s refuses access to blob %s; check its set-up and permissions: %s"
+                  .formatted(store, name, e.getMessage()),
+              e);
+        }
+        if (tried == TRIES) {
+          throw new UnavailableException(
+              "%s is unavailable for blob %s: %s".formatted(store, name, e), e);
+        }
+      }
+      try {
+        Thread.sleep(FIRST_PAUSE_MILLIS * tried * tried);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
         throw new UnavailableException("interrupted while waiting for " + store, e);
       }
-      if (e instanceof AccessDeniedException) {
-        throw new IOException(
-            "%s refuses access to blob %s; check its set-up and permissions: %s"
-                .formatted(store, name, e.getMessage()),
-            e);
-      }
-      throw new UnavailableException(
-          "%s is unavailable for blob %s: %s".formatted(store, name, e), e);
     }
   }
 

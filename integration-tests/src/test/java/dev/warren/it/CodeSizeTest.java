@@ -39,6 +39,7 @@ class CodeSizeTest {
           Map.entry("LimitBody", 9),
           Map.entry("OptionsBody", 17),
           Map.entry("ReplyMessage", 9),
+          Map.entry("ReplyMessage#new", 9),
           Map.entry("Step", 17),
           Map.entry("StepRecord", 11),
           Map.entry("StepRequest", 9),

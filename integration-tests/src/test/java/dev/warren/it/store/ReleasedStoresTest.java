@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -102,6 +103,12 @@ class ReleasedStoresTest {
       }
       if (table.equals("task")) {
         rows.forEach(row -> row.keySet().removeAll(DERIVED));
+      }
+      // A chunk moves to the errors of its items, which the producer's answers show.
+      Predicate<Map<String, Object>> isOfChunk = row -> "ItemsFailed".equals(row.get("error_type"));
+      rows.stream().filter(isOfChunk).forEach(row -> row.remove("error_fingerprint"));
+      if (table.equals("error_group")) {
+        rows.removeIf(isOfChunk);
       }
       tables.put(table, rows);
     }
