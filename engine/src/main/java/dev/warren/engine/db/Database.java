@@ -552,13 +552,14 @@ public final class Database {
       batch(sql, items, binding);
       return;
     }
-    ArrayStatement all =
-        ARRAY_STATEMENTS.computeIfAbsent(
-            sql, first -> new ArrayStatement(sql, binding, items.get(0)));
+    ArrayStatement.Bound all =
+        ARRAY_STATEMENTS
+            .computeIfAbsent(sql, first -> new ArrayStatement(sql, binding, items.get(0)))
+            .with(items, binding);
     if (write == null) {
-      jdbc.update(all.sql(), statement -> all.bind(statement, 0, items, binding));
+      jdbc.update(all.shape().sql(), statement -> all.bind(statement, 0));
     } else {
-      write.add(all, items, binding);
+      write.add(all);
     }
   }
 

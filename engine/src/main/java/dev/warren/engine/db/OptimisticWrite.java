@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OptimisticWrite {
 
-  private static final String GUARD =
+  private static final String GUARD_OF_MANY =
       """
       with guard as (select count(*) = ? as ok
         from unnest((select ?::uuid[])::uuid[], (select ?::text[])::text[]) as known (id, version),
@@ -38,10 +38,21 @@ public final class OptimisticWrite {
           for update skip locked) as locked)
       """;
 
+  private static final String GUARD_OF_ONE =
+      "with guard as (select exists (select from task where id = ? and xmin::text = ? for update skip locked) as ok)";
+
+  /** By the number of rows that are guarded. */
+  private static final List<String> GUARDS =
+      List.of("with guard as (select true as ok)", GUARD_OF_ONE, GUARD_OF_MANY);
+
+  private static final int MAX_TEXTS = 1024;
+
   /** A row's {@code xmin} has the lower 32 bits of its transaction's id. */
   private static final String VERSION = " select txid_current() & 4294967295 from guard where ok";
 
-  private static final Map<List<ArrayStatement>, String> SQL = new ConcurrentHashMap<>();
+  private record Form(String guard, List<ArrayStatement.Shape> writes) {}
+
+  private static final Map<Form, String> SQL = new ConcurrentHashMap<>();
 
   /** The work needs a transaction. Nothing has been sent. */
   static final class AbortedException extends RuntimeException {
@@ -52,15 +63,9 @@ public final class OptimisticWrite {
     }
   }
 
-  private record Part<T>(ArrayStatement sql, List<T> items, Database.ItemBinding<T> binding) {
-    int bind(PreparedStatement statement, int offset) throws SQLException {
-      return sql.bind(statement, offset, items, binding);
-    }
-  }
-
   private final RowCache cache;
   private final Map<UUID, String> versions = new LinkedHashMap<>();
-  private final Map<String, Part<?>> parts = new LinkedHashMap<>(); // by table
+  private final Map<String, ArrayStatement.Bound> parts = new LinkedHashMap<>(); // by table
   private final Map<UUID, Object> written = new HashMap<>();
   private boolean isAborted;
 
@@ -88,8 +93,8 @@ public final class OptimisticWrite {
     written.put(id, row);
   }
 
-  <T> void add(ArrayStatement sql, List<T> items, Database.ItemBinding<T> binding) {
-    if (parts.put(sql.table(), new Part<>(sql, List.copyOf(items), binding)) != null) {
+  void add(ArrayStatement.Bound write) {
+    if (parts.put(write.shape().table(), write) != null) {
       throw abort();
     }
   }
@@ -109,15 +114,18 @@ public final class OptimisticWrite {
   }
 
   private @Nullable String send(Connection connection) throws SQLException {
-    String sql =
-        SQL.computeIfAbsent(parts.values().stream().map(Part::sql).toList(), OptimisticWrite::sql);
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+    if (SQL.size() > MAX_TEXTS) {
+      SQL.clear();
+    }
+    Form form =
+        new Form(
+            GUARDS.get(Math.min(versions.size(), GUARDS.size() - 1)),
+            parts.values().stream().map(ArrayStatement.Bound::shape).toList());
+    try (PreparedStatement statement =
+        connection.prepareStatement(SQL.computeIfAbsent(form, OptimisticWrite::sql))) {
       CommitGate.limitWithoutCancel(statement);
-      statement.setInt(1, versions.size());
-      statement.setObject(2, versions.keySet().stream().map(UUID::toString).toArray(String[]::new));
-      statement.setObject(3, versions.values().toArray(String[]::new));
-      int offset = 3;
-      for (Part<?> part : parts.values()) {
+      int offset = bindGuard(statement);
+      for (ArrayStatement.Bound part : parts.values()) {
         offset += part.bind(statement, offset);
       }
       try (ResultSet row = statement.executeQuery()) {
@@ -126,9 +134,24 @@ public final class OptimisticWrite {
     }
   }
 
-  private static String sql(List<ArrayStatement> writes) {
-    StringBuilder sql = new StringBuilder(GUARD);
-    for (ArrayStatement write : writes) {
+  /** Returns the number of parameters. */
+  private int bindGuard(PreparedStatement statement) throws SQLException {
+    if (versions.size() > 1) {
+      statement.setInt(1, versions.size());
+      statement.setObject(2, versions.keySet().stream().map(UUID::toString).toArray(String[]::new));
+      statement.setObject(3, versions.values().toArray(String[]::new));
+      return 3;
+    }
+    for (Map.Entry<UUID, String> only : versions.entrySet()) {
+      statement.setObject(1, only.getKey());
+      statement.setString(2, only.getValue());
+    }
+    return 2 * versions.size();
+  }
+
+  private static String sql(Form form) {
+    StringBuilder sql = new StringBuilder(form.guard);
+    for (ArrayStatement.Shape write : form.writes) {
       sql.append(
           ", write_%s as (%s)".formatted(write.table(), write.onlyIf("(select ok from guard)")));
     }
