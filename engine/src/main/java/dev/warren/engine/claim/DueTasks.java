@@ -121,21 +121,24 @@ public final class DueTasks {
    *
    * @param lanes in the order in which they give tasks
    * @param elsewhere queue and name, joined by a space, of the tasks that other workers should run
-   * @param run a durable task as the claim rule leaves it, for the columns of first attempts
-   * @param child what that rule leaves in a child without steps
-   * @param plain the names whose first attempts begin with the claim, as do those of {@code
-   *     durable}
-   */
+      */
   record Request(
       long owner,
       List<Lane> lanes,
       int limit,
       Set<String> elsewhere,
-      StoredTask run,
-      DurableState child,
-      Set<String> plain,
-      Set<String> durable,
+      FirstAttempts first,
       Instant now) {}
+
+  /**
+   * The first attempts that begin with the claim.
+   *
+   * @param plain the names of such tasks, as is {@code durable}
+   * @param run a durable task as the claim rule leaves it
+   * @param child what that rule leaves in a child without steps
+   */
+  record FirstAttempts(
+      Set<String> plain, Set<String> durable, StoredTask run, DurableState child) {}
 
   /** A claimed task, with its arguments as JSON. */
   record Row(
@@ -171,20 +174,20 @@ public final class DueTasks {
   }
 
   private List<Row> claimAtOnce(Request request) {
-    StepState steps = request.run.steps();
+    StepState steps = request.first.run.steps();
     TaskCache cache = new TaskCache(database);
     return database
         .sql(ON_POSTGRES)
         .param("owner", request.owner)
-        .param("worker", request.run.worker(), Types.VARCHAR)
+        .param("worker", request.first.run.worker(), Types.VARCHAR)
         .param("now", SqlValues.time(request.now))
         .param("run", steps.run().text(), Types.VARCHAR)
         .param("durableState", steps.durable().text(), Types.VARCHAR)
-        .param("childState", request.child.text(), Types.VARCHAR)
+        .param("childState", request.first.child.text(), Types.VARCHAR)
         .param("application", steps.durable().application(), Types.VARCHAR)
         .param("version", steps.durable().version(), Types.VARCHAR)
-        .param("plain", SqlValues.texts(request.plain))
-        .param("durable", SqlValues.texts(request.durable))
+        .param("plain", SqlValues.texts(request.first.plain))
+        .param("durable", SqlValues.texts(request.first.durable))
         .param("queues", column(request.lanes, Lane::queue))
         .param("shares", column(request.lanes, Lane::share))
         .param("cursors", column(request.lanes, Lane::since))

@@ -203,7 +203,7 @@ public final class OwnedTasks implements AutoCloseable {
               !isFirst
                   ? null
                   : eta != null && eta.isAfter(task.submittedAt()) ? eta : task.submittedAt(),
-              task.dueAt(),
+              
               (int) Math.min(Integer.MAX_VALUE, row.bytes()));
     }
 
@@ -218,6 +218,11 @@ public final class OwnedTasks implements AutoCloseable {
     @Override
     public Facts facts() {
       return facts;
+    }
+
+        @Override
+    public @Nullable Instant unknownSince() {
+      return row.task().dueAt();
     }
 
     @Override

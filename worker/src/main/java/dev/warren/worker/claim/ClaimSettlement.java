@@ -108,7 +108,7 @@ final class ClaimSettlement {
   private CompletableFuture<?> unknown(ClaimedJob job, Outcome outcome) {
     Instant now = parts.clock().instant();
     Duration age =
-        Duration.between(Objects.requireNonNullElse(job.claim().facts().unknownSince(), now), now);
+        Duration.between(Objects.requireNonNullElse(job.claim().unknownSince(), now), now);
     if (age.compareTo(parts.properties().unknownTaskTtl()) >= 0) {
       return failed(job, outcome);
     }
