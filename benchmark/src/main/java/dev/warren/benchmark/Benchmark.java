@@ -2,6 +2,7 @@ package dev.warren.benchmark;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.springframework.boot.SpringApplication;
 
 /**
@@ -14,16 +15,19 @@ import org.springframework.boot.SpringApplication;
  */
 public final class Benchmark {
 
+  private static final Map<String, Class<?>> SERVERS =
+      Map.of(
+          NothingWorker.ROLE, NothingWorker.class,
+          SpringRelay.ROLE, SpringRelay.class,
+          DbSchedulerServer.ROLE, DbSchedulerServer.class);
+
   private Benchmark() {}
 
   /** Measures, and prints tables. */
   public static void main(String[] args) throws Exception {
-    if (args.length > 0 && args[0].equals(NothingWorker.ROLE)) {
-      SpringApplication.run(NothingWorker.class, Arrays.copyOfRange(args, 1, args.length));
-      return;
-    }
-    if (args.length > 0 && args[0].equals(SpringRelay.ROLE)) {
-      SpringApplication.run(SpringRelay.class, Arrays.copyOfRange(args, 1, args.length));
+    Class<?> server = args.length > 0 ? SERVERS.get(args[0]) : null;
+    if (server != null) {
+      SpringApplication.run(server, Arrays.copyOfRange(args, 1, args.length));
       return;
     }
     if (args.length > 1 && args[0].equals(LoadClient.ROLE)) {

@@ -29,9 +29,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class Comparison {
   private static final String TABLES =
-      "cold,enqueue,steps,transaction,batch,busy,paced,cold-delay,direct,map";
+      "cold,enqueue,rest,steps,transaction,batch,busy,instances,paced,cold-delay,direct,map";
   private static final List<String> WARMED_TOGETHER =
-      List.of("enqueue", "steps", "transaction", "batch");
+      List.of("enqueue", "rest", "steps", "transaction", "batch");
   private static final int CALLERS = 32;
   private static final int BATCH_PER_SECOND = 5000;
 
@@ -99,7 +99,9 @@ final class Comparison {
       case "cold" -> cold("", "CALLS", DB_SCHEDULER, ONE, APP, REST);
       case "cold-delay" -> cold(", with delay", "CALLS+DELAY", DB_SCHEDULER, ONE, APP);
       case "enqueue" ->
-          speed("`enqueue`", 1, calls(""), DB_SCHEDULER, ONE, APP, JAVA, REST, FLOOR, FLOOR_BROKER);
+          speed("`enqueue`", 1, calls(""), DB_SCHEDULER, ONE, APP, JAVA, FLOOR, FLOOR_BROKER);
+      case "rest" -> speed("over REST", 1, calls(""), Side.DB_SCHEDULER_REST, REST);
+
       case "steps" ->
           speed("three steps", 0.5, calls("+STEPS"), DBOS, ONE, APP, FLOOR, FLOOR_BROKER);
       case "transaction" ->
@@ -112,6 +114,12 @@ final class Comparison {
         Order limited = new Order("LIMITED", StoredLoad.LIMITED_MILLIS, window);
         List<Side> warm = warmUp(0.15, List.of(new Order("LIMITED", 0, window)), ONE, APP, JAVA);
         tables.busy(rounds(warm, List.of(limited), ONE, APP, JAVA));
+      }
+      case "instances" -> {
+        Order sleeping = new Order("SLEEPING", StoredLoad.LIMITED_MILLIS, window);
+        List<Side> warm =
+            warmUp(0.3, List.of(new Order("SLEEPING", 1, window)), Side.ALONE, Side.THREE);
+        tables.rates("tasks of 50 ms", rounds(warm, List.of(sleeping), Side.ALONE, Side.THREE));
       }
       case "paced" -> {
         paced("", "PACED", DB_SCHEDULER, ONE, APP, REST);
@@ -156,7 +164,7 @@ final class Comparison {
     for (Tables.Row row : rows) {
       running.take(row.side(), program -> row.loaded().add(sample(row.side(), program, order)));
     }
-    tables.cold("first " + seconds + " seconds" + title, rows);
+    tables.rates("first " + seconds + " seconds" + title, rows);
   }
 
   private void paced(String title, String way, Side... sides) throws IOException {

@@ -27,6 +27,8 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
  * vacuumed before each round and analysed under load, and no result.
  */
 final class DbSchedulerOneJvm implements StoredLoad.Jobs {
+  static final String UNFINISHED = "select 1 from scheduled_tasks order by execution_time";
+
   private static final int BATCH = 1000;
   private static final long ANALYSE_AFTER_MILLIS = 200;
 
@@ -106,7 +108,6 @@ final class DbSchedulerOneJvm implements StoredLoad.Jobs {
     }
   }
 
-  /** With the statistics of an empty table, PostgreSQL would scan all dead rows for each task. */
   @Override
   public void beginRound(Set<Way> way) {
     if (!tuning.equals(tuning(way))) {
@@ -114,6 +115,11 @@ final class DbSchedulerOneJvm implements StoredLoad.Jobs {
       tuning = tuning(way);
       scheduler = start();
     }
+    vacuumAndAnalyse(jdbc);
+  }
+
+  /** With the statistics of an empty table, PostgreSQL would scan all dead rows for each task. */
+  static void vacuumAndAnalyse(JdbcTemplate jdbc) {
     jdbc.execute("vacuum scheduled_tasks");
     CompletableFuture.delayedExecutor(ANALYSE_AFTER_MILLIS, TimeUnit.MILLISECONDS)
         .execute(() -> jdbc.execute("analyze scheduled_tasks"));
@@ -150,7 +156,7 @@ final class DbSchedulerOneJvm implements StoredLoad.Jobs {
 
   @Override
   public String unfinished() {
-    return "select 1 from scheduled_tasks order by execution_time";
+    return UNFINISHED;
   }
 
   @Override

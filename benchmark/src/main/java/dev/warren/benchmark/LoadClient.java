@@ -40,6 +40,7 @@ final class LoadClient {
       case "rest-group" -> new RestGroupLoad(arguments.text("address", ""));
       case StoredLoad.WARREN -> new StoredLoad(arguments, WarrenJobs::new);
       case "db-scheduler" -> new StoredLoad(arguments, DbSchedulerOneJvm::new);
+      case "db-scheduler-rest" -> new StoredLoad(arguments, DbSchedulerServer::client);
       case "dbos" -> new StoredLoad(arguments, DbosJobs::new);
       case "floor" -> new StoredLoad(arguments, Floor::new);
       case DurableLoad.WARREN -> new DurableLoad(arguments);

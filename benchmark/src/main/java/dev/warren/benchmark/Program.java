@@ -57,6 +57,32 @@ final class Program {
     int slots = arguments.number("slots", 32);
     return switch (side) {
       case DB_SCHEDULER, DBOS -> oneJvm(plain, side.option());
+      case DB_SCHEDULER_REST -> {
+        Server server =
+            Server.start(
+                RunFolder.resolve(name + "-server.log"),
+                build.benchmark(DbSchedulerServer.ROLE),
+                Map.of(
+                    Server.BROKER,
+                    arguments.broker(),
+                    "warren.worker.enabled",
+                    "false",
+                    "postgres",
+                    arguments.text("postgres", ""),
+                    "store",
+                    name));
+        started.add(server.process());
+        yield oneJvm(plain, side.option(), "--address=" + server.awaitAnswer("/").address());
+      }
+      case ALONE, THREE -> {
+        String[] options = {"--slots=" + StoredLoad.LIMIT, "--embedded=true"};
+        for (int i = 1; side == Side.THREE && i < StoredLoad.INSTANCES; i++) {
+          RemoteClient other = oneJvm(whole, StoredLoad.WARREN, options);
+          started.add(other.process());
+          other.round(Way.VACUUM.name(), 0, START);
+        }
+        yield oneJvm(whole, StoredLoad.WARREN, options);
+      }
       case FLOOR, FLOOR_BROKER ->
           oneJvm(plain, "floor", "--like=" + like, "--embedded=" + (side == Side.FLOOR));
       case ONE, APP ->
@@ -97,7 +123,8 @@ final class Program {
             + "socketFactory="
             + DelayedSockets.class.getName());
     options.add("--store=" + name);
-    return RemoteClient.java(program, log, kind, options);
+    return RemoteClient.java(
+        program, RunFolder.resolve(name + "-" + started.size() + ".log"), kind, options);
   }
 
   private RemoteClient direct(Workers.Kind worker, String kind) throws Exception {

@@ -32,8 +32,11 @@ final class StoredLoad implements Load {
    */
   static final int MAX_UNFINISHED = 2000;
 
-  /** The tasks that may run at a time in {@link Way#LIMITED}. */
+  /** The tasks that may run at a time in {@link Way#LIMITED}, or in one of {@link #INSTANCES}. */
   static final int LIMIT = 8;
+
+  static final int INSTANCES = 3;
+  static final int CONNECTIONS = 40;
 
   static final int LIMITED_MILLIS = 50;
 
@@ -57,8 +60,8 @@ final class StoredLoad implements Load {
       throw new UnsupportedOperationException();
     }
 
-    /** Runs tasks under {@link #LIMIT}, and returns when each began and returned. */
-    default List<long[]> runLimited(int tasks, int millis) throws Exception {
+    /** Runs tasks, under {@link #LIMIT} or not, and returns when each began and returned. */
+    default List<long[]> runSleeping(int tasks, int millis, boolean isLimited) throws Exception {
       throw new UnsupportedOperationException();
     }
 
@@ -89,20 +92,25 @@ final class StoredLoad implements Load {
   StoredLoad(Arguments arguments, Factory factory) throws Exception {
     store = arguments.text("store", "");
     maxUnfinished = arguments.number("unfinished", MAX_UNFINISHED);
-    database = arguments.database(40);
-    database.addDataSourceProperty("currentSchema", store + "_caller");
+    database = arguments.database(CONNECTIONS);
+    database.addDataSourceProperty("currentSchema", schema(arguments));
     observer = new JdbcTemplate(new SingleConnectionDataSource(database.getJdbcUrl(), true));
     // Only a plain index scan marks dead rows, so that the next count skips them.
     observer.execute(
         """
         set enable_seqscan = off; set enable_bitmapscan = off; set jit = off;
-        create schema if not exists %1$s_caller; set search_path = %1$s_caller;
+        create schema if not exists %1$s; set search_path = %1$s;
         create table if not exists orders (id bigserial primary key, note text)
         """
-            .formatted(store));
+            .formatted(schema(arguments)));
     transactions = new TransactionTemplate(new JdbcTransactionManager(database));
     jdbc = new JdbcTemplate(database);
     jobs = factory.start(arguments, database);
+  }
+
+  /** Returns the schema of the caller's own tables. */
+  static String schema(Arguments arguments) {
+    return arguments.text("store", "") + "_caller";
   }
 
   @Override
@@ -114,8 +122,8 @@ final class StoredLoad implements Load {
       return new RemoteClient.Round(0, 0, 0, 0, 0);
     }
     jobs.beginRound(way);
-    if (way.contains(Way.LIMITED)) {
-      return limited(size, time);
+    if (way.contains(Way.LIMITED) || way.contains(Way.SLEEPING)) {
+      return sleeping(size, time, way.contains(Way.LIMITED));
     }
     return Way.waits(way) ? waiting(way, size, time) : submitting(way, size, time);
   }
@@ -172,8 +180,11 @@ final class StoredLoad implements Load {
    * The round lasts from the first task's start to the last one's end; its latencies are the tasks'
    * lengths.
    */
-  private RemoteClient.Round limited(int millis, Duration time) throws Exception {
-    List<long[]> spans = jobs.runLimited((int) (LIMIT * time.toMillis() / LIMITED_MILLIS), millis);
+  private RemoteClient.Round sleeping(int millis, Duration time, boolean isLimited)
+      throws Exception {
+    int slots = isLimited ? LIMIT : INSTANCES * LIMIT;
+    List<long[]> spans =
+        jobs.runSleeping((int) (slots * time.toMillis() / LIMITED_MILLIS), millis, isLimited);
     LongSummaryStatistics times = spans.stream().flatMapToLong(LongStream::of).summaryStatistics();
     long[] lengths = spans.stream().mapToLong(span -> span[1] - span[0]).toArray();
     return RemoteClient.Round.of(lengths.length, lengths, (times.getMax() - times.getMin()) / 1e9);

@@ -126,7 +126,7 @@ final class Tables {
     add(table);
   }
 
-  void cold(String title, List<Row> rows) throws IOException {
+  void rates(String title, List<Row> rows) throws IOException {
     StringBuilder table = head(title, "a second", "÷ peer's");
     for (Row row : rows) {
       table.append(

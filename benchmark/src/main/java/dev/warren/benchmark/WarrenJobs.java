@@ -1,18 +1,10 @@
 package dev.warren.benchmark;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.warren.AsyncResult;
 import dev.warren.Limit;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.Proxy;
-import java.net.URI;
-import java.net.URLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,8 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -38,17 +28,11 @@ final class WarrenJobs implements StoredLoad.Jobs {
   private static final TaskCall<long[]> STEPS =
       NothingWorker.THREE_STEPS.with(WarrenCaller.ARGUMENT);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final Pattern RESULT = Pattern.compile("\"result\":\\[(\\d+),(\\d+)]");
-
-  private static final byte[] BODY =
-      "{\"task\":\"%s\",\"args\":[\"%s\"]}"
-          .formatted(NothingWorker.TIMED.name(), WarrenCaller.ARGUMENT)
-          .getBytes(UTF_8);
 
   private final ConfigurableApplicationContext application;
   private final StoredTasks tasks;
   private final String store;
-  private final URI rest;
+  private final RestJobs rest;
 
   /** A Spring application that has nothing but Warren's client and a data source. */
   @EnableAutoConfiguration
@@ -56,8 +40,8 @@ final class WarrenJobs implements StoredLoad.Jobs {
 
   WarrenJobs(Arguments arguments, DataSource database) {
     store = arguments.text("store", "");
-    rest = URI.create(arguments.text("address", "") + "/api/v1/tasks");
-    System.setProperty("http.maxConnections", "1000"); // that are kept alive
+    rest = new RestJobs(arguments);
+
     boolean isWhole = arguments.text("slots") != null;
     application =
         new SpringApplicationBuilder(isWhole ? NothingWorker.class : Application.class)
@@ -98,14 +82,7 @@ final class WarrenJobs implements StoredLoad.Jobs {
   @Override
   public Callable<long[]> submit(Set<Way> way) {
     if (way.contains(Way.REST)) {
-      String answer = post(Way.waits(way) ? URI.create(rest + "?wait=30s") : rest);
-      return () -> {
-        Matcher result = RESULT.matcher(answer);
-        if (!result.find()) {
-          throw new IllegalStateException("no result in " + answer);
-        }
-        return new long[] {Long.parseLong(result.group(1)), Long.parseLong(result.group(2))};
-      };
+      return rest.submit(way);
     }
     TaskId<long[]> id = tasks.enqueue(way.contains(Way.STEPS) ? STEPS : CALL);
     return () -> Objects.requireNonNull(tasks.result(id).get(TIMEOUT));
@@ -117,33 +94,17 @@ final class WarrenJobs implements StoredLoad.Jobs {
   }
 
   @Override
-  public List<long[]> runLimited(int count, int millis) throws Exception {
+  public List<long[]> runSleeping(int count, int millis, boolean isLimited) throws Exception {
     tasks.limits().put("busy", Limit.concurrent(StoredLoad.LIMIT), Limit.NONE);
+    TaskCall<long[]> call = NothingWorker.SPAN.with(millis);
     List<TaskId<long[]>> ids =
-        tasks.enqueueAll(
-            Collections.nCopies(count, NothingWorker.SPAN.with(millis).limits("busy")));
+        tasks.enqueueAll(Collections.nCopies(count, isLimited ? call.limits("busy") : call));
     tasks.result(ids.get(count - 1)).get(TIMEOUT); // the others run without a caller that waits
     List<long[]> spans = new ArrayList<>();
     for (AsyncResult<long[]> result : ids.stream().map(tasks::result).toList()) {
       spans.add(Objects.requireNonNull(result.get(TIMEOUT)));
     }
     return spans;
-  }
-
-  /** By the JDK's older client, which takes less of the processors that the servers need. */
-  private static String post(URI address) {
-    try {
-      URLConnection request = address.toURL().openConnection(Proxy.NO_PROXY);
-      request.setDoOutput(true);
-      request.setRequestProperty("Content-Type", "application/json");
-      request.setRequestProperty("Accept", "application/json");
-      request.getOutputStream().write(BODY);
-      try (InputStream body = request.getInputStream()) { // throws at a status of 400 or more
-        return new String(body.readAllBytes(), UTF_8);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** Includes failed tasks, so that their round fails. */

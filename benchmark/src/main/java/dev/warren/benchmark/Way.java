@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * How a {@link StoredLoad} submits tasks. A round has one of the first seven, and any of the
+ * How a {@link StoredLoad} submits tasks. A round has one of the first eight, and any of the
  * others.
  */
 enum Way {
@@ -21,6 +21,9 @@ enum Way {
   STEADY,
   /** Tasks run under a limit on concurrency. The size is the milliseconds of each. */
   LIMITED,
+  /** The same without a limit. */
+  SLEEPING,
+
   /** No task; the side's tables are vacuumed and analysed. */
   VACUUM,
 

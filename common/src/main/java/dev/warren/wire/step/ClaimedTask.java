@@ -30,14 +30,12 @@ public interface ClaimedTask {
       Turn turn,
       boolean isCancelled,
       @Nullable Instant dueAt,
-      
       int bytes) {}
 
-    Facts facts();
+  Facts facts();
 
   /** Returns since when it has found no worker that knows its name; null if it has not. */
   @Nullable Instant unknownSince();
-
 
   /** Returns the call. Each call of this method reads the arguments anew. */
   TaskMessage read();

@@ -225,12 +225,11 @@ public final class ClaimLoop implements AutoCloseable {
               order.lanes(weights, room.tasks()),
               room.tasks(),
               lease.peers().elsewhere(offer, all),
-                            new DueTasks.FirstAttempts(
+              new DueTasks.FirstAttempts(
                   room.beginsAtOnce() ? offer.plain() : Set.of(),
                   room.beginsAtOnce() ? offer.durable() : Set.of(),
                   rules.started(template, run, offer, true),
                   rules.started(template.with(ANY_CHILD), run, offer, false).steps().durable()),
-
               now);
       List<DueTasks.Row> rows = due.claim(request);
       if (!rows.isEmpty()) {

@@ -121,7 +121,7 @@ public final class DueTasks {
    *
    * @param lanes in the order in which they give tasks
    * @param elsewhere queue and name, joined by a space, of the tasks that other workers should run
-      */
+   */
   record Request(
       long owner,
       List<Lane> lanes,

@@ -203,7 +203,6 @@ public final class OwnedTasks implements AutoCloseable {
               !isFirst
                   ? null
                   : eta != null && eta.isAfter(task.submittedAt()) ? eta : task.submittedAt(),
-              
               (int) Math.min(Integer.MAX_VALUE, row.bytes()));
     }
 
@@ -220,7 +219,7 @@ public final class OwnedTasks implements AutoCloseable {
       return facts;
     }
 
-        @Override
+    @Override
     public @Nullable Instant unknownSince() {
       return row.task().dueAt();
     }
