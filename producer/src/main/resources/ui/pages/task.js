@@ -74,6 +74,8 @@ export async function load(page) {
   return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related, steps, output, stops: stopped?.keys.find((one) => one.stoppedBy === task.id) };
 }
 
+const runNow = (page, task) => attempt("It is due now", () => post(["tasks", task.id, "resume"], undefined, { parameters: { now: true } })).then(page.refresh);
+
 async function runAgain(page, task) {
   const hasArguments = task.args !== undefined && task.args !== null && !planOf(task);
   const next = await ask({
@@ -235,6 +237,7 @@ export function view(page, { task, attempts, why, same, related, stops, steps, o
         ${!isFinal && hasSteps && !isPlan && page.may("submit") ? html`<button @click=${() => sendSignal(page, task)}>Send a signal</button>` : nothing}
         ${isFinal || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, task)}>Cancel</button>`}
         ${repairButtons(page, task, steps)}
+        ${!isObserved && page.may("operate") && why?.reasons.some((one) => ["scheduled", "retry-wait"].includes(one.code)) ? html`<button @click=${() => runNow(page, task)}>Run now</button>` : nothing}
         ${stops && page.may("operate") ? html`<button @click=${async () => (await skip(task.id, stops.key)) && page.refresh()}>Skip</button>` : nothing}
         ${isFinal && !task.group && !isObserved && page.may("submit") ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runAgain(page, task)}>Run again</button>` : nothing}
       </div>

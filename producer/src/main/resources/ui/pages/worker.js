@@ -58,7 +58,7 @@ export const view = (page, worker) => html`
     <div class="actions">${(worker.live?.commands ?? []).filter((one) => COMMANDS[one] && page.may("admin")).map((one) =>
       html`<button @click=${() => send(page, worker, one)}>${COMMANDS[one].label}</button>`)}</div>
   </div>
-  ${worker.live ? nothing : html`<div class="notice"><span>It does not answer now. The page shows its last heartbeat.</span></div>`}
+  ${worker.live ? nothing : html`<div class="notice"><span>It does not answer now. The page shows its last heartbeat.${worker.status === "online" ? " Without RabbitMQ, only the console of its own instance can ask a worker." : nothing}</span></div>`}
   <div class="columns">
     ${card("Process", html`<div class="body">${facts([
       ["Name", worker.name],

@@ -9,6 +9,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlReply;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.celery.ControlRequest.ReplyTo;
+import dev.warren.wire.step.Claimers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * Sends commands to workers, Warren's and Celery's, and collects their answers. A command expires
  * soon after its timeout, so a worker does not execute it much later. Thread-safe.
+ *
+ * <p>No call waits for {@link OtherWorkers}. They give the answer that the store has, or none.
  *
  * <p>The first call blocks until the queue for the answers exists. Later calls do not block.
  */
@@ -77,6 +80,11 @@ public final class RemoteControl implements AutoCloseable {
     }
   }
 
+  /** Returns false for a worker of another instance without a broker. Never blocks. */
+  public boolean reaches(String worker) {
+    return !broker.otherWorkers().answers().containsKey(worker);
+  }
+
   /**
    * Sends a command to one worker.
    *
@@ -121,6 +129,36 @@ public final class RemoteControl implements AutoCloseable {
   }
 
   private CompletableFuture<Map<String, JsonNode>> send(
+      List<String> workers,
+      String command,
+      Map<String, ?> arguments,
+      int expected,
+      Duration timeout) {
+    Claimers own = broker.claimers();
+    Map<String, Map<String, JsonNode>> others = broker.otherWorkers().answers();
+    if (own == null || others.isEmpty()) {
+      return publish(workers, command, arguments, expected, timeout);
+    }
+    List<String> near = workers.stream().filter(name -> !others.containsKey(name)).toList();
+    int answering = workers.isEmpty() ? own.all().size() : near.size();
+    CompletableFuture<Map<String, JsonNode>> asked =
+        answering == 0
+            ? CompletableFuture.completedFuture(Map.of())
+            : publish(near, command, arguments, answering, timeout);
+    return asked.thenApply(
+        answers -> {
+          Map<String, JsonNode> all = new TreeMap<>(answers);
+          others.forEach(
+              (name, stored) -> {
+                if (stored.containsKey(command) && (workers.isEmpty() || workers.contains(name))) {
+                  all.put(name, stored.get(command));
+                }
+              });
+          return all;
+        });
+  }
+
+  private CompletableFuture<Map<String, JsonNode>> publish(
       List<String> workers,
       String command,
       Map<String, ?> arguments,

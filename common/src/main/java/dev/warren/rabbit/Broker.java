@@ -23,6 +23,7 @@ import dev.warren.rabbit.publish.ConfirmedPublisher;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.QueueFullCheck;
 import dev.warren.wire.step.Claimers;
+import dev.warren.wire.step.OtherWorkers;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -181,6 +182,11 @@ public final class Broker implements AutoCloseable {
     return isStepped() ? null : claimers;
   }
 
+  /** Returns the workers that share the store but not the broker; none on RabbitMQ. */
+  public OtherWorkers otherWorkers() {
+    return claimers == null ? new OtherWorkers() : claimers.others();
+  }
+
   /** The engine of this client's application. */
   public OwnEngine ownEngine() {
     return ownEngine;
@@ -309,16 +315,19 @@ public final class Broker implements AutoCloseable {
   }
 
   /**
-   * The current figures of a task queue. Blocks for a few calls of {@link
-   * ConnectionFactories#CALL_TIMEOUT} at most.
+   * The current figures of a task queue, with the due tasks that {@link #claimers} take from their
+   * store. Blocks for a few calls of {@link ConnectionFactories#CALL_TIMEOUT} at most.
    *
    * @throws BrokerUnavailableException if the broker does not answer
    * @throws WarrenException.NoSuchQueueException if there is no such queue
    */
   public QueueStatus queueStatus(String queue) {
-    return QueueInspection.sizeOf(
-        queue,
-        () -> QueueInspection.status(consuming.connection(), queue, settingsInEffect(queue)));
+    QueueStatus messages =
+        QueueInspection.sizeOf(
+            queue,
+            () -> QueueInspection.status(consuming.connection(), queue, settingsInEffect(queue)));
+    Claimers store = claimers();
+    return store == null ? messages : store.withStored(messages);
   }
 
   /**

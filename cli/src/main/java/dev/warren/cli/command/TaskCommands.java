@@ -374,9 +374,13 @@ public final class TaskCommands {
     @Mixin private GivenIds ids;
     @Mixin private ResumeChoice choice;
 
+    @Option(names = "--now", description = "Also end the wait for a time or a retry")
+    private boolean now;
+
     @Override
     public Integer call() {
-      String query = choice.query();
+      String chosen = choice.query();
+      String query = now ? chosen + (chosen.isEmpty() ? "?" : "&") + "now=true" : chosen;
       return ids.each(this, task -> resume(task + "/resume" + query));
     }
 

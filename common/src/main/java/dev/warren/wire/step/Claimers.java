@@ -1,8 +1,10 @@
 package dev.warren.wire.step;
 
+import dev.warren.QueueStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 /** Where the workers and the engine of one JVM meet, in place of a broker. Thread-safe. */
 public final class Claimers {
@@ -18,6 +20,22 @@ public final class Claimers {
 
   private final List<Claimer> workers = new CopyOnWriteArrayList<>();
   private final List<Listener> engines = new CopyOnWriteArrayList<>();
+  private final OtherWorkers others = new OtherWorkers();
+  private volatile UnaryOperator<QueueStatus> withStored = direct -> direct;
+
+  /** Sets what adds the tasks in the store to the status of a queue. */
+  public void addsToStatus(UnaryOperator<QueueStatus> store) {
+    withStored = store;
+  }
+
+  /** Returns a queue's status with its due stored tasks. Blocks for the database. */
+  public QueueStatus withStored(QueueStatus direct) {
+    return withStored.apply(direct);
+  }
+
+  public OtherWorkers others() {
+    return others;
+  }
 
   /** Returns a live view. */
   public List<Claimer> all() {

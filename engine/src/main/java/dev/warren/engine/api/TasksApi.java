@@ -333,6 +333,15 @@ public record TasksApi(
     return obstacles.isEmpty();
   }
 
+  /** Ends the wait of a task for its time or its retry. Returns false if it has none. */
+  public boolean runNow(ApiCaller by, StoredTask task) {
+    boolean hasWaited = repairs.endWait(task.id(), clock.instant());
+    if (hasWaited) {
+      by.changed("task.resume", task.id(), "before its time");
+    }
+    return hasWaited;
+  }
+
   /** Reads the choice of a resume; null if there is none. */
   public static @Nullable RepairChoice choice(@Nullable String from, boolean keepsLaterSteps) {
     if (from != null && (keepsLaterSteps || !StepRecord.isName(from))) {

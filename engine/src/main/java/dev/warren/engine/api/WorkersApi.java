@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -90,10 +91,10 @@ public record WorkersApi(WorkerRegistry registry, ObserveProperties observe) {
    * Of all workers with the same tasks, the one that started last: during a deployment, it has the
    * new code. The newest comes first.
    */
-  public List<Worker> newestOfEachKind() {
+  public List<Worker> newestOfEachKind(Predicate<String> among) {
     Set<JsonNode> kinds = new HashSet<>();
     return registry.all().stream()
-        .filter(KnownWorker::isOnline)
+        .filter(worker -> worker.isOnline() && among.test(worker.name()))
         .filter(worker -> worker.event().warren("tasks").isString())
         .sorted(Comparator.comparing(worker -> worker.event().warren("uptime").asLong(0)))
         .filter(worker -> kinds.add(worker.event().warren("tasks")))

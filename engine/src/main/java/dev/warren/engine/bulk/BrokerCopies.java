@@ -113,7 +113,8 @@ final class BrokerCopies {
               }
               return false;
             });
-        if (read.get() < broker.queueStatus(queue).dead()) {
+        if (read.get() < broker.queueStatus(queue).dead()
+            || !broker.otherWorkers().answers().isEmpty()) {
           effect.skip(Leftover.DEAD_LETTERS_UNREAD.reason());
         }
       } catch (NoSuchQueueException e) {

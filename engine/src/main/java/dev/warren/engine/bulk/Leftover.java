@@ -20,7 +20,7 @@ public enum Leftover {
   DEAD_LETTER(
       "dead letters of other tasks that mention a value of the search. Look at them, and drop them"),
   DEAD_LETTERS_UNREAD(
-      "queues whose dead letters are busy, or too many to read them all. Look at them"),
+      "queues whose dead letters are busy, too many to read them all, or in the memory of other instances. Look at them"),
   BLOB(
       "blobs that belong to another task, or to none. Workers delete them after warren.payloads.blobs.keep, once no task needs them"),
   WORKERS(

@@ -82,7 +82,7 @@ public final class InstanceLease implements AutoCloseable {
   InstanceLease(Database database, Claimers claimers, WorkerRegistry workers, Clock clock) {
     this.rows = new InstanceRows(database, LENGTH);
     this.idle = database.idle();
-    this.peers = new Peers(workers, idle, clock);
+    this.peers = new Peers(workers, claimers.others(), idle, clock);
     this.claimers = claimers;
     this.isOnlyProcess = database.isOfThisProcess();
   }
@@ -130,7 +130,7 @@ public final class InstanceLease implements AutoCloseable {
 
   private void renew(Listener follower) {
     List<Claimer.Offer> offers = claimers.all().stream().map(Claimer::offer).toList();
-    String now = Peers.serves(offers);
+    String now = peers.serves(offers);
     if (id == 0) {
       join(now, follower);
     } else if (!now.equals(serves)) {

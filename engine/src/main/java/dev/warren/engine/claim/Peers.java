@@ -3,7 +3,9 @@ package dev.warren.engine.claim;
 import dev.warren.engine.db.IdleState;
 import dev.warren.engine.worker.WorkerEvent;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.engine.worker.WorkerTasks;
 import dev.warren.wire.step.Claimer;
+import dev.warren.wire.step.OtherWorkers;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -22,8 +25,21 @@ import tools.jackson.databind.json.JsonMapper;
 /** What this instance knows of the others on its store. One thread updates it; all may read. */
 final class Peers {
 
-  /** The queues and the task names of one worker. */
-  record Served(Set<String> queues, Set<String> names) {}
+  /** The queues and the task names of one worker, and its {@linkplain OtherWorkers answers}. */
+  record Served(
+      String worker, Set<String> queues, Set<String> names, Map<String, JsonNode> answers) {
+
+    /** No worker lists the built-in names. */
+    Map<String, JsonNode> allAnswers() {
+      Map<String, JsonNode> all = new HashMap<>(answers);
+      all.put(
+          "registered",
+          JsonMapper.shared()
+              .valueToTree(
+                  names.stream().filter(name -> !WorkerTasks.isBuiltIn(name)).sorted().toList()));
+      return all;
+    }
+  }
 
   /**
    * A worker's last event.
@@ -35,27 +51,34 @@ final class Peers {
   private record Known(InstanceRows.Peer row, List<Served> served, List<WorkerEvent> workers) {}
 
   private final WorkerRegistry registry;
+  private final OtherWorkers others;
   private final IdleState idle;
   private final Clock clock;
   private final Map<Long, Known> known = new HashMap<>();
   private final Map<String, Heartbeat> own = new HashMap<>(); // by worker
+  private final Set<String> ownNames = new HashSet<>();
   private volatile List<Served> served = List.of();
 
-  Peers(WorkerRegistry registry, IdleState idle, Clock clock) {
+  Peers(WorkerRegistry registry, OtherWorkers others, IdleState idle, Clock clock) {
+    this.others = others;
     this.registry = registry;
     this.idle = idle;
     this.clock = clock;
   }
 
   /** Returns what other instances are told of these workers' queues and names. */
-  static String serves(List<Claimer.Offer> offers) {
+  String serves(List<Claimer.Offer> offers) {
+    offers.forEach(offer -> ownNames.add(offer.worker()));
     return JsonMapper.shared()
         .writeValueAsString(
             offers.stream()
                 .map(
                     offer ->
                         new Served(
-                            new TreeSet<>(offer.queues().keySet()), new TreeSet<>(offer.names())))
+                            offer.worker(),
+                            new TreeSet<>(offer.queues().keySet()),
+                            new TreeSet<>(offer.names()),
+                            new TreeMap<>(others.sharedBy(offer.worker()))))
                 .toList());
   }
 
@@ -83,6 +106,9 @@ final class Peers {
     known.keySet().removeAll(gone.keySet());
     gone.values().forEach(peer -> peer.workers.forEach(registry::end));
     served = known.values().stream().flatMap(peer -> peer.served.stream()).toList();
+    Map<String, Map<String, JsonNode>> answers = new HashMap<>();
+    served.forEach(other -> answers.put(other.worker, other.allAnswers()));
+    others.update(answers, ownNames, clock.instant());
   }
 
   private Known read(InstanceRows.Peer row, @Nullable Known before) {

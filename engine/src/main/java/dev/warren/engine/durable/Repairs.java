@@ -6,6 +6,7 @@ import dev.warren.engine.accept.Destinations;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.flow.TurnRequests;
 import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.Flow;
@@ -20,6 +21,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStory;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.MapVerb;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.LaterSteps;
@@ -40,9 +42,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ways out of a hold, beside a cancellation. Thread-safe. Each call is one transaction, or
- * joins the caller's, and throws {@link dev.warren.engine.db.StoreUnavailableException} if that
- * fails.
+ * The ways out of a hold or a wait, beside a cancellation. Thread-safe. Each call is one
+ * transaction, or joins the caller's, and throws {@link
+ * dev.warren.engine.db.StoreUnavailableException} if that fails.
  */
 public final class Repairs {
   private static final String NEEDS_REPAIR =
@@ -53,6 +55,18 @@ public final class Repairs {
           + "' and (state = 'SCHEDULED' or (state = 'FAILED' and retried_as is null))";
 
   private static final String STATE = "case when " + TaskRows.HELD + " then 'HELD' else state end";
+
+  private static final String END_WAIT =
+      "update task set due_at = :now, publish_at = case when publish_at is not null then cast(:now as timestamp(6) with time zone) end"
+          + " where id = :id and state in ('SCHEDULED', 'RETRYING') and (publish_at is not null or heard_at is null)";
+
+  private static final String RETRYING =
+      """
+      select task, count(*) as tasks, sum(retries) as failures from (
+        select task, retries, error_type from task where state = 'RETRYING' limit 20000) waiting
+      where error_type not in ('%s', '%s', 'RetryLater') group by task
+      """
+          .formatted(TaskError.NOT_REGISTERED, TaskError.SNOOZE);
 
   private final Database database;
   private final StepStore store;
@@ -82,6 +96,9 @@ public final class Repairs {
    *     else HELD
    */
   public record Needed(String task, String state, long count, Instant since) {}
+
+  /** Tasks of one name whose last attempt has failed, and all their failures so far. */
+  public record Retrying(String task, long tasks, long failures) {}
 
   public Repairs(
       Database database, StepStore store, ResultUpdates results, Destinations destinations) {
@@ -191,6 +208,41 @@ public final class Repairs {
     draft.steps =
         task.steps().with(StepState.Run.NONE).with(task.steps().durable().resumed(task.retries()));
     return draft.done();
+  }
+
+  /**
+   * Makes a task due that waits in the store for its time or its retry. Returns false for any
+   * other: a sleep is a step of the task's code, and a worker of Celery keeps its own retries.
+   */
+  public boolean endWait(UUID id, Instant time) {
+    Instant now = DatabaseTime.micros(time);
+    return store.write(
+        now,
+        tables -> {
+          StoredTask task =
+              tables.lock(List.of(id)).stream().map(Locked::task).findAny().orElse(null);
+          Instant due = task == null || task.waitsFor() != null ? null : task.dueAt();
+          if (due == null || !due.isAfter(now)) {
+            return false;
+          }
+          int ended =
+              database.sql(END_WAIT).param("id", id).param("now", SqlValues.time(now)).update();
+          if (ended > 0) {
+            TurnRequests.bringForward(database, id, due, now);
+          }
+          return ended > 0;
+        });
+  }
+
+  /** Returns the tasks that wait for a retry, by name. In a storm, it counts only some of them. */
+  public List<Retrying> retrying() {
+    return database
+        .standalone(RETRYING)
+        .query(
+            (row, index) ->
+                new Retrying(
+                    TaskRows.text(row, "task"), row.getLong("tasks"), row.getLong("failures")))
+        .list();
   }
 
   /** Fails those of the tasks that are held, each with its error, and returns how many that are. */

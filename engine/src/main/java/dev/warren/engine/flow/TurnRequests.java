@@ -83,7 +83,7 @@ public final class TurnRequests {
   /**
    * Moves the timer of a task that is due earlier now. A timer that is too early sets itself anew.
    */
-  static void bringForward(Database database, UUID task, Instant from, Instant to) {
+  public static void bringForward(Database database, UUID task, Instant from, Instant to) {
     database
         .sql(
             "update turn_request set due_at = :to where due_at > :to and due_at <= :from and task_id = :task and kind = 'TURN'")

@@ -20,7 +20,7 @@ import java.util.UUID;
  */
 public final class Backlogs {
 
-  private static final Duration SOON = Duration.ofMinutes(1);
+  static final Duration SOON = Duration.ofMinutes(1);
 
   /**
    * A task with a later {@code publish_at} is being published now. One that a full queue has
@@ -107,6 +107,17 @@ public final class Backlogs {
         });
   }
 
+  /** As {@link #byQueue}, but only the tasks that wait for their turn. */
+  Map<String, Backlog> turns(Instant now) {
+    return database.readCached(
+        "backlogs of turns",
+        () -> {
+          Map<String, Backlog> backlogs = new HashMap<>();
+          addTurns(backlogs, now);
+          return Map.copyOf(backlogs);
+        });
+  }
+
   /**
    * A task that a limit holds back needs no slot, so it is no load. The others add no age: they are
    * no lag of the outbox, and those before them have it in {@link #oldestPublished}.
@@ -132,7 +143,7 @@ public final class Backlogs {
             (queue, tasks) -> backlogs.merge(queue, new Backlog(tasks, 0, 0, null), Backlog::plus));
   }
 
-  private static Backlog backlog(ResultSet row) throws SQLException {
+  static Backlog backlog(ResultSet row) throws SQLException {
     return new Backlog(
         row.getLong("due"),
         row.getLong("soon"),

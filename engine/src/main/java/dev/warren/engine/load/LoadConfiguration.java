@@ -5,5 +5,5 @@ import org.springframework.context.annotation.Import;
 
 /** Measures the queues. */
 @Configuration(proxyBeanMethods = false)
-@Import({QueueLoads.class, FlowMeters.class, LoadMeters.class})
+@Import({StoredQueues.class, QueueLoads.class, FlowMeters.class, LoadMeters.class})
 class LoadConfiguration {}

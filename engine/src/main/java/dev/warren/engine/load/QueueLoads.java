@@ -16,11 +16,13 @@ import dev.warren.rabbit.connection.QueueInspection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,7 @@ public final class QueueLoads implements AutoCloseable {
 
   private final Broker broker;
   private final Backlogs backlogs;
+  private final StoredQueues rows;
   private final WorkerRegistry workers;
   private final CeleryWorkers celery;
   private final RemoteControl commands;
@@ -53,6 +56,7 @@ public final class QueueLoads implements AutoCloseable {
   QueueLoads(
       Broker broker,
       Backlogs backlogs,
+      StoredQueues rows,
       WorkerRegistry workers,
       CeleryWorkers celery,
       RemoteControl commands,
@@ -61,6 +65,7 @@ public final class QueueLoads implements AutoCloseable {
       Clock clock) {
     this.broker = broker;
     this.backlogs = backlogs;
+    this.rows = rows;
     this.workers = workers;
     this.celery = celery;
     this.commands = commands;
@@ -139,6 +144,7 @@ public final class QueueLoads implements AutoCloseable {
 
   /** Reads everything in the background. Call it every few seconds. */
   void refresh() {
+    learnQueuesOfOthers();
     queues.refresh();
     stored.refresh();
     celery.refresh(workers.live(), commands);
@@ -151,6 +157,19 @@ public final class QueueLoads implements AutoCloseable {
             .add(now.waiting() + now.due() + now.outbox());
       }
     }
+  }
+
+  /** The heartbeats of other instances come through the store, so no listener has seen them. */
+  private void learnQueuesOfOthers() {
+    workers.live().stream()
+        .filter(one -> !commands.reaches(one.name()))
+        .flatMap(one -> one.event().queues().keySet().stream())
+        .filter(queue -> !broker.knownQueues().accepts(queue))
+        .forEach(
+            queue -> {
+              broker.declare(queue);
+              broker.knownQueues().learn(queue);
+            });
   }
 
   // --- readings ----------------------------------------------------------------------------------
@@ -184,7 +203,20 @@ public final class QueueLoads implements AutoCloseable {
     for (String queue : broker.knownQueues().names()) {
       backlogs.oldestPublished(queue).ifPresent(due -> oldest.put(queue, due));
     }
-    return new Stored(backlogs.byQueue(clock.instant()), oldest);
+    if (broker.claimers() == null) {
+      return new Stored(backlogs.byQueue(clock.instant()), oldest);
+    }
+    // Due rows are in their queue, and so in its status.
+    Map<String, Backlog> outside = new HashMap<>(backlogs.turns(clock.instant()));
+    rows.byQueue()
+        .forEach(
+            (queue, its) -> {
+              outside.merge(queue, new Backlog(0, its.soon(), its.later(), null), Backlog::plus);
+              if (its.oldest() != null) {
+                oldest.merge(queue, its.oldest(), BinaryOperator.minBy(Comparator.naturalOrder()));
+              }
+            });
+    return new Stored(outside, oldest);
   }
 
   private Reading reading(QueueStatus status, Stored database) {
@@ -192,12 +224,13 @@ public final class QueueLoads implements AutoCloseable {
     Backlog outbox = database.outbox().getOrDefault(queue, Backlog.NONE);
     boolean isVague =
         workers.live().stream().anyMatch(one -> one.event().isVague() && one.consumes(queue));
+    long unadmitted = broker.claimers() == null ? 0 : outbox.due();
     return new Reading(
         queue,
         new Waiting(
-            status.size(),
+            status.size() + unadmitted,
             status.due(),
-            Math.min(Waiting.MOST_COUNTED, outbox.due()),
+            Math.min(Waiting.MOST_COUNTED, outbox.due() - unadmitted),
             Math.min(Waiting.MOST_COUNTED, outbox.soon()),
             age(outbox.oldest(), database.oldest().get(queue))),
         prefetched(queue),

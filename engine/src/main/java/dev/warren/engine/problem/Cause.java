@@ -55,6 +55,7 @@ public enum Cause {
       "Read the engines' logs; one of them needs warren.producer.schedules.enabled=true"),
   QUEUE_PAUSED(Level.WARN, "queue", "Resume it", "queue resume %s"),
   QUEUE_FULL(Level.WARN, "queue", "Start more workers", "queue load %s"),
+  TASKS_RETRYING(Level.WARN, "task", "Read their errors", "task list --state retrying --task %s"),
   LONG_WAIT(Level.WARN, "queue", "Start more workers", "queue load %s"),
   LONG_TURN(
       Level.WARN, "queue", "Raise the limit, or end the task that holds the key", "limit keys"),

@@ -72,6 +72,7 @@ record StoredProblems(
     if (!failures(ends, now).isEmpty()) {
       found.addAll(failures(withoutExcused(ends, now), now));
     }
+    repairs.retrying().forEach(some -> addRetrying(found, some, ends, now));
     addSchedules(found, now);
     return new Reading(
         found,
@@ -170,6 +171,22 @@ record StoredProblems(
               .formatted(failed, failed + succeeded, FAILED_WITHIN.toMinutes());
       Cause cause = task == null ? Cause.MANY_FAILING : Cause.TASKS_FAILING;
       found.add(new FoundProblem(cause, task, failed, detail, now));
+    }
+  }
+
+  private static void addRetrying(
+      List<FoundProblem> found, Repairs.Retrying some, List<TaskSeries.Ends> ends, Instant now) {
+    long succeeded =
+        ends.stream()
+            .filter(one -> one.task().equals(some.task()))
+            .mapToLong(TaskSeries.Ends::succeeded)
+            .sum();
+    if (some.failures() >= FEWEST_FAILURES
+        && some.failures() > FAILED_SHARE * (some.failures() + succeeded)) {
+      String detail =
+          "%s for a retry, after %d failed attempts"
+              .formatted(waiting(some.tasks()), some.failures());
+      found.add(new FoundProblem(Cause.TASKS_RETRYING, some.task(), some.tasks(), detail, now));
     }
   }
 

@@ -149,10 +149,12 @@ public final class QueuePauses implements AutoCloseable {
     try {
       Map<String, JsonNode> answers = warren.join();
       int refused = (int) answers.values().stream().filter(answer -> answer.has("error")).count();
+      // Other instances without a broker read the pause from the store, within a second.
+      int reading = names(worker -> worker.isOnline() && !commands.reaches(worker.name())).size();
       return new Done(
           pause,
           new WorkersView(
-              ofWarren.size(), answers.size() - refused, refused, celery.join().size()));
+              ofWarren.size(), answers.size() - refused + reading, refused, celery.join().size()));
     } catch (CompletionException e) {
       log.debug("Failed to notify the workers; they read the change from the stream", e);
       return new Done(pause, null);

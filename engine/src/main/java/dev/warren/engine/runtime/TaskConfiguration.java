@@ -44,6 +44,7 @@ import dev.warren.engine.retention.TaskRetention;
 import dev.warren.engine.submit.Acceptor;
 import dev.warren.engine.submit.FirstDispatch;
 import dev.warren.engine.submit.FirstPublish;
+import dev.warren.engine.submit.QueueBounds;
 import dev.warren.engine.submit.StoredSubmissions;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskCapacity;
@@ -88,6 +89,7 @@ import org.springframework.context.annotation.Import;
   Acceptor.class,
   FirstDispatch.class,
   ClaimLoop.Writers.class,
+  QueueBounds.class,
   StoredSubmissions.Store.class,
   PublishedMarker.class,
   DurableTasks.class,

@@ -59,8 +59,9 @@ public record CodeDeclarations(
    *
    * @param declared the ids of those that running workers declare
    * @param isAlone whether no other process can have the application's code
+   * @param knownUntil a later declaration may be that of a worker that is not known yet
    */
-  void pauseRemoved(Build build, Set<String> declared, boolean isAlone) {
+  void pauseRemoved(Build build, Set<String> declared, boolean isAlone, Instant knownUntil) {
     Instant now = DatabaseTime.micros(clock.instant());
     Instant time = DatabaseTime.micros(build.time);
     for (StoredSchedule found : store.activeOf(build.application)) {
@@ -69,6 +70,7 @@ public record CodeDeclarations(
           time.isBefore(known.build()) && known.seenAt().plus(ROLLBACK).isBefore(now);
       if (declared.contains(found.id())
           || known.json().equals(OFF)
+          || known.seenAt().isAfter(knownUntil)
           || !(isAlone || isRollback || time.isAfter(known.build()))) {
         continue;
       }

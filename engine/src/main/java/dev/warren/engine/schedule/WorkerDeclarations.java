@@ -56,7 +56,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   private final RemoteControl commands;
   private final CodeDeclarations declarations;
   private final boolean isEnabled;
-  private final boolean isAlone;
+  private final Broker broker;
   private final String intake;
 
   private final Deadline discovery = Deadline.in(DISCOVERY);
@@ -82,7 +82,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   private Deadline nextSearch = Deadline.in(Duration.ZERO);
 
   /** What the code of some workers declares. */
-  private record Declared(String hash, Build build, JsonNode schedules) {}
+  private record Declared(String hash, Build build, JsonNode schedules, JsonNode answer) {}
 
   private record Noted(Declared declared, List<String> queues, long at) {}
 
@@ -104,7 +104,7 @@ public final class WorkerDeclarations implements AutoCloseable {
     this.declarations = declarations;
     this.isEnabled = properties.fromCode();
     this.intake = broker.settings().intake();
-    this.isAlone = broker.inProcess() != null;
+    this.broker = broker;
     this.awaitsOwnWorker =
         isEnabled && broker.ownEngine().exists() && !broker.ownEngine().lacksWorker();
   }
@@ -180,6 +180,8 @@ public final class WorkerDeclarations implements AutoCloseable {
   }
 
   private synchronized void check() {
+    // Read before the workers, so that none is missed that was in the store by then.
+    Instant knownUntil = broker.claimers() == null ? Instant.MAX : broker.otherWorkers().readAt();
     Map<String, Set<String>> live = new HashMap<>(); // the queues of the workers with each hash
     List<KnownWorker> online =
         workers.all().stream().filter(KnownWorker::isOnline).filter(this::isOfThisStore).toList();
@@ -190,6 +192,7 @@ public final class WorkerDeclarations implements AutoCloseable {
         if (!answers.containsKey(hash)) {
           ask(worker.name(), hash);
         }
+        share(worker.name(), answers.get(hash));
       }
     }
     answers.keySet().retainAll(live.keySet());
@@ -204,24 +207,32 @@ public final class WorkerDeclarations implements AutoCloseable {
     newest.forEach(
         (id, declared) ->
             note(id, declared, List.copyOf(live.getOrDefault(declared.hash, Set.of()))));
-    if (!online.isEmpty() && haveAnswered(online)) {
-      try {
-        pauseRemoved(online, newest.keySet());
-        awaitsOwnWorker = false;
-      } catch (StoreUnavailableException e) {
-        log.debug("Database unavailable; removed schedules are paused later", e);
+    if (online.isEmpty() || knownUntil.equals(Instant.MIN)) {
+      return;
+    }
+    List<String> names = online.stream().map(KnownWorker::name).toList();
+    List<KnownWorker> own = online.stream().filter(one -> commands.reaches(one.name())).toList();
+    try {
+      if (haveAnswered(online) && names.containsAll(broker.otherWorkers().answers().keySet())) {
+        pauseRemoved(online, newest.keySet(), knownUntil);
       }
+      if (!own.isEmpty() && haveAnswered(own)) {
+        awaitsOwnWorker = false;
+      }
+    } catch (StoreUnavailableException e) {
+      log.debug("Database unavailable; removed schedules are paused later", e);
     }
   }
 
-  private void pauseRemoved(List<KnownWorker> online, Set<String> declared) {
+  private void pauseRemoved(List<KnownWorker> online, Set<String> declared, Instant knownUntil) {
+    boolean isAlone = broker.inProcess() != null && !broker.otherWorkers().haveExisted();
     Set<Build> builds = new HashSet<>();
     online.forEach(worker -> builds.add(build(worker.event().warren("schedules"))));
     builds.removeIf(build -> build.application().isEmpty());
     List<Object> running = List.of(builds, declared);
     if ((isAlone || discovery.hasPassed())
         && (!running.equals(searched) || nextSearch.hasPassed())) {
-      builds.forEach(build -> declarations.pauseRemoved(build, declared, isAlone));
+      builds.forEach(build -> declarations.pauseRemoved(build, declared, isAlone, knownUntil));
       searched = running;
       nextSearch = Deadline.in(CodeDeclarations.ROLLBACK);
     }
@@ -242,11 +253,17 @@ public final class WorkerDeclarations implements AutoCloseable {
     return order > 0 || (order == 0 && one.hash.compareTo(other.hash) > 0) ? one : other;
   }
 
+  private void share(String worker, @Nullable Declared declared) {
+    if (declared != null && broker.claimers() != null && commands.reaches(worker)) {
+      broker.otherWorkers().share(worker, COMMAND, declared.answer);
+    }
+  }
+
   private void ask(String worker, String hash) {
     try {
       JsonNode answer = commands.ask(worker, COMMAND, Map.of(), ANSWER).join();
       if (answer.path("hash").asString("").equals(hash)) {
-        answers.put(hash, new Declared(hash, build(answer), answer.path("schedules")));
+        answers.put(hash, new Declared(hash, build(answer), answer.path("schedules"), answer));
       }
     } catch (CompletionException e) {
       log.debug("Worker {} does not answer with its schedules", OneLine.of(worker), e);

@@ -74,6 +74,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
       TaskInserts inserts,
       QueryStore queries,
       TaskCapacity capacity,
+      QueueBounds bounds,
       ExecutorService blockingExecutor) {}
 
   private final Supplier<Broker.State> broker;
@@ -126,7 +127,12 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
       NewRow row =
           task.withOptions(task.options().tracedBy(trace.get()))
               .row(StoreIds.next(now.toEpochMilli()), now, json);
-      return begin(row.keyedBy(idempotency), created);
+      NewRow keyed = row.keyedBy(idempotency);
+      return isForQueue(row) && store.bounds.applyTo(task.queue())
+          ? CompletableFuture.runAsync(
+                  () -> requireRoom(task.queue(), idempotency), store.blockingExecutor)
+              .thenCompose(room -> begin(keyed, created))
+          : begin(keyed, created);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -158,10 +164,21 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     store.capacity.require(1);
   }
 
+  private static boolean isForQueue(NewRow row) {
+    return row.isReady() && row.task().options().flow().equals(Flow.NONE);
+  }
+
+  /** A repeated request gets its first answer. */
+  private void requireRoom(String queue, @Nullable Idempotency request) {
+    if (!store.bounds.takeRoom(queue) && (request == null || !store.inserts.knows(request))) {
+      throw new NotAcceptedException(
+          Reason.QUEUE_FULL, "queue '" + queue + "' is at its max-length");
+    }
+  }
+
   private CompletableFuture<Submitted> begin(NewRow due, Consumer<UUID> created) {
     StoredTask task = due.task();
-    boolean isNow =
-        due.isReady() && task.options().flow().equals(Flow.NONE) && !isPaused.test(task.queue());
+    boolean isNow = isForQueue(due) && !isPaused.test(task.queue());
     if (isNow) {
       requireBroker();
     }

@@ -4,6 +4,7 @@ import dev.warren.QueueStatus;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.load.Backlogs;
+import dev.warren.engine.load.StoredQueues;
 import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.load.Work;
 import dev.warren.engine.queue.PausedQueues;
@@ -41,6 +42,7 @@ public final class FactFinder {
   private final Broker broker;
   private final BrokerWatch watch;
   private final Backlogs backlogs;
+  private final StoredQueues rows;
   private final PausedQueues paused;
   private final WorkerRegistry workers;
   private final RemoteControl commands;
@@ -50,6 +52,7 @@ public final class FactFinder {
       Broker broker,
       BrokerWatch watch,
       Backlogs backlogs,
+      StoredQueues rows,
       PausedQueues paused,
       WorkerRegistry workers,
       RemoteControl commands,
@@ -57,6 +60,7 @@ public final class FactFinder {
     this.broker = broker;
     this.watch = watch;
     this.backlogs = backlogs;
+    this.rows = rows;
     this.paused = paused;
     this.workers = workers;
     this.commands = commands;
@@ -89,6 +93,14 @@ public final class FactFinder {
     TaskPlace place = backlogs.place(task.id(), task.queue()).orElse(null);
     boolean isParked = place == null && task.takesTurns() && !task.state().isFinished();
     QueueStatus queue = state == Broker.State.DOWN ? null : status(task.queue());
+    boolean isDue = task.dueAt() == null || !task.dueAt().isAfter(clock.instant());
+    if (broker.claimers() != null
+        && place != null
+        && queue != null
+        && isDue
+        && task.state() != TaskState.STARTED) {
+      place = rows.place(task, place, queue);
+    }
     return new Facts(
         task,
         place,

@@ -50,10 +50,13 @@ public final class WorkerTasks {
     List<KnownWorker> ofQueue =
         workers.stream().filter(one -> one.isOnline() && one.consumes(queue)).toList();
     return !ofQueue.isEmpty()
-        && !task.startsWith("warren.")
-        && !task.startsWith("celery.")
+        && !isBuiltIn(task)
         && ofQueue.stream()
             .noneMatch(one -> names.getOrDefault(one.name(), Set.of(task)).contains(task));
+  }
+
+  public static boolean isBuiltIn(String task) {
+    return task.startsWith("warren.") || task.startsWith("celery.");
   }
 
   /** Asks the workers whose answers are missing or old. Blocks only for the first question. */

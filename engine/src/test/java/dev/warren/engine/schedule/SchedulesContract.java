@@ -579,13 +579,14 @@ public abstract class SchedulesContract {
     declare("{" + HOURLY + ",'task':'t'}", built, false);
     Build newer = new Build("shop", built.plusSeconds(1));
 
-    one.declarations.pauseRemoved(new Build("shop", built), Set.of(), false);
-    one.declarations.pauseRemoved(new Build("shop", built.minusSeconds(1)), Set.of(), false);
-    one.declarations.pauseRemoved(new Build("billing", newer.time()), Set.of(), false);
-    one.declarations.pauseRemoved(newer, Set.of("nightly"), false);
+    one.declarations.pauseRemoved(new Build("shop", built), Set.of(), false, Instant.MAX);
+    one.declarations.pauseRemoved(
+        new Build("shop", built.minusSeconds(1)), Set.of(), false, Instant.MAX);
+    one.declarations.pauseRemoved(new Build("billing", newer.time()), Set.of(), false, Instant.MAX);
+    one.declarations.pauseRemoved(newer, Set.of("nightly"), false, Instant.MAX);
     assertThat(one.schedules.find("nightly").status()).isEqualTo(Status.ACTIVE);
 
-    one.declarations.pauseRemoved(newer, Set.of(), false);
+    one.declarations.pauseRemoved(newer, Set.of(), false, Instant.MAX);
     assertThat(one.schedules.find("nightly").status()).isEqualTo(Status.PAUSED);
   }
 

@@ -87,7 +87,7 @@ class StoredSubmissionsTest {
           publisher,
           new FirstPublish(publisher, marker, store.inserts, missing::add, new TaskCounts(), clock),
           new StoredSubmissions.Store(
-              acceptor, store.inserts, store, capacity, ForkJoinPool.commonPool()),
+              acceptor, store.inserts, store, capacity, mock(), ForkJoinPool.commonPool()),
           paused::contains,
           wire.mapper(),
           clock,

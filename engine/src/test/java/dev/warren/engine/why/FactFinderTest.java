@@ -65,7 +65,8 @@ class FactFinderTest {
     RemoteControl commands = mock();
     when(commands.askEach(any(), any(), any(), any()))
         .thenReturn(CompletableFuture.completedFuture(answers));
-    return new FactFinder(broker, mock(), mock(), mock(), workers, commands, Clock.systemUTC())
+    return new FactFinder(
+            broker, mock(), mock(), mock(), mock(), workers, commands, Clock.systemUTC())
         .explain(ReasonsTest.task(state, null), null)
         .reasons();
   }

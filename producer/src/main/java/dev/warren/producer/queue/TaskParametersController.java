@@ -32,7 +32,7 @@ record TaskParametersController(Broker broker, RemoteControl commands, WorkersAp
       throw Parameters.invalid("task", "must be a name of 1 to 255 bytes");
     }
     broker.requireConnected();
-    List<WorkersApi.Worker> asked = workers.newestOfEachKind();
+    List<WorkersApi.Worker> asked = workers.newestOfEachKind(commands::reaches);
     Map<String, JsonNode> answers = asked.isEmpty() ? Map.of() : ask(asked, task);
     for (WorkersApi.Worker worker : asked) {
       JsonNode answer = answers.get(worker.name());

@@ -33,9 +33,14 @@ record RepairController(TasksApi api, TaskLookup tasks, ReadLimiter readLimiter)
       @PathVariable String id,
       @QueryParam("a step: drop it and all later ones, and run them again") @Nullable String from,
       @QueryParam("true: keep the steps that have followed the failure") @Nullable String keep,
+      @QueryParam("true: also end the wait for its time or its retry") @Nullable String now,
       HttpServletRequest request) {
     var choice = TasksApi.choice(from, Parameters.flag("keep", keep, false));
-    return change(id, request, (by, task) -> api.resume(by, task, choice));
+    boolean endsWait = Parameters.flag("now", now, false);
+    return change(
+        id,
+        request,
+        (by, task) -> api.resume(by, task, choice) || (endsWait && api.runNow(by, task)));
   }
 
   @PostMapping("/fail")
@@ -55,7 +60,7 @@ record RepairController(TasksApi api, TaskLookup tasks, ReadLimiter readLimiter)
     if (!readLimiter.call(() -> RestCaller.change(request, by -> repair.test(by, task)))) {
       throw new ProblemException(
               Problem.NOT_HELD,
-              "the task waits for no repair; GET /api/v1/tasks?q=held:true lists those that do")
+              "the task waits for no repair; GET /api/v1/tasks?q=held:true lists those that do. A resume with now=true also ends the wait for a time or a retry")
           .with("id", task.id())
           .with("state", task.state());
     }

@@ -37,6 +37,7 @@ record TaskWorker(Broker broker, RemoteControl commands) {
   JsonNode ask(StoredTask task, String command, Map<String, ?> arguments) {
     broker.requireConnected();
     String worker = Objects.requireNonNull(task.worker());
+    WorkerAnswer.requireReach(commands, worker);
     Map<String, Object> all = new HashMap<>(arguments);
     all.put("id", task.idInMessage().toString());
     try {

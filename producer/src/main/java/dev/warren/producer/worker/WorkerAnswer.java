@@ -1,6 +1,7 @@
 package dev.warren.producer.worker;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.control.RemoteControl;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.wire.codec.OneLine;
@@ -13,6 +14,21 @@ import tools.jackson.databind.JsonNode;
 public final class WorkerAnswer {
 
   private WorkerAnswer() {}
+
+  /**
+   * Checks that a command can reach a worker.
+   *
+   * @throws ProblemException {@code command-refused}, with the instance to ask
+   */
+  public static void requireReach(RemoteControl commands, String worker) {
+    if (!commands.reaches(worker)) {
+      throw new ProblemException(
+              Problem.COMMAND_REFUSED,
+              "without RabbitMQ, only its own instance can ask a worker; use the console or the API of the instance that runs "
+                  + OneLine.of(worker))
+          .with("worker", worker);
+    }
+  }
 
   /**
    * Waits for an answer.

@@ -91,6 +91,7 @@ public record WorkerController(
     WorkerCommandBody order = body.bind(request, WorkerCommandBody.class);
     WorkersApi.Worker worker = find(name);
     broker.requireConnected();
+    WorkerAnswer.requireReach(commands, name);
     AuditNote.add(request, order.command() + " " + order.arguments());
     return new CommandView(name, order.command(), execute(worker, order));
   }

@@ -1,0 +1,157 @@
+package dev.warren.engine.load;
+
+import dev.warren.QueueStatus;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.worker.KnownWorker;
+import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.step.Claimers;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The queues of instances that claim their tasks: a stored task is in its queue while its row is
+ * due. Adds those to {@link Broker#queueStatus}, which has the direct tasks. Thread-safe; blocks,
+ * and throws {@link dev.warren.engine.db.StoreUnavailableException}.
+ */
+public final class StoredQueues implements AutoCloseable {
+
+  /** It needs no column that PostgreSQL's index of due tasks lacks. */
+  private static final String COUNTS =
+      """
+      select queue, count(case when publish_at <= :now then 1 end) as due,
+        count(case when publish_at > :now and publish_at <= :soon then 1 end) as soon,
+        count(case when publish_at > :now then 1 end) as later,
+        min(case when publish_at <= :now then publish_at end) as oldest
+      from task where publish_at %s group by queue
+      """
+          .formatted(SqlValues.IS_SET);
+
+  private static final String AHEAD =
+      """
+      select count(*) from (select 1 from task where queue = :queue and publish_at <= :now
+        and (coalesce(priority, 0) > :priority or (coalesce(priority, 0) = :priority and publish_at < :since))
+        limit :most) ahead
+      """;
+
+  private static final int MAX_AHEAD = 100_000;
+
+  /** A count of so many rows is used again, for {@link #REST} times as long as it took. */
+  private static final int MANY = 10_000;
+
+  private static final int REST = 30;
+  private static final Duration MAX_REST = Duration.ofMinutes(1);
+
+  private final Broker broker;
+  private final Database database;
+  private final WorkerRegistry workers;
+  private final Clock clock;
+  private Map<String, Backlog> latest = Map.of(); // guarded by this
+  private Deadline stale = Deadline.in(Duration.ZERO); // guarded by this
+
+  StoredQueues(Broker broker, Database database, WorkerRegistry workers, Clock clock) {
+    this.broker = broker;
+    this.database = database;
+    this.workers = workers;
+    this.clock = clock;
+    Claimers claimers = broker.claimers();
+    if (claimers != null) {
+      claimers.addsToStatus(this::withStored);
+    }
+  }
+
+  /** Returns the tasks that no instance has claimed, by queue. */
+  Map<String, Backlog> byQueue() {
+    return database.idle().cached("stored queues", this::count);
+  }
+
+  private synchronized Map<String, Backlog> count() {
+    if (stale.hasPassed()) {
+      long began = System.nanoTime();
+      latest = database.read(() -> read(clock.instant()));
+      Backlog all = latest.values().stream().reduce(Backlog.NONE, Backlog::plus);
+      if (all.due() + all.later() >= MANY) {
+        stale = Deadline.inNanos(Math.min(REST * (System.nanoTime() - began), MAX_REST.toNanos()));
+      }
+    }
+    return latest;
+  }
+
+  private Map<String, Backlog> read(Instant now) {
+    Map<String, Backlog> backlogs = new HashMap<>();
+    database
+        .sql(COUNTS)
+        .param("now", SqlValues.time(now))
+        .param("soon", SqlValues.time(now.plus(Backlogs.SOON)))
+        .query(
+            row -> {
+              backlogs.put(TaskRows.text(row, "queue"), Backlogs.backlog(row));
+            });
+    return Map.copyOf(backlogs);
+  }
+
+  private QueueStatus withStored(QueueStatus direct) {
+    String queue = direct.name();
+    Set<String> others = broker.otherWorkers().answers().keySet();
+    int slots =
+        workers.live().stream()
+            .filter(one -> one.isOnline() && others.contains(one.name()) && listens(one, queue))
+            .mapToInt(one -> Objects.requireNonNullElse(one.event().slots(), 0))
+            .sum();
+    return new QueueStatus(
+        queue,
+        direct.size() + byQueue().getOrDefault(queue, Backlog.NONE).due(),
+        direct.maxLength(),
+        direct.consumers() + slots,
+        direct.due(),
+        direct.dead());
+  }
+
+  private static boolean listens(KnownWorker worker, String queue) {
+    return worker.consumes(queue)
+        && worker
+            .event()
+            .warren("paused")
+            .valueStream()
+            .noneMatch(paused -> paused.asString("").equals(queue));
+  }
+
+  /**
+   * Returns the place of a task that is due, as one in its queue. Far back, it counts as the last.
+   *
+   * @param row what {@link Backlogs#place} says
+   */
+  public TaskPlace place(StoredTask task, TaskPlace row, QueueStatus queue) {
+    long ahead =
+        row.isPublished() // an instance has claimed it
+            ? 0
+            : database
+                .standalone(AHEAD)
+                .param("queue", task.queue())
+                .param("now", SqlValues.time(clock.instant()))
+                .param("priority", Objects.requireNonNullElse(task.options().priority(), 0))
+                .param("since", SqlValues.time(row.since()))
+                .param("most", MAX_AHEAD)
+                .query(Long.class)
+                .single();
+    long behind = ahead == MAX_AHEAD ? 0 : Math.max(0, queue.size() + queue.due() - 1 - ahead);
+    return new TaskPlace(true, row.since(), 0, behind);
+  }
+
+  @Override
+  public void close() {
+    Claimers claimers = broker.claimers();
+    if (claimers != null) {
+      claimers.addsToStatus(direct -> direct);
+    }
+  }
+}
