@@ -5,5 +5,11 @@ import org.springframework.context.annotation.Import;
 
 /** Measures the queues. */
 @Configuration(proxyBeanMethods = false)
-@Import({StoredQueues.class, QueueLoads.class, FlowMeters.class, LoadMeters.class})
+@Import({
+  StoredQueues.class,
+  QueueLoads.Counters.class,
+  QueueLoads.class,
+  FlowMeters.class,
+  LoadMeters.class
+})
 class LoadConfiguration {}

@@ -53,10 +53,12 @@ public final class QueueLoads implements AutoCloseable {
   /** What the database knows: the outbox by queue, and the oldest published task of each queue. */
   private record Stored(Map<String, Backlog> outbox, Map<String, Instant> oldest) {}
 
+  /** What counts in the database: with a broker, and where instances claim. */
+  record Counters(Backlogs backlogs, StoredQueues rows) {}
+
   QueueLoads(
       Broker broker,
-      Backlogs backlogs,
-      StoredQueues rows,
+      Counters counters,
       WorkerRegistry workers,
       CeleryWorkers celery,
       RemoteControl commands,
@@ -64,8 +66,8 @@ public final class QueueLoads implements AutoCloseable {
       PausedQueues paused,
       Clock clock) {
     this.broker = broker;
-    this.backlogs = backlogs;
-    this.rows = rows;
+    this.backlogs = counters.backlogs;
+    this.rows = counters.rows;
     this.workers = workers;
     this.celery = celery;
     this.commands = commands;

@@ -16,6 +16,7 @@ import dev.warren.engine.api.QueuesApi;
 import dev.warren.engine.api.SchedulesApi;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.api.WhyApi;
+import dev.warren.engine.embed.EmbeddedEngine;
 import dev.warren.engine.load.Waiting;
 import dev.warren.engine.problem.Cause;
 import dev.warren.engine.problem.FoundProblem;
@@ -41,6 +42,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What operators see of instances that claim their tasks, and what they can do there. */
@@ -90,7 +92,7 @@ class OperatorViewTest {
             Waiting load = one.ofEngine(QueuesApi.class).load("tasks", HOUR, 9).waiting();
             assertThat(List.of(load.waiting(), load.outbox())).containsExactly(4L, 0L);
             assertThat(load.oldestSeconds()).isPositive();
-            List<Reason> why = one.ofEngine(WhyApi.class).why(stored(one, second)).reasons();
+            List<Reason> why = why(one, second);
             assertThat(why).extracting(Reason::code).containsExactly("position", "busy");
             assertThat(why.get(0).fields()).containsEntry("ahead", 2L);
           });
@@ -175,6 +177,16 @@ class OperatorViewTest {
 
   private static StoredTask stored(Instance instance, TaskId<?> id) {
     return instance.ofEngine(QueriesApi.class).find(UUID.fromString(id.toString())).orElseThrow();
+  }
+
+  /** Only a console has this part of the engine. */
+  private static List<Reason> why(Instance instance, TaskId<?> id) {
+    try (var console = new AnnotationConfigApplicationContext()) {
+      console.setParent(instance.beans.getBean(EmbeddedEngine.class).context());
+      console.register(WhyApi.class);
+      console.refresh();
+      return console.getBean(WhyApi.class).why(stored(instance, id)).reasons();
+    }
   }
 
   private static boolean runNow(Instance instance, TaskId<?> id) {
