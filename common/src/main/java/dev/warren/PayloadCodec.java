@@ -54,7 +54,7 @@ public interface PayloadCodec {
 
   /**
    * Restores what {@link #encode} was given. After any exception but {@link UnavailableException},
-   * a task becomes a dead letter. The exception's message is logged and shown.
+   * a task fails. The exception's message is logged and shown.
    */
   byte[] decode(byte[] body, Map<String, String> headers) throws IOException;
 }

@@ -32,8 +32,8 @@ import org.jspecify.annotations.NullMarked;
  *   <li>A worker fetches the value before the task begins, also for a {@code Shared} parameter.
  *       While the blob store is away, the task waits in its queue. A worker tries again every 5 s,
  *       which can occupy its slots for some seconds.
- *   <li>A task whose value is gone becomes a dead letter. If it declares a {@code Shared}
- *       parameter, {@code get()} throws instead.
+ *   <li>A task whose value is gone fails as {@code PayloadNotDecodable}. If it declares a {@code
+ *       Shared} parameter, {@code get()} throws instead.
  *   <li>Celery's workers cannot read a reference.
  * </ul>
  *

@@ -27,8 +27,7 @@ import org.jspecify.annotations.NullMarked;
  *       Collection}. Any other {@code Iterable} is not read again, so pass {@code list::iterator}
  *       if the items may have changed.
  *   <li>The map of {@code retryFailed()} has its own id, and counts its items from 0. It needs a
- *       map that has finished. Use it for items that became dead letters, too: a requeue runs the
- *       item, but does not change the map.
+ *       map that has finished.
  *   <li>Readers ask the engine again and again, at most half a second apart. {@code StoredMap.end}
  *       looks after a twentieth of the time that it has waited: from 0.2 to 30 s. In the test kit,
  *       advance the clock for it.

@@ -54,9 +54,9 @@
  *   <li>An invalid key, a missing folder or bucket, a wrong region, missing or refused credentials:
  *       the application does not start.
  *   <li>An unknown or wrong key, a missing codec, a missing or changed blob, a blob store that
- *       refuses four tries: the task fails with {@code PayloadNotDecodable}, which names it. Its
- *       message goes whole to the dead letters ({@code undecodable-payload}); requeue it after the
- *       repair.
+ *       refuses four tries: the task fails with {@code PayloadNotDecodable}, which names it. After
+ *       the repair, retry a stored task, or requeue a direct task's dead letter ({@code
+ *       undecodable-payload}).
  *   <li>The same, for a result: the caller gets an {@code EncodingException}.
  *   <li>The blob store does not answer, or is overloaded: a task waits in its queue. A call, or a
  *       task whose result cannot be stored, fails after four tries.

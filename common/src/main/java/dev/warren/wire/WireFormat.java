@@ -59,9 +59,6 @@ public final class WireFormat {
   /** Header with the count of losses at which a claim found a durable task on its last attempt. */
   public static final String LAST_ATTEMPT = "warren_last_attempt";
 
-  /** Header with how many losses of a durable task are known to precede its last new step. */
-  public static final String FORGIVEN_LOSSES = "warren_forgiven";
-
   /** Header with the running queue whose record counted the latest loss; empty if none did. */
   public static final String RECORDED_IN = "warren_recorded_in";
 

@@ -67,9 +67,9 @@ package dev.warren.worker;
  *       is not ready.
  *   <li>Threads that a task leaves behind stay until their JVM ends. Processes that it leaves in a
  *       child are killed within a second. A worker logs only a part of a child's very large output.
- *   <li>The dead letter of a lost child has its last output in {@code x-warren-output}. That may
- *       contain other callers' data, so the caller gets it only with {@code
- *       child.expose-output=true}.
+ *   <li>The worker logs a lost child's last output, and a direct task's dead letter has it in
+ *       {@code x-warren-output}. That may contain other callers' data, so the caller gets it only
+ *       with {@code child.expose-output=true}.
  * </ul>
  */
 public enum Isolation {

@@ -73,8 +73,8 @@ import java.lang.annotation.Target;
  * <h2>Retries</h2>
  *
  * <p>A direct task waits for its retry on the broker, where only a running worker makes it due. A
- * stored task waits in the store. After the last retry, the dead letter has the reason {@code
- * retries-exhausted}, and the last five errors in the header {@code warren_errors}.
+ * stored task waits in the store. After a direct task's last retry, its dead letter has the reason
+ * {@code retries-exhausted}, and the last five errors in the header {@code warren_errors}.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -125,10 +125,10 @@ public @interface Task {
 
   /**
    * How often a failed task is retried. The first retry comes after {@link #backoff}, and each
-   * further wait is twice as long. Between attempts the broker holds the task, not a worker. After
-   * the last retry the task fails and goes to the dead-letter queue. Each item of a map has its own
-   * retries. If the caller of a stored task asks for retries too, the larger number counts. The
-   * default, -1, leaves the number to {@code warren.worker.default-retries}, which is 0.
+   * further wait is twice as long. Between attempts the task holds no slot. After the last retry it
+   * fails, and a direct task goes to the dead-letter queue. Each item of a map has its own retries.
+   * If the caller of a stored task asks for retries too, the larger number counts. The default, -1,
+   * leaves the number to {@code warren.worker.default-retries}, which is 0.
    */
   int maxRetries() default -1;
 

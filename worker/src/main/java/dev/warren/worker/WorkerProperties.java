@@ -39,10 +39,10 @@ import org.springframework.util.unit.DataSize;
  *     waits double from 1 s to 10 minutes, so 10 retries last 17 minutes, and 150 about a day. Not
  *     for durable tasks. Default: 0
  * @param maxLostAttempts at how many lost workers (killed, or cut off from the broker) a task fails
- *     as WorkerLostError and goes to the dead-letter queue. A task that kills its workers takes
- *     down this many. The last loss counts only if the task had begun, and a worker runs one last
- *     attempt at a time. At least 2, because earlier losses also count tasks that only waited. Use
- *     the same value in all workers of a queue. Default: 3
+ *     as WorkerLostError. A task that kills its workers takes down this many. The last loss counts
+ *     only if the task had begun, and a worker runs one last attempt at a time. At least 2, because
+ *     earlier losses also count tasks that only waited. Use the same value in all workers of a
+ *     queue. Default: 3
  * @param renewAfter the interval at which the message of a running task is delivered anew, so that
  *     the broker's consumer_timeout does not pass. Use less than half of that timeout, which is 30
  *     min by default. At least 1s. Default: 10m

@@ -27,9 +27,9 @@ public final class Diagnosis {
   public static List<Finding> of(JsonNode overview) {
     List<Finding> findings = new ArrayList<>();
     overview.path("problems").forEach(problem -> findings.add(finding(problem)));
-    boolean hasStalledJob =
-        overview.path("problems").findValuesAsString("code").contains("job-stalled");
-    if (!hasStalledJob && findings.stream().noneMatch(finding -> finding.level() == Level.FAIL)) {
+    List<String> codes = overview.path("problems").findValuesAsString("code");
+    boolean mayBeStuck = codes.contains("job-stalled") || codes.contains("worker-silent");
+    if (!mayBeStuck && findings.stream().noneMatch(finding -> finding.level() == Level.FAIL)) {
       JsonNode tiles = overview.path("tiles");
       findings.add(
           new Finding(

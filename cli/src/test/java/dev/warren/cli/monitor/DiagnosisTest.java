@@ -53,6 +53,14 @@ class DiagnosisTest {
   }
 
   @Test
+  void aSilentWorkerMayHoldTasks() {
+    assertThat(
+            lines(
+                "{'code':'worker-silent','level':'warn','kind':'worker','name':'w','detail':'Gone'}"))
+        .containsExactly("WARN  worker w: Gone");
+  }
+
+  @Test
   void aCountThatTheProducerLacksIsNotZero() {
     JsonNode overview = JsonText.parse("{\"tiles\":{\"waiting\":null,\"deadLetters\":null}}");
 

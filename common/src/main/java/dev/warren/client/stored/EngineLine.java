@@ -32,6 +32,8 @@ import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -142,9 +144,14 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   /** Asks an engine. Never blocks. The future has the answer, or fails within a few seconds. */
   CompletableFuture<JsonNode> ask(Operation operation, Map<String, ?> members) {
+    return ask(operation, members, IntakeTopology.REQUEST_TIMEOUT);
+  }
+
+  private CompletableFuture<JsonNode> ask(
+      Operation operation, Map<String, ?> members, Duration timeout) {
     CompletableFuture<JsonNode> answer = future();
     String id = listen(reply -> complete(answer, reply, members), answer);
-    failAfter(IntakeTopology.REQUEST_TIMEOUT, answer, this::silent);
+    failAfter(timeout, answer, this::silent);
     if (!askedOwnEngine(operation, members, id)) {
       requests.send(wire.intake().request(operation, members, id, replies().queue()), answer);
     }
@@ -152,20 +159,21 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   /**
-   * Sends a run's request, and blocks for a few seconds at most.
+   * Sends a run's request, and blocks until the timeout or for a few seconds, whichever is less.
    *
    * @throws CompletionException if no answer comes
    */
-  StepAnswer step(Operation operation, StepRequest request) {
+  StepAnswer step(Operation operation, StepRequest request, Duration timeout) {
     broker.ownEngine().needsAny();
+    Duration limit = Collections.min(List.of(timeout, IntakeTopology.REQUEST_TIMEOUT));
     OwnEngine.Door door = operation == Operation.REHEARSE ? null : shortcut();
     if (door == null) {
       RawValue json = new RawValue(JsonMapper.shared().writeValueAsString(request));
       return JsonMapper.shared()
-          .treeToValue(ask(operation, Map.of("request", json)).join(), StepAnswer.class);
+          .treeToValue(ask(operation, Map.of("request", json), limit).join(), StepAnswer.class);
     }
     CompletableFuture<StepAnswer> answer = opened();
-    failAfter(IntakeTopology.REQUEST_TIMEOUT, answer, this::silent);
+    failAfter(limit, answer, this::silent);
     door.step(request, answer);
     return answer.join();
   }
@@ -191,7 +199,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   }
 
   private boolean askedOwnEngine(Operation operation, Map<String, ?> members, String id) {
-    LocalEngine engine = isOfClient ? broker.ownEngine().onlyEngine() : null;
+    if (!isOfClient) {
+      return false;
+    }
+    LocalEngine engine = broker.ownEngine().onlyEngine();
     if (engine == null) {
       OwnEngine.Door door = doorFor(operation);
       engine = door == null ? null : door.forClients();
@@ -202,16 +213,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     return engine != null;
   }
 
-  /**
-   * A client asks its own engine, unless that gives way and the request needs no permission. A
-   * worker sends only lookups there, while that succeeds.
-   */
+  /** A client asks its own engine, unless that gives way and the request needs no permission. */
   private OwnEngine.@Nullable Door doorFor(Operation operation) {
-    if (isOfClient) {
-      boolean needsTrust = operation == Operation.MANAGE || operation == Operation.TAKE;
-      return needsTrust ? broker.ownEngine().door() : broker.ownEngine().workingDoor();
-    }
-    return operation == Operation.FIND ? shortcut() : null;
+    boolean needsTrust = operation == Operation.MANAGE || operation == Operation.TAKE;
+    return needsTrust ? broker.ownEngine().door() : broker.ownEngine().workingDoor();
   }
 
   private OwnEngine.@Nullable Door shortcut() {

@@ -55,9 +55,10 @@ import tools.jackson.databind.node.ObjectNode;
  *       have to be sent again.
  *   <li><b>I5</b> For an entry from an outbox only an engine's answer counts, because the broker
  *       may lose its data. In one process that holds for every entry.
- *   <li><b>I6</b> The application's own engine gets the transient messages without the broker. Such
- *       a message overtakes the intake, so it has no ordered entry. Nor has it one that a
- *       transaction sends itself, because other engines look for those behind a mark in the intake.
+ *   <li><b>I6</b> The application's own engine gets messages without the broker, also while the
+ *       intake is silent, where a frozen instance may hold them. Such a message overtakes the
+ *       intake, so it has no ordered entry. Nor has it one that a transaction sends itself, because
+ *       other engines look for those behind a mark in the intake.
  *   <li><b>I7</b> Entries that may overtake have a {@link Lane} of their own, so they never wait
  *       for a message that needs the broker. I2 holds for each lane.
  *   <li><b>I8</b> Rows of an outbox stay in the common lane, and keep their order. They skip the
@@ -261,23 +262,26 @@ final class IntakeSender {
       CompletableFuture<JsonNode> commit = line.future();
       Consumer<JsonNode> heard =
           value -> {
-            answered(value, answer);
+            noteRoom(value);
+            answer.complete(value);
             commit.complete(value);
           };
       WireMessage message =
           IntakeFormat.message(
               batch.stream().map(one -> one.entry.bytes()).toList(),
-              line.listen(reply -> heard.accept(EngineLine.value(reply)), commit),
+              line.listen(
+                  reply -> {
+                    intakeAnswered();
+                    heard.accept(EngineLine.value(reply));
+                  },
+                  commit),
               line.replies().queue());
       Deadline deadline = batch.get(0).deadline;
-      boolean isPersistent = isSilent || !wasAnswered;
-      Runnable unanswered =
-          isPersistent
-              ? () -> answer.complete(MissingNode.getInstance())
-              : () -> sendToDisk(message, deadline, answer);
-      if (isPersistent
-          || !maySkipBroker(lane, batch)
-          || !offered(batch, answer, heard, unanswered)) {
+      Runnable toDisk = () -> sendToDisk(message, deadline, answer);
+      if (!maySkipBroker(lane, batch) || !offered(batch, answer, heard, toDisk)) {
+        boolean isPersistent = isSilent || !wasAnswered;
+        Runnable unanswered =
+            isPersistent ? () -> answer.complete(MissingNode.getInstance()) : toDisk;
         long ahead = abandoned.get();
         var unused =
             answer.thenAccept(
@@ -379,12 +383,10 @@ final class IntakeSender {
         : line.silent();
   }
 
-  private void answered(JsonNode value, CompletableFuture<JsonNode> answer) {
+  private void intakeAnswered() {
     isSilent = false;
     left.set(0);
     wasAnswered = true;
-    noteRoom(value);
-    answer.complete(value);
   }
 
   /** An engine that answers to earlier tasks stores them again. */

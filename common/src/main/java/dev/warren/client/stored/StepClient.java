@@ -7,23 +7,21 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.wire.IntakeFormat.Operation;
-import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.RehearsalSource;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Unfinished;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +45,15 @@ public final class StepClient implements RehearsalSource {
 
   private final Function<String, EngineLine> opener;
   private final Map<String, EngineLine> lines = new ConcurrentHashMap<>();
+  private final Map<EngineLine, ClaimBreaker> breakers = new ConcurrentHashMap<>();
   private final EngineLine line;
+  private final boolean isStepped;
 
   /** Touches the broker only when it is first used. */
   public StepClient(Broker broker, WireFormat wire, ScheduledExecutorService timer) {
     this.opener = intake -> new EngineLine(broker, wire, () -> timer, ANSWERS, intake);
     this.line = lines.computeIfAbsent(broker.settings().intake(), opener);
+    this.isStepped = broker.isStepped();
   }
 
   /**
@@ -62,9 +63,25 @@ public final class StepClient implements RehearsalSource {
    * @param intake that of the task's store; null for the one in this worker's settings
    */
   public StepAnswer ask(@Nullable String intake, Operation operation, StepRequest request) {
+    return ask(lineOf(intake), operation, request, Pace.of(PATIENCE));
+  }
+
+  /** As {@link #ask}, for a few seconds at most; see {@link ClaimBreaker}. */
+  public StepAnswer askBriefly(@Nullable String intake, StepRequest request) {
+    if (isStepped) { // a test may stand at a breakpoint
+      return ask(intake, Operation.STEP, request);
+    }
     EngineLine its = lineOf(intake);
+    return breakers
+        .computeIfAbsent(its, first -> new ClaimBreaker())
+        .call(timeout -> ask(its, Operation.STEP, request, timeout));
+  }
+
+  private static StepAnswer ask(
+      EngineLine its, Operation operation, StepRequest request, Duration patience) {
+    Deadline end = Deadline.in(patience);
     try {
-      return patiently()
+      return retrying(end)
           .on(
               e -> {
                 boolean isTransient =
@@ -75,7 +92,7 @@ public final class StepClient implements RehearsalSource {
                 }
                 return isTransient;
               })
-          .call(() -> its.step(operation, request));
+          .call(() -> its.step(operation, request, end.left()));
     } catch (CompletionException e) {
       return e.getCause() instanceof EncodingException tooLarge
           ? StepAnswer.of(
@@ -86,8 +103,14 @@ public final class StepClient implements RehearsalSource {
     }
   }
 
-  private static RetryLoop patiently() {
-    return new RetryLoop(FIRST_PAUSE, LONGEST_PAUSE).until(Deadline.in(Pace.of(PATIENCE)));
+  private static RetryLoop retrying(Deadline end) {
+    return new RetryLoop(FIRST_PAUSE, LONGEST_PAUSE)
+        .until(end)
+        .pausingWith(
+            pause -> {
+              TimeUnit.NANOSECONDS.sleep(Math.min(pause.toNanos(), end.left().toNanos()));
+              return !end.hasPassed();
+            });
   }
 
   /**
@@ -119,7 +142,7 @@ public final class StepClient implements RehearsalSource {
   public Unfinished unfinished(List<String> queues, String cursor) {
     try {
       JsonNode answer =
-          patiently()
+          retrying(Deadline.in(Pace.of(PATIENCE)))
               .on(CompletionException.class::isInstance)
               .call(
                   () ->
@@ -129,30 +152,6 @@ public final class StepClient implements RehearsalSource {
     } catch (CompletionException e) {
       throw e.getCause() instanceof WarrenException known ? known : e;
     }
-  }
-
-  /** Asks whether a task has succeeded. Never blocks. Fails if no engine answers. */
-  public CompletableFuture<Boolean> hasSucceeded(@Nullable String intake, UUID task) {
-    return find(intake, Map.of("id", task.toString()))
-        .thenApply(status -> status.path("state").asString("").equals("SUCCEEDED"));
-  }
-
-  /** As {@link #hasSucceeded}, for whether the store would ignore a failure of this message. */
-  public CompletableFuture<Boolean> isStale(
-      @Nullable String intake, TaskMessage task, @Nullable Long ticket, @Nullable String lineage) {
-    Map<String, Object> members = new HashMap<>(Map.of("id", task.id(), "attempt", task.attempt()));
-    if (ticket != null) {
-      members.put("ticket", ticket);
-    }
-    if (lineage != null) {
-      members.put("lineage", lineage);
-    }
-    return find(intake, members).thenApply(answer -> answer.path("stale").asBoolean(false));
-  }
-
-  private CompletableFuture<JsonNode> find(@Nullable String intake, Map<String, Object> request) {
-    return CompletableFuture.completedFuture(request)
-        .thenCompose(members -> lineOf(intake).ask(Operation.FIND, members));
   }
 
   private EngineLine lineOf(@Nullable String intake) {

@@ -118,7 +118,6 @@ final class DeadLetterMessages {
         || header.equals(WireFormat.RECORD_FAILURES)
         || header.equals(WireFormat.RECORDED_IN)
         || header.equals(WireFormat.LAST_ATTEMPT)
-        || header.equals(WireFormat.FORGIVEN_LOSSES)
         || header.equals(RetryBudget.HEADER) // the store has finished with the task
         || header.equals(ChunkMessage.REPORTS) // no pool would send the rest of the chunk
         || header.equals("was-message-id")

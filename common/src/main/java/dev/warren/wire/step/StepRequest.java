@@ -104,6 +104,7 @@ public record StepRequest(
    * @param attempt the attempt of a task without steps; null for a durable one, whose store counts
    * @param code null if the worker has no durable task
    * @param lineage the text in {@link Ticket#CLAIM}, or null
+   * @param maxLosses the worker gives the task up without a run at so many losses; or null
    */
   public record RunClaim(
       Ticket ticket,
@@ -114,7 +115,8 @@ public record StepRequest(
       @Nullable Long life,
       @Nullable Integer attempt,
       @Nullable CodeVersion code,
-      @Nullable String lineage) {}
+      @Nullable String lineage,
+      @Nullable Integer maxLosses) {}
 
   /**
    * What a task waits for. Without a signal and children, it sleeps.

@@ -185,7 +185,7 @@ public final class OutboxClaims {
    * that are no longer held are skipped.
    */
   public void postpone(Collection<Lease> leases, Instant until) {
-    move(leases, until);
+    move(leases, Claim.asPostponement(until));
   }
 
   private List<Lease> move(Collection<Lease> leases, Instant until) {
@@ -316,7 +316,8 @@ public final class OutboxClaims {
           Set<UUID> again = new HashSet<>();
           database
               .changed(
-                  "update task set publish_at = ?, dispatch = dispatch + 1, run_state = null, wait_reason = null"
+                  "update task set publish_at = ?, dispatch = coalesce(dispatch, 0) + 1,"
+                      + " stepless = (dispatch is null or stepless), run_state = null, wait_reason = null"
                       + " where id = ? and heard_at = ?"
                       + " and publish_at is null",
                   sorted,

@@ -82,11 +82,13 @@ public record TaskMessages(
     }
     if (losses > 0) {
       more.put(WireFormat.LOST_ATTEMPTS, losses);
-      more.put(WireFormat.FORGIVEN_LOSSES, task.steps().run().forgiven());
     }
     if (options.flow().isExclusive()) {
       more.put(Ticket.CLAIM, Ticket.descendant(""));
-    } else if (claimsAll || task.steps().isStepless() || task.task().equals(PlanFormat.ERASE)) {
+    } else if (claimsAll
+        || task.steps().isStepless()
+        || claim.followsExpiredLease()
+        || task.task().equals(PlanFormat.ERASE)) {
       more.put(Ticket.CLAIM, true);
     }
     long current = epoch.getAsLong();

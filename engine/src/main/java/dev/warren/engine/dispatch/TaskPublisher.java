@@ -1,7 +1,6 @@
 package dev.warren.engine.dispatch;
 
 import dev.warren.engine.FailPoint;
-import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.rabbit.TaskSender;
@@ -90,7 +89,7 @@ public final class TaskPublisher implements AutoCloseable {
 
   /** The end of a lease that begins now. */
   public Instant leaseEnd() {
-    return DatabaseTime.micros(clock.instant().plus(LEASE));
+    return Claim.asLeaseEnd(clock.instant().plus(LEASE));
   }
 
   /** As {@link TaskMessages#of}. */

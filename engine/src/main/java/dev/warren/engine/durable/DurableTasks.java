@@ -126,6 +126,7 @@ public final class DurableTasks {
             task.life(),
             isDurable ? null : 1,
             isDurable ? worker.durableCode() : worker.plainCode(),
+            null,
             null),
         false);
   }

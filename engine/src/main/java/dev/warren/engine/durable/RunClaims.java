@@ -160,17 +160,22 @@ final class RunClaims {
         task.error() != null && task.error().type().equals(TaskError.NOT_REGISTERED);
     boolean isNew =
         task.attempts() == 0 || (task.state() == TaskState.RETRYING && !hasAwaitedABuild);
+    boolean begins =
+        claim.maxLosses() == null || claim.losses() - before.forgiven() < claim.maxLosses();
+    int afterLosses = Math.max(0, claim.losses() - before.losses() - (begins ? 0 : 1));
     TaskBuilder draft = new TaskBuilder(task);
     draft.state = TaskState.STARTED;
     draft.attempts =
         claim.attempt() != null
             ? Math.max(task.attempts(), claim.attempt())
-            : task.attempts() + (isNew ? 1 : 0) + Math.max(0, claim.losses() - before.losses());
+            : task.attempts() + (isNew ? 1 : 0) + afterLosses;
     draft.progress =
         claim.attempt() == null || draft.attempts == task.attempts() ? task.progress() : null;
 
-    draft.worker = TaskStateMachine.shortened(claim.worker(), TaskStateMachine.LONGEST_NAME);
-    draft.startedAt = TaskStateMachine.timestamp(claim.at());
+    if (begins) {
+      draft.worker = TaskStateMachine.shortened(claim.worker(), TaskStateMachine.LONGEST_NAME);
+      draft.startedAt = TaskStateMachine.timestamp(claim.at());
+    }
     draft.dueAt = null;
     draft.error = null;
     boolean isCodeKept = claim.attempt() == null || task.steps().parent() != null; // for repairs

@@ -150,10 +150,11 @@ public final class StepTables {
     new TaskCache(database).wrote(tasks);
     askForTurns(tasks);
     database.batch(
-        "update task set dispatch = ?, run_state = ?, wait_reason = ?, durable_state = ?, progress_current = ?, progress_total = ? where id = ?",
+        "update task set dispatch = ?, run_state = ?, wait_reason = ?, stepless = ?, durable_state = ?, progress_current = ?, progress_total = ? where id = ?",
         List.copyOf(noted.values()),
         (to, task) -> {
-          bindRun(to, task.steps()).text(task.steps().durable().text());
+          bindRun(to, task.steps()).flag(task.steps().isStepless());
+          to.text(task.steps().durable().text());
           TaskRows.bindProgress(to, task.progress()).id(task.id());
         });
     database.batch(

@@ -12,9 +12,7 @@ import dev.warren.engine.api.TaskView;
 import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.bulk.BulkOperation;
 import dev.warren.engine.db.SqlValues;
-import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.RefusalException;
 import java.util.HashMap;
@@ -45,16 +43,6 @@ record TaskActions(
     UUID id = ClientRequests.id(request.path("id"));
     if (operation == Operation.CANCEL) {
       return tasks.cancel(by, id, "").map(done -> Map.of("unfinished", done.wasUnfinished()));
-    }
-    if (operation == Operation.FIND && request.has("attempt")) {
-      int attempt = request.path("attempt").asInt(0);
-      Long ticket = request.has("ticket") ? request.path("ticket").asLong(0) : null;
-      String lineage = request.path("lineage").stringValue(null);
-      int generation = StoreIds.generation(id);
-      return queries
-          .find(StoreIds.inStore(id))
-          .map(task -> TaskStateMachine.isStale(task, generation, attempt, ticket, lineage))
-          .map(isStale -> Map.of("stale", isStale));
     }
     return queries
         .find(id)

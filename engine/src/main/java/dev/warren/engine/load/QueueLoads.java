@@ -282,6 +282,7 @@ public final class QueueLoads implements AutoCloseable {
 
   private List<QueueShare> shares(String queue) {
     return workers.live().stream()
+        .filter(one -> !one.isPresumedLost())
         .flatMap(one -> Optional.ofNullable(one.event().queues().get(queue)).stream())
         .toList();
   }

@@ -19,6 +19,7 @@ import dev.warren.engine.dispatch.OutboxClaims;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.PublishedMarker;
 import dev.warren.engine.dispatch.Reconciler;
+import dev.warren.engine.dispatch.SilentWorkers;
 import dev.warren.engine.dispatch.StoreKeeps;
 import dev.warren.engine.dispatch.TaskMessages;
 import dev.warren.engine.dispatch.TaskPublisher;
@@ -53,6 +54,7 @@ import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.telemetry.WarrenTelemetry;
@@ -66,6 +68,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -350,6 +353,21 @@ class TaskConfiguration {
       Clock clock,
       MeterRegistry metrics) {
     return new ReplyRecorder(store, revocations, wire.mapper(), clock, metrics);
+  }
+
+  @Bean(destroyMethod = "close")
+  AutoCloseable silentWorkers(
+      Broker broker, WorkerRegistry workers, Database database, AfterCommit after) {
+    long period = SilentWorkers.PERIOD.toMillis();
+    BooleanSupplier hearsWorkers =
+        () ->
+            broker.claimers() == null // there, leases decide
+                && broker.state() == Broker.State.UP
+                && System.currentTimeMillis() - broker.consuming().lastOutageMillis() > 2 * period;
+    SilentWorkers watch =
+        new SilentWorkers(workers, hearsWorkers, database, after, System::nanoTime);
+    return new SerialScheduler("warren-silent-workers").every(SilentWorkers.PERIOD, watch::check)
+        ::close;
   }
 
   /** Creates the search for lost tasks beside a consumer of results. */

@@ -2,6 +2,7 @@ package dev.warren.engine.task;
 
 import dev.warren.engine.dispatch.OutboxClaims;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,35 @@ public record Claim(
 
   public Claim withDueSince(@Nullable Instant publishAt) {
     return new Claim(task, args, kwargs, leaseUntil, publishAt);
+  }
+
+  /**
+   * Returns whether an earlier lease has run out, so that the broker may have the task already.
+   * Admitted tasks and the parts of groups become due later than their rows say, so for them this
+   * is not known.
+   */
+  public boolean followsExpiredLease() {
+    Instant dueAt = task.dueAt();
+    return dueSince != null
+        && dueSince.isAfter(task.submittedAt())
+        && (dueAt == null || dueSince.isAfter(dueAt))
+        && !dueSince.equals(asPostponement(dueSince))
+        && task.part() == null
+        && !task.takesTurns();
+  }
+
+  /**
+   * Returns the {@code publish_at} of a task that the broker has refused. It is a whole
+   * millisecond, which no lease ends at. So the backlog of a full queue need not claim.
+   */
+  public static Instant asPostponement(Instant time) {
+    return time.truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /** Returns the end of a lease at about this time; see {@link #asPostponement}. */
+  public static Instant asLeaseEnd(Instant time) {
+    Instant micros = time.truncatedTo(ChronoUnit.MICROS);
+    return micros.equals(asPostponement(time)) ? micros.minus(1, ChronoUnit.MICROS) : micros;
   }
 
   /** The lease as {@link OutboxClaims} knows it. */

@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * What the row of a claimed task, or of a child, has beyond that of any other task.
  *
- * @param dispatch null until a run has claimed the task
+ * @param dispatch null until a run has claimed the task, or the store sends it anew
  * @param parent the task that waits for this one, or null
  * @param isStepless whether runs claim the task although it is not durable
  */
@@ -135,9 +135,14 @@ public record StepState(
         current() + 1, new Run(-1, null, 0, 0, waits, null), parent, isStepless, durable);
   }
 
+  /** Returns the dispatch of a retry. Its runs must claim, also if none has so far. */
+  public StepState retried() {
+    return new StepState(current() + 1, Run.NONE, parent, !isDurable(), durable);
+  }
+
   /**
-   * Whether a worker's reply counts. One without a ticket is of a first message that has not
-   * claimed, or of a task that replaces a stepless one.
+   * Whether a worker's reply counts. One without a ticket is of a Celery worker, or of a task that
+   * replaces a stepless one.
    */
   public boolean accepts(@Nullable Long number, @Nullable String lineage) {
     if (dispatch == null) {

@@ -74,7 +74,7 @@ public final class TaskStateMachine {
       return task;
     }
     if (update.worker() != null
-        && !task.steps().accepts(update.extras().ticket(), update.extras().lineage())) { // I4
+        && !task.steps().accepts(update.extras().ticketOfRun(), update.extras().lineage())) { // I4
       return task;
     }
     return switch (update.status()) {
@@ -110,18 +110,6 @@ public final class TaskStateMachine {
     }
     StoredTask withItems = PartStateMachine.withFinishedItems(task, update);
     return withoutUnrunAttempt(finished(withItems, update, revoked(update), now), update);
-  }
-
-  /** Whether {@link #after} would ignore a worker's report that this attempt has failed. */
-  public static boolean isStale(
-      StoredTask task,
-      int generation,
-      int attempt,
-      @Nullable Long ticket,
-      @Nullable String lineage) {
-    return hasEnded(task, generation)
-        || !task.steps().accepts(ticket, lineage)
-        || isOldFailure(task, attempt);
   }
 
   private static boolean hasEnded(StoredTask task, int generation) {
@@ -235,14 +223,15 @@ public final class TaskStateMachine {
     return draft.done();
   }
 
-  /** Each failure of a claimed task raises its dispatch, so only the first reply has its ticket. */
+  /** Each retry raises the dispatch, so only the first reply of an attempt has a valid ticket. */
   private static boolean namesItsRun(StoredTask task, TaskUpdate update) {
-    return task.steps().isClaimed() && update.worker() != null && update.extras().ticket() != null;
+    return task.steps().isClaimed()
+        && update.worker() != null
+        && update.extras().ticketOfRun() != null;
   }
 
-  /** Whether the failed attempt has already been followed by another one (I2). */
+  /** Whether another attempt has followed (I2), for a reply without a ticket, such as Celery's. */
   private static boolean isOldFailure(StoredTask task, int attempt) {
-
     boolean retrying =
         task.state() == TaskState.RETRYING && (task.retries() > 0 || task.isSnoozing());
     if (attempt == 0) {
@@ -358,9 +347,7 @@ public final class TaskStateMachine {
         EndNote.read(update.result()) == EndNote.SNOOZED
             || (draft.part != null && has(update, TaskError.SNOOZE));
     draft.retries = snoozes ? retries : retries + 1;
-    if (draft.steps.isClaimed()) {
-      draft.steps = draft.steps.next(null);
-    }
+    draft.steps = draft.steps.retried();
     Instant due = timestamp(update.extras().dueAt());
     Instant done = timestamp(update.doneAt());
     Duration wait =

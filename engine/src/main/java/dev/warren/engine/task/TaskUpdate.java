@@ -58,6 +58,11 @@ public record TaskUpdate(
     }
 
     public static final Extras NONE = new Extras(null, null, false);
+
+    /** Returns the ticket. A first copy that has not claimed sends only its life, and has 0. */
+    public @Nullable Long ticketOfRun() {
+      return ticket == null && life != null ? Long.valueOf(0) : ticket;
+    }
   }
 
   /** Creates an end that the engine has decided, and that no automatic retry follows. */

@@ -11,6 +11,9 @@ import java.util.Locale;
  */
 public record KnownWorker(WorkerEvent event, Status status, Duration silence) {
 
+  /** After this silence, a worker's tasks no longer count as running. */
+  public static final Duration PRESUMED_LOST = Duration.ofSeconds(15);
+
   /** Whether a worker still reports. */
   public enum Status {
     /** It reports. */
@@ -38,6 +41,10 @@ public record KnownWorker(WorkerEvent event, Status status, Duration silence) {
 
   public boolean isOnline() {
     return status == Status.ONLINE;
+  }
+
+  public boolean isPresumedLost() {
+    return !isOnline() && silence.compareTo(PRESUMED_LOST) >= 0;
   }
 
   public boolean consumes(String queue) {

@@ -17,9 +17,11 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Ticket;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +51,27 @@ class TaskPublisherTest {
   @AfterEach
   void stop() {
     publisher.close();
+  }
+
+  @Test
+  void onlyAMessageAfterAnExpiredLeaseHasToClaim() {
+    Instant now = DatabaseTime.micros(clock.instant());
+    StoredTask task =
+        StoredTask.submitted(
+            StoreIds.next(now.toEpochMilli()), "t", "tasks", TaskOptions.NONE, now, null);
+    store.add(List.of(new NewRow(task, "[]", "{}", now, false, null)));
+    List<Boolean> claims = new ArrayList<>();
+
+    for (int round = 0; round < 3; round++) {
+      Instant later = now.plusSeconds(60L * round);
+      Claim claim = store.claimDue(later, publisher.leaseEnd(), 1, Set.of()).get(0);
+      claims.add(publisher.message(claim).headers().containsKey(Ticket.CLAIM));
+      if (round == 0) { // its queue is full
+        store.outbox.postpone(List.of(claim.lease()), now.plusNanos(1_234_000));
+      }
+    }
+
+    assertThat(claims).containsExactly(false, false, true);
   }
 
   @Test

@@ -19,7 +19,6 @@ import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
-import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
@@ -133,6 +132,7 @@ public abstract class StepStoreContract {
             "w",
             NOW,
             tasks.find(id).map(StoredTask::life).orElse(null),
+            null,
             null,
             null,
             null);
@@ -253,7 +253,8 @@ public abstract class StepStoreContract {
   @Test
   void aSecondCopyThatExpiresDoesNotEndTheRunOfTheFirst() {
     StepRequest.RunClaim stepless =
-        new StepRequest.RunClaim(new Ticket(0, 0), 0, "t", "w", NOW, life(task), 1, null, null);
+        new StepRequest.RunClaim(
+            new Ticket(0, 0), 0, "t", "w", NOW, life(task), 1, null, null, null);
     ask(new StepRequest(Verb.CLAIM, task, run(0, 0), stepless, List.of(), List.of(), null));
 
     expire(null); // in the outbox
@@ -528,7 +529,7 @@ public abstract class StepStoreContract {
 
   private StepAnswer claimWith(@Nullable Long life, Ticket ticket, @Nullable Integer attempt) {
     StepRequest.RunClaim claim =
-        new StepRequest.RunClaim(ticket, 0, "t", "w", NOW, life, attempt, null, null);
+        new StepRequest.RunClaim(ticket, 0, "t", "w", NOW, life, attempt, null, null, null);
     StepRequest request =
         new StepRequest(Verb.CLAIM, task, UUID.randomUUID(), claim, List.of(), List.of(), null);
     return ask(request);
@@ -537,7 +538,7 @@ public abstract class StepStoreContract {
   private Verdict claimOf(UUID run, @Nullable String lineage, int turn) {
     StepRequest.RunClaim claim =
         new StepRequest.RunClaim(
-            new Ticket(0, turn), 0, "t", "w", NOW, life(task), null, null, lineage);
+            new Ticket(0, turn), 0, "t", "w", NOW, life(task), null, null, lineage, null);
     return ask(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null)).verdict();
   }
 
@@ -554,14 +555,42 @@ public abstract class StepStoreContract {
     assertThat(claimOf(UUID.randomUUID(), "ax", 2)).isEqualTo(Verdict.GO_ON);
   }
 
-  @Test
-  protected void aMessageOfAnotherLineageThanTheOwnersIsStale() {
-    claimOf(UUID.randomUUID(), "a", 0);
-    StoredTask running = tasks.find(task).orElseThrow();
-    long ticket = new Ticket(0, 3).number();
+  private TaskUpdate ofFirstCopy(TaskStatus status, @Nullable Instant dueAt) {
+    TaskUpdate.Extras extras = new TaskUpdate.Extras(dueAt, null, true, null, life(task), null);
+    return new TaskUpdate(task, 0, status, null, null, "w", 1, NOW, NOW, extras);
+  }
 
-    assertThat(TaskStateMachine.isStale(running, 0, 3, ticket, "b")).isTrue();
-    assertThat(TaskStateMachine.isStale(running, 0, 3, ticket, "a")).isFalse();
+  @Test
+  protected void afterARetryNoCopyOfAnUnclaimedAttemptRunsOrEndsTheTask() {
+    tasks.apply(List.of(ofFirstCopy(TaskStatus.FAILURE, NOW)), NOW);
+    tasks.apply(List.of(ofFirstCopy(TaskStatus.SUCCESS, null)), NOW);
+
+    assertThat(tasks.find(task).orElseThrow())
+        .returns(TaskState.RETRYING, StoredTask::state)
+        .returns(false, one -> one.steps().isDurable());
+    assertThat(claimWith(life(task), new Ticket(0, 1), 2).verdict()).isEqualTo(Verdict.RELEASED);
+    assertThat(claimWith(life(task), new Ticket(1, 0), 2).verdict()).isEqualTo(Verdict.GO_ON);
+  }
+
+  @Test
+  protected void aFirstCopyRecordsNothingOnceItsRedeliveryHasClaimed() {
+    claimWith(life(task), new Ticket(0, 1), 2);
+
+    tasks.apply(List.of(ofFirstCopy(TaskStatus.SUCCESS, null)), NOW);
+
+    assertThat(state(task)).isEqualTo(TaskState.STARTED);
+  }
+
+  @Test
+  protected void aClaimAtTheLimitOfLossesCountsNoAttempt() {
+    for (int losses = 0; losses <= 3; losses++) {
+      StepRequest.RunClaim claim =
+          new StepRequest.RunClaim(
+              new Ticket(0, losses), losses, "t", "w", NOW, life(task), null, null, null, 3);
+      ask(new StepRequest(Verb.CLAIM, task, run(0, losses), claim, List.of(), List.of(), null));
+    }
+
+    assertThat(tasks.find(task).orElseThrow().attempts()).isEqualTo(3);
   }
 
   @Test
@@ -580,7 +609,7 @@ public abstract class StepStoreContract {
             task,
             owner,
             new StepRequest.RunClaim(
-                new Ticket(0, 0), 0, "t", "w", NOW, life(task), null, null, null),
+                new Ticket(0, 0), 0, "t", "w", NOW, life(task), null, null, null, null),
             List.of(),
             List.of(),
             null));
@@ -669,7 +698,8 @@ public abstract class StepStoreContract {
     BitSet first = new BitSet();
     first.set(1);
     StepRequest.RunClaim claim =
-        new StepRequest.RunClaim(new Ticket(0, 1), 1, "t", "w", NOW, life(task), null, null, null);
+        new StepRequest.RunClaim(
+            new Ticket(0, 1), 1, "t", "w", NOW, life(task), null, null, null, null);
     StepRecord failed =
         new StepRecord("f", 2, Kind.ATTEMPT, null, new TaskError("E", "m", null), null, NOW, LATER);
     List<String> valid =

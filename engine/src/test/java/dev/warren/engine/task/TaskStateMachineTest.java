@@ -48,19 +48,6 @@ class TaskStateMachineTest {
   }
 
   @Test
-  void aMessageIsStaleOnceTheStoreHasTheEndOfItsAttempt() {
-    StoredTask started = after(retryable, Updates.started(ID, 1));
-    StoredTask deferred = after(started, Updates.retry(ID, 1));
-    StoredTask retrying = after(started, update(TaskStatus.FAILURE, "w", 1, null, null));
-    StoredTask done = after(started, Updates.success(ID, "5"));
-
-    assertThat(List.of(retryable, started, deferred, retrying, done))
-        .filteredOn(task -> TaskStateMachine.isStale(task, 0, 1, null, null))
-        .containsExactly(retrying, done);
-    assertThat(TaskStateMachine.isStale(retrying, 0, 2, null, null)).isFalse();
-  }
-
-  @Test
   void aReplyWithoutTimesKeepsTheStartThatAnEventHasTold() {
     TaskBuilder told = new TaskBuilder(queued);
     told.startedAt = NOW.minusSeconds(5);

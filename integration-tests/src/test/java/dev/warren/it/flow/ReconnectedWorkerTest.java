@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -87,7 +88,7 @@ class ReconnectedWorkerTest {
   @ParameterizedTest
   @CsvSource({"f.deaf, SUCCEEDED", "f.doomed, FAILED", "f.retried, RETRYING"})
   @SuppressWarnings("try") // the engine and the worker only have to run
-  void aTaskThatEndsAfterItsLastLossIsNoDeadLetter(String name, TaskStatus.State end)
+  void aTaskThatEndsAfterItsLastLossKeepsItsOutcome(String name, TaskStatus.State end)
       throws Exception {
     String uri = TestBroker.shared().newVirtualHost();
     String tag = UUID.randomUUID().toString();
@@ -124,8 +125,8 @@ class ReconnectedWorkerTest {
 
       journal.gate.countDown();
 
-      awaitLine(log, task + ".*redelivery is dropped|dead-lettering");
-      assertThat(log.all).noneMatch(line -> line.contains("dead-lettering"));
+      awaitLine(log, task + " fails for good: WorkerLostError");
+      warren.stored().result(warren.stored().enqueue(DEAF.with(tag, 2))).get(Deadline.TASK);
       assertThat(state.get()).isEqualTo(end);
     }
   }
@@ -163,6 +164,38 @@ class ReconnectedWorkerTest {
           () -> journal.order.size() > 1 || log.all.toString().contains("redelivery is dropped"));
       assertThat(journal.order).containsExactly(1);
     }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the engine and the workers only have to run
+  void aRunThatWasCutOffIsInterruptedOnceAnotherHasClaimedItsTask() throws Exception {
+    String uri = TestBroker.shared().newVirtualHost();
+    String tag = UUID.randomUUID().toString();
+    FlowWork.Journal journal = FlowWork.of(tag);
+
+    try (AmqpProxy proxy = new AmqpProxy(TestBroker.shared());
+        EmbeddedProducer engine = ProducerProcess.on(uri).queue("tasks").startEmbedded();
+        EmbeddedWorker first = worker(proxy.before(uri));
+        Warren warren = Warren.connect(uri)) {
+      TaskId<Integer> task =
+          warren.stored().enqueue(TaskRef.of("f.note", Integer.class).with(tag, 1));
+      Deadline.await("it runs", Deadline.TASK, () -> journal.running.get() == 1);
+      proxy.refuseAll();
+
+      try (EmbeddedWorker second = worker(uri)) {
+        Deadline.await("it runs twice", Deadline.TASK, () -> journal.running.get() == 2);
+        proxy.toBroker(AmqpProxy.UNCHANGED);
+
+        Deadline.await("one run is left", Duration.ofSeconds(20), () -> journal.running.get() == 1);
+        journal.gate.countDown();
+        assertThat(warren.stored().result(task).get(Deadline.TASK)).isEqualTo(1);
+        assertThat(journal.order).hasSize(2);
+      }
+    }
+  }
+
+  private static EmbeddedWorker worker(String uri) {
+    return WorkerProcess.on(uri).queue("tasks").running(FlowWork.class).startEmbedded();
   }
 
   /** Returns whether the task has its expected outcome. */

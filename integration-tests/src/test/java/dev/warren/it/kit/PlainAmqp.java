@@ -8,9 +8,11 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.GetResponse;
+import dev.warren.wire.WireFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,6 +124,27 @@ public final class PlainAmqp implements AutoCloseable {
   }
 
   /** Removes all messages that wait in a queue. */
+  /** Puts a dead letter as earlier releases left it for a stored task that had failed. */
+  public void putLetterOfStoredTask(String queue, Object id, String task, String args) {
+    put(
+        queue + ".dead",
+        new BasicProperties.Builder()
+            .contentType("application/json")
+            .replyTo(WireFormat.STORE_REPLIES + "earlier")
+            .headers(
+                Map.of(
+                    "task",
+                    task,
+                    "id",
+                    id.toString(),
+                    "x-warren-reason",
+                    "retries-exhausted",
+                    "x-warren-queue",
+                    queue))
+            .build(),
+        ("[" + args + ", {}, {}]").getBytes(StandardCharsets.UTF_8));
+  }
+
   public void purge(String queue) {
     run(() -> channel.queuePurge(queue));
   }

@@ -21,7 +21,6 @@ public class Bank {
   final List<String> ledger = new CopyOnWriteArrayList<>();
   final Map<String, Integer> failuresLeft = new ConcurrentHashMap<>();
 
-  /** A task that has used up its retry leaves a dead letter. */
   @Task(value = "bank.pay", maxRetries = 1, backoff = "10ms")
   public String pay(String account, String what) {
     if (failuresLeft.merge(account + " " + what, -1, Integer::sum) >= 0) {

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the programs of many seeds side by side. For each rule that they break, it shrinks one
@@ -112,15 +111,7 @@ class ModelTest {
           busy.removeIf(Operator::work);
           assertThat(busy).isEmpty();
         });
-    JsonNode rest =
-        site.rest.post("/api/v1/dead-letters/tasks/requeue?task=bank.pay", Map.of()).json();
-    assertThat(rest.path("requeued").asInt(-1))
-        .as("outdated dead letters that run; %s", rest)
-        .isZero();
     all.forEach(Operator::judge);
-    System.out.printf(
-        "[model] %d operators have requeued %d dead letters%n",
-        OPERATORS, all.stream().mapToInt(one -> one.requeues).sum());
   }
 
   private List<Trial> run(Site site, List<Program> programs, Duration patience) {

@@ -12,11 +12,9 @@ import dev.warren.WarrenException.TaskRefusedException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Repairs an order and a strictly ordered map whose payments fail, by each way that Warren advises.
@@ -33,14 +31,10 @@ final class Operator {
   private enum Repair {
     RETRY_CALL,
     RETRY_ALL_CALLS,
-    REQUEUE,
     RESUME,
     FAIL_UNDO,
     RETRY_UNDO
   }
-
-  /** How many dead letters it has found and requeued. */
-  int requeues;
 
   private final Site site;
   private final StoredTasks tasks;
@@ -96,7 +90,7 @@ final class Operator {
         find(
             switch (repair) {
               case RETRY_CALL -> calls;
-              case RETRY_ALL_CALLS, REQUEUE -> calls.notRetried();
+              case RETRY_ALL_CALLS -> calls.notRetried();
               case RESUME -> own.held();
               case FAIL_UNDO -> undos().held();
               case RETRY_UNDO -> undos().failed();
@@ -108,21 +102,10 @@ final class Operator {
     switch (repair) {
       case RETRY_CALL, RETRY_UNDO -> tasks.retryUnlessRetried(task.id());
       case RETRY_ALL_CALLS -> tasks.retryAll(calls);
-      case REQUEUE -> requeue(task);
       case RESUME -> tasks.resume(task.id());
       case FAIL_UNDO -> tasks.fail(task.id(), true);
     }
     return true;
-  }
-
-  private void requeue(TaskStatus<?> task) {
-    String letters = "/api/v1/dead-letters/" + task.queue();
-    for (JsonNode letter : site.rest.get(letters + "?limit=1000").json().path("messages")) {
-      if (letter.path("id").asString("").equals(task.id().toString())) {
-        site.rest.post(letters + "/" + letter.path("key").asString() + "/requeue", Map.of());
-        requeues++;
-      }
-    }
   }
 
   private TaskQuery undos() {

@@ -2,8 +2,10 @@ package dev.warren.it.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.FreePort;
+import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.ProjectFiles;
 import dev.warren.it.kit.Rest;
@@ -91,6 +93,10 @@ class MetricsTest {
         "a task is held", Deadline.TASK, () -> tasks.get(held).body().contains("repair"));
     tasks.run("metered.echo", "hello");
     tasks.run("metered.fail");
+    try (PlainAmqp amqp = PlainAmqp.to(uri)) {
+      amqp.put(queue, new BasicProperties(), new byte[] {'x'});
+      Deadline.await("a dead letter", Deadline.TASK, () -> amqp.count(queue + ".dead") == 1);
+    }
     producer
         .rest()
         .put(
@@ -215,7 +221,7 @@ class MetricsTest {
                     && line.endsWith(" 1.0"));
     assertThat(ofWorker)
         .contains("warren_tasks_retried_total{")
-        .contains("reason=\"retries-exhausted\"")
+        .contains("warren_tasks_deadlettered_total{")
         .contains("warren_slots{component=\"worker\",state=\"idle\"} 2.0");
   }
 

@@ -189,6 +189,7 @@ class PlantedSecretsTest {
   private void plantInDeadLetter() {
     String first = submit("'task': 'careless.dead', 'args': " + args("letter"));
     assertHasRun(first);
+    amqp.putLetterOfStoredTask("tasks", first, "careless.dead", args("letter").replace('\'', '"'));
     String key =
         Deadline.awaitValue(
             "the task has a dead letter",

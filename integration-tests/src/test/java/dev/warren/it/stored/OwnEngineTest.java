@@ -21,6 +21,7 @@ import dev.warren.client.stored.Intake;
 import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.jdbc.WarrenJdbcAutoConfiguration;
@@ -167,6 +168,30 @@ class OwnEngineTest {
         "the broker is back",
         Deadline.TASK,
         () -> application.getBean(Broker.class).state() == Broker.State.UP);
+  }
+
+  @Test
+  void plainTasksRunWhileAFrozenInstanceHoldsTheIntake() throws Exception {
+    Broker broker = application.getBean(Broker.class);
+    TaskCall<Object> ordered = NOTE.with().key(id).inOrder();
+    Deadline.await("it takes calls", Deadline.TASK, () -> broker.ownEngine().shortcut() != null);
+    try (PlainAmqp amqp = PlainAmqp.to(uri)) {
+      amqp.declare("frozen.intake", Map.of());
+    }
+    proxy.toBroker(
+        AmqpProxy.changing(
+            frame ->
+                frame.is(AmqpProxy.Method.BASIC_PUBLISH) && !frame.text().contains("requests")
+                    ? frame.with(frame.text().replace("warren.intake", "frozen.intake"))
+                    : frame));
+    try {
+      assertThat(tasks.find(tasks.enqueue(ordered))).isEmpty();
+
+      assertThat(tasks.result(tasks.enqueue(NOTE.with())).await(Duration.ofSeconds(10))).isTrue();
+    } finally {
+      proxy.toBroker(AmqpProxy.UNCHANGED);
+    }
+    tasks.result(tasks.enqueue(NOTE.with().key("other").inOrder())).get(Deadline.TASK);
   }
 
   @Test

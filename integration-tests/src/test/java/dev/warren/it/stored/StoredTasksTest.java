@@ -383,15 +383,15 @@ class StoredTasksTest {
 
   @ParameterizedTest
   @CsvSource({
-    "s.final, 3, 1, 0",
-    "s.selective, 3, 1, 0",
-    "s.fail, 3, 0, 0",
-    "s.twice, 2, 3, 1",
-    "s.twice, 1, 3, 1",
-    "s.twice, 4, 5, 1",
-    "s.twice, 0, 3, 1"
+    "s.final, 3, 1",
+    "s.selective, 3, 1",
+    "s.fail, 3, 0",
+    "s.twice, 2, 3",
+    "s.twice, 1, 3",
+    "s.twice, 4, 5",
+    "s.twice, 0, 3"
   })
-  void theLargerBudgetCountsAndFinalIsFinal(String task, int callers, int runs, int deadLetters) {
+  void theLargerBudgetCountsAndFinalIsFinal(String task, int callers, int runs) {
     long before = amqp.count("tasks.dead");
     String id =
         TaskApi.id(
@@ -412,7 +412,7 @@ class StoredTasksTest {
     assertThat(done.path("state").asString()).isEqualTo("FAILED");
     assertThat(done.path("attempts").asInt()).isEqualTo(Math.max(1, runs));
     assertThat(StoredWork.runs(tag)).isEqualTo(runs);
-    assertThat(amqp.count("tasks.dead") - before).isEqualTo(deadLetters);
+    assertThat(amqp.count("tasks.dead")).as("the store has the failure").isEqualTo(before);
   }
 
   @Test
@@ -456,7 +456,10 @@ class StoredTasksTest {
           "it is listed",
           Deadline.TASK,
           () -> assertThat(producer.rest().get("/api/v1/queues").body()).contains("billing"));
-      assertThat(producer.rest().get("/api/v1/dead-letters").body()).contains(id.toString());
+      AsyncResult<Object> direct =
+          warren.pool("billing").applyAsync(TaskRef.of("s.twice", Object.class).with(tag));
+      assertThatThrownBy(() -> direct.get(Deadline.TASK)).isInstanceOf(TaskFailedException.class);
+      assertThat(producer.rest().get("/api/v1/dead-letters").body()).contains(direct.id());
       assertThat(billing.isAlive()).isTrue();
     }
   }

@@ -192,6 +192,10 @@ class TenantDrillsTest {
     TaskId<?> third = tasks.enqueue(MAIL.with("third").label("drill", "letters"));
     awaitFound("label.drill:letters state:failed", first, second, third);
     UNREACHABLE.clear();
+    Map.of(first, "first", second, "second", third, "third")
+        .forEach(
+            (id, to) -> amqp.putLetterOfStoredTask("tasks", id, "store.mail", "[\"" + to + "\"]"));
+    Deadline.await("all have letters", Deadline.TASK, () -> amqp.count("tasks.dead") == 3);
 
     String retry = run("task", "retry", first.toString()).json().path("id").asString();
     assertThat(run("dead-letter", "requeue", "tasks", letterOf(first)).json())
@@ -240,6 +244,8 @@ class TenantDrillsTest {
     TaskId<?> failed =
         tasks.enqueue(TaskRef.of("store.notify", String.class).with("typo").label("drill", "typo"));
     awaitFound("label.drill:typo state:failed", failed);
+    amqp.putLetterOfStoredTask("tasks", failed, "store.notify", "[\"typo\"]");
+    Deadline.await("it has a letter", Deadline.TASK, () -> amqp.count("tasks.dead") == 1);
 
     producer
         .rest()
@@ -283,7 +289,9 @@ class TenantDrillsTest {
     awaitCount("label.drill:erase waiting:signal", 2);
     awaitCount("label.drill:erase state:failed", 1);
     run("group", "wait", group);
-    run("task", "retry", found("label.drill:erase state:failed").get(0));
+    String failed = found("label.drill:erase state:failed").get(0);
+    amqp.putLetterOfStoredTask("tasks", failed, "store.mail", "[\"" + ada + "\"]");
+    run("task", "retry", failed);
     awaitCount("label.drill:erase state:failed", 2);
     awaitCount("arg:\"sorry " + ada + "\" state:succeeded", 2);
 

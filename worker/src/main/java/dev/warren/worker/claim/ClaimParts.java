@@ -9,11 +9,11 @@ import dev.warren.worker.settle.Continuations;
 import dev.warren.worker.settle.StallSigns;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import dev.warren.worker.slot.Batches;
-import dev.warren.worker.slot.DurableRuns;
 import dev.warren.worker.slot.JobRunner;
 import dev.warren.worker.slot.MaxTasks;
 import dev.warren.worker.slot.Revocations;
 import dev.warren.worker.slot.SlotThreads;
+import dev.warren.worker.slot.TaskClaims;
 import dev.warren.worker.slot.TaskReporter;
 import java.time.Clock;
 import java.util.concurrent.ScheduledExecutorService;
@@ -34,7 +34,7 @@ public record ClaimParts(
     MaxTasks limit,
     Revocations revocations,
     UnsettledDeliveries unsettled,
-    DurableRuns store,
+    TaskClaims store,
     Continuations replacements,
     TaskReporter reports,
     TaskEvents events,

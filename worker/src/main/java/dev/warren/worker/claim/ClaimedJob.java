@@ -149,6 +149,7 @@ final class ClaimedJob implements Job, HeldTask {
                 Objects.requireNonNullElse(Life.of(call.headers()), Life.NONE),
                 registry.isDurable(call.task()) ? null : call.attempt(),
                 registry.codeOf(call.task()),
+                null,
                 null));
     if (refused != null) {
       settle(refused);

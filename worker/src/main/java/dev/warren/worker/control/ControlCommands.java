@@ -13,8 +13,8 @@ import dev.warren.worker.event.Events;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Replies;
-import dev.warren.worker.slot.DurableRuns;
 import dev.warren.worker.slot.Revocations;
+import dev.warren.worker.slot.TaskClaims;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class ControlCommands {
   private final Events events;
   private final TaskEvents taskEvents;
   private final WorkerPauses pauses;
-  private final DurableRuns durable;
+  private final TaskClaims claims;
   private final RunCommands runs;
   private final Runnable shutdown;
 
@@ -70,7 +70,7 @@ public final class ControlCommands {
     this.events = events;
     this.taskEvents = taskEvents;
     this.pauses = pauses;
-    this.durable = subjects.durable();
+    this.claims = subjects.claims();
     this.shutdown = shutdown;
   }
 
@@ -249,7 +249,7 @@ public final class ControlCommands {
   }
 
   private void note(WorkerPauses.Change change) {
-    durable.noteVersion(change.queue(), change.version());
+    claims.noteVersion(change.queue(), change.version());
     pauses.note(change);
   }
 

@@ -4,9 +4,9 @@ import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Replies;
-import dev.warren.worker.slot.DurableRuns;
 import dev.warren.worker.slot.Revocations;
 import dev.warren.worker.slot.RunningTasks;
+import dev.warren.worker.slot.TaskClaims;
 
 /** The parts of a worker that commands query and change. */
 public record ControlSubjects(
@@ -17,4 +17,4 @@ public record ControlSubjects(
     Replies replies,
     TaskRegistry registry,
     TaskExecutor executor,
-    DurableRuns durable) {}
+    TaskClaims claims) {}

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -38,21 +39,37 @@ record OnceTask(
         () -> {
           byte[] result = written(args, kwargs, context, scope);
           context.output().succeeded(); // a refusal must come before the commit
-          if (line != null && line.ask(Verb.COMMIT).verdict() != Verdict.GO_ON) {
-            throw RunningTask.givenUp();
-          }
+          requireClaim(line);
           context.requireCounting(!context.isPart());
           return result;
         };
+    Callable<byte[]> guarded = repeatedOnlyWithClaim(line, work);
     Predicate<byte[]> isStale =
         stored ->
             scope != null && !wire.mapper().readTree(stored).path(1).asString(scope).equals(scope);
     byte[] result =
         place == null
-            ? transactions.run(id, context.item(), work, isStale)
-            : transactions.run(place.part(), place.first() + context.item(), work, isStale);
+            ? transactions.run(id, context.item(), guarded, isStale)
+            : transactions.run(place.part(), place.first() + context.item(), guarded, isStale);
     JsonNode value = stored(wire.mapper().readTree(result).get(0));
     return value.isNull() ? null : value;
+  }
+
+  /** A transaction is repeated if its connection is lost, which a run's successor may have done. */
+  static Callable<byte[]> repeatedOnlyWithClaim(@Nullable StepLine line, Callable<byte[]> work) {
+    AtomicBoolean hasBegun = new AtomicBoolean();
+    return () -> {
+      if (hasBegun.getAndSet(true)) {
+        requireClaim(line);
+      }
+      return work.call();
+    };
+  }
+
+  private static void requireClaim(@Nullable StepLine line) throws InterruptedException {
+    if (line != null && line.ask(Verb.COMMIT).verdict() != Verdict.GO_ON) {
+      throw RunningTask.givenUp();
+    }
   }
 
   private JsonNode stored(JsonNode encoded) {

@@ -442,8 +442,10 @@ final class RunningSteps implements Steps {
           running.requireCounting(false);
           return value.getBytes(StandardCharsets.UTF_8);
         };
+    Callable<byte[]> guarded = OnceTask.repeatedOnlyWithClaim(StepLine.current(), work);
     try {
-      return new String(once.get().run(marker, 0, work, stored -> false), StandardCharsets.UTF_8);
+      return new String(
+          once.get().run(marker, 0, guarded, stored -> false), StandardCharsets.UTF_8);
     } catch (OnceDeferredException e) {
       e.endSuperseded(StepLine.current());
       throw Snooze.of(ONCE_PAUSE);

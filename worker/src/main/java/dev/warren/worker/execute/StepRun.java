@@ -104,6 +104,25 @@ public final class StepRun implements StepLine {
     return this;
   }
 
+  /**
+   * Returns whether the store has given this run up since it was last asked. The run then records
+   * nothing more. Silence changes nothing, unlike D2.
+   */
+  public boolean isSuperseded(Function<StepRequest, StepAnswer> asking) {
+    if (last.get() != null) {
+      return false;
+    }
+    StepAnswer answer = asking.apply(askingForVerdict());
+    return answer.verdict() == Verdict.RELEASED && last.compareAndSet(null, answer);
+  }
+
+  /** The page after the last name is empty, and has the verdict. */
+  private synchronized StepRequest askingForVerdict() {
+    return lateClaim == null
+        ? new StepRequest(Verb.PAGE, task, run, null, List.of("\uffff"), List.of(), null)
+        : new StepRequest(Verb.CLAIM, task, run, lateClaim.get(), List.of(), List.of(), null);
+  }
+
   private synchronized boolean isUnclaimed() {
     return lateClaim != null;
   }
@@ -155,9 +174,8 @@ public final class StepRun implements StepLine {
     if (request.verb() == Verb.PAGE && request.names().isEmpty()) {
       return claimed;
     }
-    if (request.verb()
-        == Verb.COMMIT) { // the page after the last name is empty, and has the verdict
-      return send(new StepRequest(Verb.PAGE, task, run, null, List.of("\uffff"), List.of(), null));
+    if (request.verb() == Verb.COMMIT) {
+      return send(askingForVerdict());
     }
     if (request.verb() == Verb.RECORD || !request.steps().isEmpty()) {
       hasSentSteps = true; // also by a wait, which may be over at once

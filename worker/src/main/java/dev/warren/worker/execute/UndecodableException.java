@@ -19,7 +19,7 @@ final class UndecodableException extends RuntimeException {
     this.mayPass = Payloads.mayPass(cause);
   }
 
-  /** The task waits while a service is away. Otherwise it becomes a dead letter. */
+  /** The task waits while a service is away. Otherwise it fails. */
   Outcome outcome() {
     Outcome.Kind kind = mayPass ? Outcome.Kind.NOT_STARTED : Outcome.Kind.GAVE_UP;
     return Outcome.of(kind, TaskError.NOT_DECODABLE, String.valueOf(getMessage()));

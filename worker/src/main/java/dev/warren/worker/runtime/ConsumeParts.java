@@ -58,7 +58,7 @@ record ConsumeParts(
             slot.limit(),
             slot.revocations(),
             unsettled,
-            slot.durable(),
+            slot.claims(),
             settle.continuations(),
             slot.reports(),
             events,

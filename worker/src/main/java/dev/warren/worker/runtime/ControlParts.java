@@ -69,7 +69,7 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
         settle.replies(),
         slot.registry(),
         slot.executor(),
-        slot.durable());
+        slot.claims());
   }
 
   private static InspectCommands inspect(

@@ -5,9 +5,10 @@ import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.DeclaredLimits;
+import dev.warren.worker.settle.PauseDetector;
 import dev.warren.worker.slot.AdmissionPolicy;
 import dev.warren.worker.slot.Batches;
-import dev.warren.worker.slot.DurableRuns;
+import dev.warren.worker.slot.ClaimWatch;
 import dev.warren.worker.slot.JobRunner;
 import dev.warren.worker.slot.LostAttempts;
 import dev.warren.worker.slot.MaxTasks;
@@ -15,9 +16,12 @@ import dev.warren.worker.slot.Revocations;
 import dev.warren.worker.slot.RunningTasks;
 import dev.warren.worker.slot.SlotPool;
 import dev.warren.worker.slot.SlotThreads;
+import dev.warren.worker.slot.TaskClaims;
 import dev.warren.worker.slot.TaskReporter;
 import dev.warren.worker.slot.TaskRunner;
+import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The parts that run tasks.
@@ -31,7 +35,7 @@ record SlotParts(
     Revocations revocations,
     TaskRegistry registry,
     TaskExecutor executor,
-    DurableRuns durable,
+    TaskClaims claims,
     Batches batches,
     JobRunner jobs,
     TaskReporter reports,
@@ -62,8 +66,8 @@ record SlotParts(
             context.broker(),
             settle.renewals()::recordStart);
     lostAttempts.exempt(registry::isDurable);
-    DurableRuns durable =
-        new DurableRuns(
+    TaskClaims claims =
+        new TaskClaims(
             registry,
             new StepClient(context.broker(), context.wire(), context.timer()),
             context.wire(),
@@ -95,10 +99,13 @@ record SlotParts(
         new TaskRunner(
             registry,
             jobs,
-            new TaskRunner.Reservations(settle.chords(), limit, durable, limits),
+            new TaskRunner.Reservations(settle.chords(), limit, claims, limits),
             settle.settlement(),
             reports,
             context.clock());
+    PauseDetector pauses = new PauseDetector(System::nanoTime);
+    every(context, PauseDetector.PERIOD, pauses::tick);
+    every(context, Duration.ofSeconds(1), new ClaimWatch(jobs.running(), pauses)::tick);
     SlotPool slots =
         new SlotPool(
             threads,
@@ -106,7 +113,8 @@ record SlotParts(
             lostAttempts,
             new AdmissionPolicy(context.wire(), revocations, lostAttempts, context.clock()),
             runner,
-            settle.settlement());
+            settle.settlement(),
+            pauses);
     return new SlotParts(
         threads,
         runner,
@@ -114,10 +122,15 @@ record SlotParts(
         revocations,
         registry,
         executor,
-        durable,
+        claims,
         batches,
         jobs,
         reports,
         limit);
+  }
+
+  private static void every(WorkerContext context, Duration period, Runnable job) {
+    long millis = period.toMillis();
+    var unused = context.timer().scheduleWithFixedDelay(job, millis, millis, TimeUnit.MILLISECONDS);
   }
 }

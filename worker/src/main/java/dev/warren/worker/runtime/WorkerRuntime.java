@@ -359,7 +359,7 @@ public final class WorkerRuntime {
     consume.mover().close();
     consume.celeryDelays().ifPresent(CeleryDelays::stop);
     settle.replies().stop();
-    slot.durable().close();
+    slot.claims().close();
     consume.consumers().close();
     control.stop();
     events.close();

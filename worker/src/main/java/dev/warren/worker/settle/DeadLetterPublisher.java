@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Dead-letters a delivery: copies its message to {@code <queue>.dead} with the reason in headers,
- * replies with a failure, and then acknowledges (I4). Thread-safe; never blocks.
+ * replies with a failure, and then acknowledges (I4). A stored task that has failed gets only the
+ * reply, because its store keeps the failure. Thread-safe; never blocks.
  */
 final class DeadLetterPublisher {
 
@@ -81,6 +82,9 @@ final class DeadLetterPublisher {
    * callers' data, so only operators see it.
    */
   void lost(Delivery delivery, TaskMessage task, Outcome outcome) {
+    if (outcome.output() != null && isKeptByStore(task)) {
+      log.warn("the last output of task {} {}:\n{}", task.task(), task.id(), outcome.output());
+    }
     Map<String, Object> output =
         outcome.output() == null ? Map.of() : Map.of(OUTPUT, outcome.output());
     end(
@@ -100,12 +104,21 @@ final class DeadLetterPublisher {
       @Nullable Instant startedAt,
       Map<String, Object> headers) {
     String detail = FailureLog.line(outcome.error());
-    log.warn("dead-lettering task {} {}: {}", task.task(), task.id(), detail);
     events.ended(delivery.queue(), task, outcome, startedAt);
     TaskReport report = TaskReport.of(TaskStatus.FAILURE, outcome, startedAt);
+    if (isKeptByStore(task)) {
+      log.warn("task {} {} fails for good: {}", task.task(), task.id(), detail);
+      delivery.ackAfter(continuations.end(delivery, task, report));
+      return;
+    }
+    log.warn("dead-lettering task {} {}: {}", task.task(), task.id(), detail);
     delivery.ackAfter(
         publish(delivery, reason, detail, headers)
             .thenCompose(kept -> continuations.end(delivery, task, report)));
+  }
+
+  private static boolean isKeptByStore(TaskMessage task) {
+    return task.wantsReply() && String.valueOf(task.replyTo()).startsWith(WireFormat.STORE_REPLIES);
   }
 
   /**

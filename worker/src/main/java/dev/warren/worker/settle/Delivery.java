@@ -9,6 +9,7 @@ import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.rabbit.publish.Republishing;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.Life;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.execute.Outcome;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +57,8 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
   private volatile @Nullable LastAttempt lastAttempt;
   private volatile @Nullable Instant begunAt;
   private volatile @Nullable Source source;
+  private volatile BooleanSupplier hasMetPause = () -> false; // written at the arrival
+  private volatile Runnable claimCheck = () -> {}; // written by the slot, before the task runs
 
   private record LastAttempt(int minLosses, CompletableFuture<Void> over) {}
 
@@ -113,6 +117,32 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
     return properties;
   }
 
+  /** Notes the time of the arrival, for {@link #hasMetPause}. */
+  public void arrives(PauseDetector pauses) {
+    long now = pauses.now();
+    hasMetPause = () -> pauses.affects(now);
+  }
+
+  /** Whether this process has stood still while it held the message, or just before. */
+  public boolean hasMetPause() {
+    return hasMetPause.getAsBoolean();
+  }
+
+  /** Whether no earlier delivery of the task is known to have been lost, or to have claimed it. */
+  public boolean isFirstCopy() {
+    return Ticket.of(message.headers(), countWithExcused()).number() == 0;
+  }
+
+  /** Sets what {@link #stopIfSuperseded} does. */
+  public void onDoubt(Runnable check) {
+    claimCheck = check;
+  }
+
+  /** Asks the store of a running task, and interrupts a run that has lost its claim. Blocks. */
+  public void stopIfSuperseded() {
+    claimCheck.run();
+  }
+
   /** Records that the task is claimed with this delivery, and returns its ticket. */
   public Ticket claims() {
     hasClaimed = true;
@@ -134,12 +164,15 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
     return hasClaimed;
   }
 
-  /** The number of the ticket that replies carry; null if the task is not known to be claimed. */
+  /** The number of the ticket that replies carry; null for a first copy that need not claim. */
   public @Nullable Long ticket() {
+    Map<String, @Nullable Object> headers = message.headers();
+    long number = Ticket.of(headers, countWithExcused()).number();
     return hasClaimed
-            || message.headers().containsKey(Ticket.DISPATCH)
-            || message.headers().containsKey(Ticket.CLAIM)
-        ? Long.valueOf(Ticket.of(message.headers(), countWithExcused()).number())
+            || headers.containsKey(Ticket.DISPATCH)
+            || headers.containsKey(Ticket.CLAIM)
+            || (number != 0 && Life.of(headers) != null)
+        ? Long.valueOf(number)
         : null;
   }
 
@@ -164,13 +197,14 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
 
   /** As {@link #copy}, for one that takes this delivery's place, and so needs a higher ticket. */
   BasicProperties successor(Map<String, Object> headers) {
-    if (!hasClaimed) {
-      return copy(headers);
+    Map<String, Object> more = new LinkedHashMap<>(headers);
+    if (hasClaimed) {
+      int copies = Ticket.count(message.headers(), Ticket.COPIES);
+      more.put(Ticket.COPIES, Math.max(copies, Ticket.count(headers, Ticket.COPIES)) + 1);
+    } else if (Life.of(message.headers()) != null && lineage() == null && hasMetPause()) {
+      more.put(Ticket.CLAIM, true); // the next worker knows nothing of the pause
     }
-    Map<String, Object> raised = new LinkedHashMap<>(headers);
-    int copies = Ticket.count(message.headers(), Ticket.COPIES);
-    raised.put(Ticket.COPIES, Math.max(copies, Ticket.count(headers, Ticket.COPIES)) + 1);
-    return copy(raised);
+    return copy(more);
   }
 
   /** Properties for a copy, with some headers added. */
@@ -252,9 +286,6 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
     if (more != 0 || needsRecount()) {
       headers.put(WireFormat.LOST_ATTEMPTS, countLost() + more);
       headers.put(WireFormat.COUNTED_AT, System.currentTimeMillis());
-    }
-    if (forgiven > 0) {
-      headers.put(WireFormat.FORGIVEN_LOSSES, forgiven);
     }
     int uncounted = countExcused() + Math.max(0, -more);
     if (uncounted > 0) { // the ticket still has to rise

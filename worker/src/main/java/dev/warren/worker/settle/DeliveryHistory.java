@@ -78,11 +78,6 @@ public record DeliveryHistory(WireMessage message, String queue) {
     return createdAt == null || createdAt.toEpochMilli() < epochMillis;
   }
 
-  /** As {@link WireFormat#FORGIVEN_LOSSES}. */
-  public int forgivenLosses() {
-    return count(WireFormat.FORGIVEN_LOSSES);
-  }
-
   /** As {@link WireFormat#RECORD_FAILURES}. */
   public int recordFailures() {
     return count(WireFormat.RECORD_FAILURES);

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Settles each delivery according to its outcome: replies and acknowledges, retries ({@link
@@ -51,6 +52,7 @@ public final class Settlement {
   private final int maxLostAttempts;
   private final TaskEvents events;
   private final StallSigns signs;
+  private final OncePerMinute logLimit = new OncePerMinute();
   private final FailureLog failures = new FailureLog(new OncePerMinute());
 
   /**
@@ -135,8 +137,12 @@ public final class Settlement {
             startedAt);
       }
       case NOT_STARTED -> {
-        log.warn(
-            "task {} {} is deferred: {}", task.task(), task.id(), FailureLog.line(outcome.error()));
+        log.atLevel(logLimit.tryAcquire(task.task()) ? Level.WARN : Level.DEBUG)
+            .log(
+                "task {} {} is deferred: {}",
+                task.task(),
+                task.id(),
+                FailureLog.line(outcome.error()));
         republisher.requeueLater(delivery);
       }
     }

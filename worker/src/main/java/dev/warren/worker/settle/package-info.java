@@ -35,17 +35,16 @@
  *       even if new steps have reset its count. A cancel ends that wait.
  *   <li>A run goes on when its connection is lost, and another worker may begin the task again. If
  *       the same worker gets the redelivery during that run, or within a minute while it tries to
- *       reply, it lets it wait. It drops it if the run finishes the task. An attempt that is
- *       followed by a retry may run again, beside that retry.
+ *       reply, it lets it wait. It drops it if the run finishes the task. A direct task's attempt
+ *       that is followed by a retry may run again, beside that retry.
  *   <li>A worker needs two connections. If it can open only the consuming one, it goes on for 20 s.
  *       Then it gives back all its tasks, which counts as a loss, and takes no more. With only the
  *       other one, it reports the problem {@code job-stalled}.
  *   <li>A broker that crashes also forgets its latest acknowledgements. Such a direct task runs
- *       again, once for each copy: crashes in a row can leave several. A stored task that has
- *       succeeded does not, unless no engine answers: the worker asks for 2 s at the redelivery,
- *       and then for 5 s before the run. After each silence it stops asking, for up to 30 s.
- *   <li>A worker also asks for 5 s before it fails a stored task as lost. If a run that was cut off
- *       has replied meanwhile, its outcome stands, and there is no dead letter.
+ *       again, once for each copy: crashes in a row can leave several.
+ *   <li>The copy of a stored task claims it first, so it runs only if its attempt has not ended.
+ *       The earlier run then records nothing, and is interrupted. A copy whose claim no engine
+ *       answers in 2 s is deferred.
  *   <li>A message can be as large as the broker allows (16 MiB, 128 MiB before 4.0). The worker
  *       holds such a message in memory, once for each slot, before it refuses it as too large.
  *       Lower the broker's {@code max_message_size} where that matters.

@@ -1,13 +1,10 @@
 package dev.warren.worker.slot;
 
-import dev.warren.wire.RetryBudget;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.settle.Delivery;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -24,10 +21,6 @@ final class EarlierRuns {
   /** A run's reply and its redelivery both follow the reconnect, in either order. */
   private static final Executor AFTER_REDELIVERY =
       CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
-
-  /** The headers that tell a stored task's message from those that its store sends later. */
-  private static final List<String> ATTEMPT =
-      List.of(Life.HEADER, RetryBudget.EARLIER_ATTEMPTS, "retries");
 
   private final RunningTasks running;
   private final Map<String, Delivery> ended = new ConcurrentHashMap<>(); // by task id
@@ -56,18 +49,14 @@ final class EarlierRuns {
   }
 
   /**
-   * Whether a settled run has sent its final reply to the very message that is redelivered. Only
-   * its store knows that of a claimed task.
+   * Whether a settled run of a direct task has sent its final reply to the very message that is
+   * redelivered. The copy of a stored task learns that from its claim.
    */
   static boolean hasAnswered(Delivery run, Delivery held) {
-    Map<String, @Nullable Object> first = run.message().headers();
-    Map<String, @Nullable Object> again = held.message().headers();
     return !run.comesAgain()
         && run.ticket() == null
-        && Arrays.equals(held.message().body(), run.message().body())
-        && (Life.of(first) == null
-            || (again.containsKey(WireFormat.COUNTED_AT)
-                && ATTEMPT.stream().allMatch(it -> Objects.equals(first.get(it), again.get(it)))));
+        && Life.of(run.message().headers()) == null
+        && Arrays.equals(held.message().body(), run.message().body());
   }
 
   private static boolean isCutOff(Delivery run) {

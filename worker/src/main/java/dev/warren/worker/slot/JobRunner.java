@@ -233,6 +233,11 @@ public final class JobRunner {
     }
   }
 
+  /** As {@link Revocations#interrupt}. */
+  void interrupt(TaskMessage task) {
+    revocations.interrupt(task);
+  }
+
   /** Ends the chunks that ignore their interrupt, so that their finished items count. */
   public void abandonChunks() {
     runningChunks.forEach(end -> end.accept(Outcome.abandoned()));

@@ -2,11 +2,9 @@ package dev.warren.worker.slot;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
@@ -37,8 +35,7 @@ import org.slf4j.LoggerFactory;
  *   <li>L6: a record ends no task if the broker closed its connection. Only its own worker knows
  *       that, and has {@link #PAUSE} to reconnect and declare a {@link Topology#closeMarker}.
  *   <li>L7: a new step resets the count of a durable task, so only its claim tells whether this is
- *       its last attempt. If it is, a copy says so, and takes its turn under L3. In one process a
- *       claim would count as a start, so the message has the store's count.
+ *       its last attempt. If it is, a copy says so, and takes its turn under L3.
  *   <li>L8: RabbitMQ ends the channels of a connection before it tells the client, and may
  *       redeliver from one to the next. So a loss counts only if its channel is still open after a
  *       call to the broker.
@@ -47,7 +44,6 @@ import org.slf4j.LoggerFactory;
 public final class LostAttempts {
   private static final Logger log = LoggerFactory.getLogger(LostAttempts.class);
   private static final Duration PAUSE = Duration.ofSeconds(10);
-  private static final Duration REPLIES_TIMEOUT = Duration.ofSeconds(5);
 
   /** Ends a durable task that takes its workers down before it can even claim. */
   private static final int MOST_OF_A_DURABLE = 1000;
@@ -93,12 +89,7 @@ public final class LostAttempts {
         && !isTooOften(delivery)
         && !dependsOnClaim(delivery)
         && !broker.isStepped()) {
-      if (!isCountedByItsStore(delivery)) {
-        delivery.markLastAttempt(0);
-      } else if (isRecordable(delivery)
-          || delivery.countLost() - delivery.history().forgivenLosses() >= most - 1) {
-        delivery.markLastAttempt(most - 1);
-      }
+      delivery.markLastAttempt(isCountedByItsStore(delivery) ? most - 1 : 0);
     }
   }
 
@@ -124,7 +115,7 @@ public final class LostAttempts {
     return true;
   }
 
-  /** A broker in this process ends with it. There, the claim in the store is the record. */
+  /** A broker in this process ends with it, so a record there would tell nobody. */
   private boolean isRecordable(Delivery delivery) {
     return broker.inProcess() == null && delivery.canBeCopied();
   }
@@ -136,7 +127,6 @@ public final class LostAttempts {
   /** Records that a run begins (L2). Blocks. Returns false if it has requeued the task instead. */
   boolean recordStart(Delivery delivery) {
     try {
-      awaitRecordedReplies();
       if (!isRecordable(delivery) || starts.record(delivery)) {
         return true;
       }
@@ -152,18 +142,6 @@ public final class LostAttempts {
       republisher.requeue(delivery);
     }
     return false;
-  }
-
-  /** In one process, a crash would also lose the result of the last attempt before this one. */
-  private void awaitRecordedReplies() throws InterruptedException {
-    InProcessBroker inProcess = broker.inProcess();
-    Deadline end = Deadline.in(REPLIES_TIMEOUT);
-    while (inProcess != null
-        && !end.hasPassed()
-        && inProcess.queues(name -> name.startsWith(WireFormat.STORE_REPLIES)).stream()
-            .anyMatch(replies -> replies.ready() + replies.unacknowledged() > 0)) {
-      Thread.sleep(1);
-    }
   }
 
   /** Whether a delivery was lost, and its task may run once more. */

@@ -4,6 +4,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.execute.TaskLogContext;
 import dev.warren.worker.settle.Delivery;
+import dev.warren.worker.settle.PauseDetector;
 import dev.warren.worker.settle.Settlement;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class SlotPool {
   private final AdmissionPolicy policy;
   private final TaskRunner runner;
   private final Settlement settlement;
+  private final PauseDetector pauses;
   private final Set<String> withRedeliveries = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
 
@@ -44,13 +46,15 @@ public final class SlotPool {
       LostAttempts lostAttempts,
       AdmissionPolicy policy,
       TaskRunner runner,
-      Settlement settlement) {
+      Settlement settlement,
+      PauseDetector pauses) {
     this.threads = threads;
     this.waiting = new FairQueue(queues);
     this.lostAttempts = lostAttempts;
     this.policy = policy;
     this.runner = runner;
     this.settlement = settlement;
+    this.pauses = pauses;
   }
 
   /** Also takes tasks of this queue. */
@@ -102,6 +106,7 @@ public final class SlotPool {
 
   /** Takes a delivery at once. Its task runs when a slot is free. */
   public void accept(Delivery delivery) {
+    delivery.arrives(pauses);
     lostAttempts.classify(delivery);
     if (!holdBehindEarlierRun(delivery)) {
       enqueue(delivery);
@@ -166,7 +171,7 @@ public final class SlotPool {
               delivery, Objects.requireNonNull(task), Objects.requireNonNull(admission.outcome()));
         }
       }
-      case SETTLE_LOST -> runner.endLost(delivery, Objects.requireNonNull(task));
+      case SETTLE_LOST -> settlement.workerLost(delivery, Objects.requireNonNull(task));
       case DEFER -> settlement.delay(delivery, Objects.requireNonNull(admission.until()));
       case REQUEUE_LOST -> requeueLost(delivery);
       case FORWARD -> settlement.forward(delivery);
@@ -179,29 +184,14 @@ public final class SlotPool {
     return !delivery.isLastAttempt() || lostAttempts.recordStart(delivery);
   }
 
-  /** A broker that crashes also forgets its latest acknowledgements, so the task may be done. */
   private void requeueLost(Delivery delivery) {
     if (lostAttempts.isOnClosingConnection(delivery)) {
       delivery.abandon();
       return;
     }
     withRedeliveries.add(delivery.queue());
-    runner
-        .hasSucceeded(delivery)
-        .thenAccept(
-            hasSucceeded -> {
-              if (hasSucceeded) {
-                TaskRunner.dropRedelivery(delivery);
-              } else {
-                runner.lost(delivery);
-                lostAttempts.requeue(delivery);
-              }
-            })
-        .exceptionally(
-            fault -> {
-              settlement.failed(delivery, fault);
-              return null;
-            });
+    runner.lost(delivery);
+    lostAttempts.requeue(delivery);
   }
 
   /**

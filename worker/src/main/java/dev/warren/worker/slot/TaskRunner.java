@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -47,7 +46,7 @@ public final class TaskRunner {
   private final TaskRegistry registry;
   private final JobRunner jobs;
   private final Chords chords;
-  private final DurableRuns durable;
+  private final TaskClaims claims;
   private final DeclaredLimits declared;
   private final Settlement settlement;
   private final TaskReporter reports;
@@ -63,7 +62,7 @@ public final class TaskRunner {
 
   /** What a task must get before it runs, beside a place within the limits of its name. */
   public record Reservations(
-      Chords chords, MaxTasks limit, DurableRuns durable, DeclaredLimits declared) {}
+      Chords chords, MaxTasks limit, TaskClaims claims, DeclaredLimits declared) {}
 
   public TaskRunner(
       TaskRegistry registry,
@@ -77,7 +76,7 @@ public final class TaskRunner {
     this.running = jobs.running();
     this.earlierRuns = new EarlierRuns(running);
     this.chords = reservations.chords();
-    this.durable = reservations.durable();
+    this.claims = reservations.claims();
 
     this.declared = reservations.declared();
     this.settlement = settlement;
@@ -119,44 +118,22 @@ public final class TaskRunner {
     }
   }
 
-  /** As {@link DurableRuns#hasSucceeded}. */
-  CompletableFuture<Boolean> hasSucceeded(Delivery delivery) {
-    return durable.hasSucceeded(delivery);
-  }
-
   /**
    * Settles a task that has expired or was revoked before it began. A durable one may need an undo
    * replay first.
    */
   void endUnrun(Delivery delivery, TaskMessage task, Outcome outcome) {
     chords.endedUncalled(delivery, task);
-    if (outcome.kind() == Outcome.Kind.EXPIRED && durable.mustClaim(delivery, task)) {
+    if (outcome.kind() == Outcome.Kind.EXPIRED && claims.mustClaim(delivery, task)) {
       delivery.claims(); // by the reply's ticket, the store tells a duplicate from a redelivery
     }
-    if (outcome.kind() != Outcome.Kind.REVOKED || !durable.mayHaveSteps(task)) {
+    if (outcome.kind() != Outcome.Kind.REVOKED || !claims.mayHaveSteps(task)) {
       settlement.settle(delivery, task, outcome, null);
       return;
     }
     if (!jobs.inSlots(1, () -> false, () -> claimAndBegin(delivery, task, true))) {
       settlement.requeue(delivery);
     }
-  }
-
-  /** Fails a task that was lost too often, unless a run that was cut off has replied. Blocks. */
-  void endLost(Delivery delivery, TaskMessage task) {
-    if (durable.isStale(delivery, task)) {
-      dropRedelivery(delivery);
-    } else {
-      settlement.workerLost(delivery, task);
-    }
-  }
-
-  static void dropRedelivery(Delivery delivery) {
-    log.info(
-        "a run of task {} {} has ended, so its redelivery is dropped",
-        WireFormat.taskName(delivery.message()),
-        WireFormat.taskId(delivery.message()));
-    delivery.ack();
   }
 
   /** Runs a task and settles its delivery. Blocks until the task has ended. */
@@ -190,9 +167,7 @@ public final class TaskRunner {
 
     @Override
     public void begin() {
-      if (durable.isCopyOfSuccess(delivery)) {
-        dropRedelivery(delivery);
-      } else if (limit.begin()) {
+      if (limit.begin()) {
         TaskRunner.this.begin(delivery, task);
       } else {
         giveBack();
@@ -225,8 +200,8 @@ public final class TaskRunner {
     }
     // A claim would tell the store that a task runs which this worker only puts off.
 
-    if (!durable.mustClaim(delivery, task) || !registry.knows(task)) {
-      begin(delivery, task, registry.knows(task) ? durable.unclaimed(delivery, task) : null);
+    if (!claims.mustClaim(delivery, task) || !registry.knows(task)) {
+      begin(delivery, task, registry.knows(task) ? claims.unclaimed(delivery, task) : null);
     } else {
       claimAndBegin(delivery, task, false);
     }
@@ -259,14 +234,18 @@ public final class TaskRunner {
     if (!held.isOpen()) {
       held.abandon();
     } else if (EarlierRuns.hasAnswered(earlier, held)) {
-      dropRedelivery(held);
+      log.info(
+          "a run of task {} {} has ended, so its redelivery is dropped",
+          held.taskName(),
+          held.taskId());
+      held.ack();
     } else {
       settlement.requeueLater(held); // the pause lets the store read that run's reply
     }
   }
 
   private void claimAndBegin(Delivery delivery, TaskMessage task, boolean isRevoked) {
-    StepRun steps = durable.claim(delivery, task, isRevoked);
+    StepRun steps = claims.claim(delivery, task, isRevoked);
     if (steps != null) {
       begin(delivery, steps.counted(task), steps);
     }
@@ -293,12 +272,22 @@ public final class TaskRunner {
           TaskReporter.ended(attempt, outcome);
           settlement.settle(delivery, task, outcome, startedAt);
         };
+    if (steps != null) {
+      delivery.onDoubt(() -> stopIfSuperseded(delivery, task, steps));
+    }
     Outcome outcome =
         steps == null
             ? execute(delivery, task, startedAt, settle)
             : StepLine.during(steps, () -> execute(delivery, task, startedAt, settle));
     if (outcome != null) {
       settle.accept(outcome);
+    }
+  }
+
+  private void stopIfSuperseded(Delivery delivery, TaskMessage task, StepRun steps) {
+    if (claims.isSuperseded(delivery, steps)) {
+      log.info("task {} {} has gone to another run; interrupting this one", task.task(), task.id());
+      jobs.interrupt(task);
     }
   }
 

@@ -32,7 +32,8 @@ class StepRunTest {
             WarrenTelemetry.NONE,
             request -> granted,
             () -> {});
-    run.claim(new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
+    run.claim(
+        new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null));
 
     assertThat(run.ended(Outcome.revoked())).isEqualTo(Outcome.beforeUndoReplay());
   }
@@ -44,7 +45,8 @@ class StepRunTest {
     UUID id = UUID.randomUUID();
     StepRun run =
         new StepRun(id, UUID.randomUUID(), mock(), WarrenTelemetry.NONE, request -> goOn, () -> {});
-    run.claim(new RunClaim(new Ticket(0, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
+    run.claim(
+        new RunClaim(new Ticket(0, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null));
     run.ask(new StepRequest(wait, id, id, null, List.of(), List.of(mock(StepRecord.class)), null));
 
     assertThat(run.killedByCancel()).isEqualTo(Outcome.beforeUndoReplay());
@@ -61,7 +63,8 @@ class StepRunTest {
     StepRun run =
         new StepRun(
             id, UUID.randomUUID(), mock(), WarrenTelemetry.NONE, request -> cancelled, () -> {});
-    run.claim(new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null));
+    run.claim(
+        new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null));
     run.ask(
         new StepRequest(
             StepRequest.Verb.RECORD, id, id, null, List.of(), records ? undo : List.of(), null));

@@ -25,6 +25,11 @@ public final class TestDeliveries {
     return proxy(Connection.class, (self, method, args) -> FRAME_MAX);
   }
 
+  /** Returns the headers of the copy that would take a delivery's place. */
+  public static Map<String, Object> successor(Delivery delivery) {
+    return delivery.successor(Map.of()).getHeaders();
+  }
+
   private static <T> T proxy(Class<T> type, InvocationHandler handler) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }

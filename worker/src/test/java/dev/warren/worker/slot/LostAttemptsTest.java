@@ -230,20 +230,6 @@ class LostAttemptsTest {
     assertThat(attempts.requeueIfNotReady(advancing)).isFalse();
   }
 
-  @ParameterizedTest
-  @CsvSource({"5, false", "4, true"})
-  void inOneProcessTheCopyAfterALostChildTellsWhetherItIsALastAttempt(
-      int forgiven, boolean isLast) {
-    when(broker.inProcess()).thenReturn(mock());
-    attempts.exempt(task -> true);
-    Delivery lost = due(5, 1);
-    lost.forgive(forgiven);
-
-    Delivery copy = classified(TestDeliveries.delivery("q", true, null, 2, lost.lossHeaders(1)));
-
-    assertThat(copy.isLastAttempt()).isEqualTo(isLast);
-  }
-
   @Test
   void lastAttemptsRunOneAfterTheOtherAndLetOtherTasksPass() {
     FairQueue queue = new FairQueue(List.of(new ConsumedQueue("q", 1)));

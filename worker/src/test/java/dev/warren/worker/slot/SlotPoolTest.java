@@ -35,7 +35,13 @@ class SlotPoolTest {
   private final Settlement settlement = mock(Settlement.class);
   private final SlotPool slots =
       new SlotPool(
-          threads, List.of(new ConsumedQueue("q", 1)), lostAttempts, policy, runner, settlement);
+          threads,
+          List.of(new ConsumedQueue("q", 1)),
+          lostAttempts,
+          policy,
+          runner,
+          settlement,
+          mock());
 
   @Test
   void aDeliveryThatIsAdmittedRunsInASlot() {

@@ -20,9 +20,9 @@ class TaskRunnerTest {
   void theExpiryOfAFirstMessageCarriesATicketIfItsTaskMustClaim(boolean mustClaim) {
     Delivery copy = TestDeliveries.delivery("q", 1);
     TaskMessage task = TaskMessage.of("id", "order", List.of(), Map.of());
-    DurableRuns durable = mock();
-    when(durable.mustClaim(copy, task)).thenReturn(mustClaim);
-    var reservations = new TaskRunner.Reservations(mock(), mock(), durable, mock());
+    TaskClaims claims = mock();
+    when(claims.mustClaim(copy, task)).thenReturn(mustClaim);
+    var reservations = new TaskRunner.Reservations(mock(), mock(), claims, mock());
 
     new TaskRunner(mock(), mock(), reservations, mock(), mock(), Clock.systemUTC())
         .endUnrun(copy, task, Outcome.expired());

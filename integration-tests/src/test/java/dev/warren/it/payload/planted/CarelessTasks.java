@@ -37,7 +37,6 @@ public class CarelessTasks {
     throw new IllegalStateException("wrong pin " + pin);
   }
 
-  /** A task that has used up its retry leaves a dead letter. */
   @Task(value = "careless.dead", maxRetries = 1, backoff = "10ms")
   public void dead(Object order, @Secret String pin) {
     fail(order, pin);

@@ -3,7 +3,6 @@ package dev.warren.worker.slot;
 import dev.warren.client.stored.StepClient;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.IntakeFormat.Operation;
-import dev.warren.wire.ItemPlace;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
@@ -21,32 +20,28 @@ import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Settlement;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Claims tasks from their store, before they run. So no stale copy of a message begins.
- * Thread-safe.
+ * Claims tasks from their store, before they run. So no stale copy of a message begins. {@link
+ * #mustClaim} has the one exception. Thread-safe.
  */
-public final class DurableRuns implements AutoCloseable {
+public final class TaskClaims implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(DurableRuns.class);
+  private static final Logger log = LoggerFactory.getLogger(TaskClaims.class);
 
   /** The {@link Ticket#EPOCH} of each store, by its result queue. Written by control commands. */
   private final Map<String, Long> epochs = new ConcurrentHashMap<>();
 
   private final TaskRegistry registry;
   private final StepClient engine;
-  private final StateLookup atRedelivery;
-  private final StateLookup beforeRun;
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
   private final Settlement settlement;
@@ -54,7 +49,7 @@ public final class DurableRuns implements AutoCloseable {
   private final WorkerProperties properties;
   private final Clock clock;
 
-  public DurableRuns(
+  public TaskClaims(
       TaskRegistry registry,
       StepClient engine,
       WireFormat wire,
@@ -65,9 +60,6 @@ public final class DurableRuns implements AutoCloseable {
       Clock clock) {
     this.registry = registry;
     this.engine = engine;
-    this.atRedelivery = new StateLookup(Duration.ofSeconds(2), Duration.ofSeconds(10));
-    // This one holds a slot while it waits, so it pauses for longer.
-    this.beforeRun = new StateLookup(Duration.ofSeconds(5), Duration.ofSeconds(30));
     this.wire = wire;
     this.telemetry = telemetry;
     this.settlement = settlement;
@@ -77,16 +69,22 @@ public final class DurableRuns implements AutoCloseable {
   }
 
   /**
-   * Whether a task comes from a store, and is durable, holds an order or a limit, takes effect
-   * once, or may be stale. A durable task without a store fails when it runs.
+   * Returns whether a task has to ask its store before it begins. Only the first copy of a plain
+   * task's first attempt does not, so that it is fast and runs while no engine does. A durable task
+   * without a store fails when it runs.
    */
   boolean mustClaim(Delivery delivery, TaskMessage task) {
     Map<String, @Nullable Object> headers = delivery.message().headers();
-    return (registry.isDurable(task.task())
-            || headers.containsKey(Ticket.CLAIM)
-            || isOfEarlierEpoch(headers, task)
-            || (registry.isOnce(task.task()) && Life.of(headers) != null))
-        && isStored(task);
+    boolean asks =
+        registry.isDurable(task.task())
+            || headers.containsKey(Ticket.CLAIM) // set by its engine, or by a paused worker
+            || (Life.of(headers) != null // a replacement has none, and is a direct task
+                && (registry.isOnce(task.task())
+                    || task.attempt() > 1
+                    || !delivery.isFirstCopy()
+                    || delivery.hasMetPause()
+                    || isOfEarlierEpoch(headers, task)));
+    return asks && isStored(task);
   }
 
   /** Takes the version of a change of a queue, which is an epoch if the queue is a store's. */
@@ -116,17 +114,22 @@ public final class DurableRuns implements AutoCloseable {
     }
     Instant begin = clock.instant();
     int losses = delivery.countLost();
-    return run(delivery, task, losses).claimingLater(() -> claim(delivery, task, losses, begin));
+    return run(delivery, task, losses, false)
+        .claimingLater(() -> claim(delivery, task, losses, begin));
   }
 
-  private StepRun run(Delivery delivery, TaskMessage task, int losses) {
+  /** A claim that comes first can defer its task. A later one has work to lose, so it waits. */
+  private StepRun run(Delivery delivery, TaskMessage task, int losses, boolean claimsFirst) {
     String intake = Ticket.intake(delivery.message().headers());
     return new StepRun(
         UUID.fromString(task.id()),
         UUID.randomUUID(),
         wire,
         telemetry,
-        request -> ask(intake, task, request),
+        request ->
+            claimsFirst && request.verb() == StepRequest.Verb.CLAIM
+                ? forRun(task, request, engine.askBriefly(intake, request))
+                : ask(intake, task, request),
         () -> delivery.forgive(losses));
   }
 
@@ -140,52 +143,22 @@ public final class DurableRuns implements AutoCloseable {
         Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
         registry.isDurable(task.task()) ? null : task.attempt(),
         registry.codeOf(task.task()),
-        delivery.lineage());
+        delivery.lineage(),
+        properties.maxLostAttempts());
   }
 
-  /** Whether the task is known to have succeeded in its store. Never blocks, and never fails. */
-  CompletableFuture<Boolean> hasSucceeded(Delivery delivery) {
-    return hasSucceeded(delivery, atRedelivery);
-  }
-
-  /**
-   * Asks again before the copy of a redelivery runs, and blocks for that. The first lookup may have
-   * come while the engines reconnected. And a broker that forgets an acknowledgement gets two
-   * copies of one task.
-   */
-  boolean isCopyOfSuccess(Delivery delivery) {
-    return delivery.message().headers().containsKey(WireFormat.COUNTED_AT)
-        && hasSucceeded(delivery, beforeRun).join();
-  }
-
-  /** Whether the store is known to ignore a failure of this message. Blocks. */
-  boolean isStale(Delivery delivery, TaskMessage task) {
-    Map<String, @Nullable Object> headers = delivery.message().headers();
-    return Life.of(headers) != null
-        && isStored(task)
-        && beforeRun
-            .ask(
-                () ->
-                    engine.isStale(
-                        Ticket.intake(headers), task, delivery.ticket(), delivery.lineage()))
-            .join();
-  }
-
-  private CompletableFuture<Boolean> hasSucceeded(Delivery delivery, StateLookup lookup) {
-    Map<String, @Nullable Object> headers = delivery.message().headers();
-    UUID id = TaskIds.parse(String.valueOf(WireFormat.taskId(delivery.message())));
-    // A claim asks anyway. And the store does not know the id in the message of a group's part.
-    return id == null
-            || Life.of(headers) == null
-            || headers.containsKey(Ticket.CLAIM)
-            || headers.containsKey(ItemPlace.HEADER)
-        ? CompletableFuture.completedFuture(false)
-        : lookup.ask(() -> engine.hasSucceeded(Ticket.intake(headers), id));
+  /** Returns whether the store has just given a run up. Blocks for a few seconds at most. */
+  boolean isSuperseded(Delivery delivery, StepRun run) {
+    String intake = Ticket.intake(delivery.message().headers());
+    return run.isSuperseded(request -> engine.askBriefly(intake, request));
   }
 
   /** Sends a request of a task's run to its store, and blocks for the answer. */
   public StepAnswer ask(@Nullable String intake, TaskMessage task, StepRequest request) {
-    StepAnswer answer = engine.ask(intake, Operation.STEP, request);
+    return forRun(task, request, engine.ask(intake, Operation.STEP, request));
+  }
+
+  private StepAnswer forRun(TaskMessage task, StepRequest request, StepAnswer answer) {
     if (answer.verdict() == Verdict.UNFIT && request.verb() == StepRequest.Verb.WRITE) {
       return StepAnswer.of(
           Verdict.GO_ON, String.valueOf(answer.detail())); // the task's code gets the reason
@@ -207,19 +180,24 @@ public final class DurableRuns implements AutoCloseable {
    */
   @Nullable StepRun claim(Delivery delivery, TaskMessage task, boolean isRevoked) {
     int losses = delivery.countLost();
-    StepRun run = run(delivery, task, losses);
+    StepRun run = run(delivery, task, losses, true);
     Outcome refused = run.claim(claim(delivery, task, losses, clock.instant()));
     boolean isAnswered = refused == null || refused.kind() != Outcome.Kind.NOT_STARTED;
     if (isRevoked && isAnswered && !run.isUndoReplay()) {
       refused = Outcome.revoked();
     }
     if (refused != null) {
-      if (refused.kind() == Outcome.Kind.SUSPENDED
-          && isOfEarlierEpoch(delivery.message().headers(), task)) {
+      boolean isStale = refused.kind() == Outcome.Kind.SUSPENDED;
+      if (isStale && isOfEarlierEpoch(delivery.message().headers(), task)) {
         log.info(
             "Dropped a stale message of task {} ({}): its store was restored, or has used another broker",
             task.id(),
             task.task());
+      } else if (isStale && !delivery.isFirstCopy()) {
+        log.info(
+            "task {} {} has ended or has another run, so its redelivery is dropped",
+            task.task(),
+            task.id());
       }
       settlement.settle(delivery, task, refused, null);
       return null;
@@ -236,8 +214,8 @@ public final class DurableRuns implements AutoCloseable {
     if (delivery.countCharged() >= properties.maxLostAttempts()) {
       if (run.isUndoReplay()) {
         settlement.settle(delivery, task, Outcome.undoReplayFailed(TaskError.WORKER_LOST), null);
-      } else {
-        settlement.workerLost(delivery, run.counted(task));
+      } else { // the failure belongs to the attempt that was lost last
+        settlement.workerLost(delivery, run.counted(task.withLostAttempts(losses - 1)));
       }
       return null;
     }

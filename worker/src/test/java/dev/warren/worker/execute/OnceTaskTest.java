@@ -1,0 +1,32 @@
+package dev.warren.worker.execute;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepRequest.Verb;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class OnceTaskTest {
+  @Test
+  void aSupersededRunDoesNotRepeatItsTransaction() throws Exception {
+    StepLine store = mock();
+    when(store.ask(Verb.COMMIT))
+        .thenReturn(StepAnswer.of(Verdict.GO_ON))
+        .thenReturn(StepAnswer.of(Verdict.RELEASED));
+    AtomicInteger runs = new AtomicInteger();
+    Callable<byte[]> work =
+        OnceTask.repeatedOnlyWithClaim(store, () -> new byte[runs.incrementAndGet()]);
+
+    work.call();
+    work.call();
+
+    assertThatThrownBy(work::call).hasMessageContaining("given up");
+    assertThat(runs).hasValue(2);
+  }
+}
