@@ -12,6 +12,7 @@ import dev.warren.engine.result.TaskRevoker;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.rabbit.connection.Gathering;
 import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
@@ -85,7 +86,7 @@ public final class OwnedTasks implements AutoCloseable {
             "warren-claims-end",
             MAX_AT_ONCE,
             OwnedTasks::bytes,
-            Duration.ZERO,
+            Gathering.FOR_CALLERS,
             replies -> record(recorder, replies));
     this.returns =
         new GroupCommit<>(

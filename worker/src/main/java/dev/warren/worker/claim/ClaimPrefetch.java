@@ -11,9 +11,9 @@ final class ClaimPrefetch {
   static final int MAX = 512;
 
   private static final long COVERED = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final long SHORT = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final long SHORT = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** A pause of the JVM must not make all tasks look long. */
+  /** One long task must not make all look long. */
   private static final long MAX_SAMPLE = 10 * SHORT;
 
   private static final int SAMPLES = 16;
