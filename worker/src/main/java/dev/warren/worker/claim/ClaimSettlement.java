@@ -61,7 +61,7 @@ final class ClaimSettlement {
   CompletableFuture<?> settle(ClaimedJob job, Outcome ofTheRun) {
     TaskMessage task = job.task();
     Outcome outcome = meaning(task, ofTheRun);
-    parts.signs().settled(job.queue(), task.task(), outcome, job.begunAt());
+    parts.settling().signs().settled(job.queue(), task.task(), outcome, job.begunAt());
     return switch (outcome.kind()) {
       case SUCCEEDED -> end(job, TaskStatus.SUCCESS, outcome);
       case FAILED, GAVE_UP -> failed(job, outcome);
@@ -92,7 +92,7 @@ final class ClaimSettlement {
 
   /** A durable task fails only on purpose. One that asks for its limits has not failed. */
   private Outcome meaning(TaskMessage task, Outcome outcome) {
-    return parts.registry().isDurable(task.task()) && !outcome.lacksLimits()
+    return parts.jobs().registry().isDurable(task.task()) && !outcome.lacksLimits()
         ? outcome.heldUnlessOnPurpose()
         : outcome;
   }
@@ -106,10 +106,10 @@ final class ClaimSettlement {
   }
 
   private CompletableFuture<?> unknown(ClaimedJob job, Outcome outcome) {
-    Instant now = parts.clock().instant();
+    Instant now = parts.context().clock().instant();
     Duration age =
         Duration.between(Objects.requireNonNullElse(job.claim().unknownSince(), now), now);
-    if (age.compareTo(parts.properties().unknownTaskTtl()) >= 0) {
+    if (age.compareTo(parts.context().properties().unknownTaskTtl()) >= 0) {
       return failed(job, outcome);
     }
     String name = ChunkMessage.called(job.task());
@@ -128,7 +128,7 @@ final class ClaimSettlement {
 
   private CompletableFuture<?> lost(ClaimedJob job, Outcome outcome) {
     int times = job.losses() + 1;
-    if (times >= parts.properties().maxLostAttempts()) {
+    if (times >= parts.context().properties().maxLostAttempts()) {
       return settle(job, afterLastLoss(job.task(), outcome.lostForGood(times)));
     }
     failures.lost(job.task(), outcome);
@@ -145,6 +145,7 @@ final class ClaimSettlement {
     ended(job, outcome);
     try {
       return parts
+          .settling()
           .replacements()
           .replace(job.queue(), job.task(), outcome.value())
           .thenRun(job.claim()::replaced)
@@ -168,13 +169,14 @@ final class ClaimSettlement {
 
   private Instant dueAt(Outcome retry) {
     return parts
+        .context()
         .clock()
         .instant()
         .plus(Objects.requireNonNullElse(retry.retryAfter(), Duration.ZERO));
   }
 
   private ReplyMessage reply(ClaimedJob job, TaskStatus status, Outcome outcome) {
-    Instant doneAt = parts.clock().instant();
+    Instant doneAt = parts.context().clock().instant();
     Instant dueAt = outcome.kind() == Outcome.Kind.RETRY ? dueAt(outcome) : null;
     ReplyExtras extras = new ReplyExtras(dueAt, outcome.log(), status == TaskStatus.FAILURE);
     return reply(job, status, outcome.value(), outcome.error(), doneAt, extras);
@@ -194,6 +196,7 @@ final class ClaimSettlement {
       ReplyExtras extras) {
     TaskMessage task = job.task();
     return parts
+        .jobs()
         .registry()
         .wire()
         .encodeResult(
@@ -202,7 +205,7 @@ final class ClaimSettlement {
                 status,
                 result,
                 error,
-                parts.properties().name(),
+                parts.context().properties().name(),
                 task.attempt(),
                 job.begunAt(),
                 doneAt,

@@ -75,7 +75,7 @@ final class ClaimedJob implements Job, HeldTask {
       if (refusal != null) {
         settle(refusal);
       } else {
-        if (parts.batches().gathers(call)) {
+        if (parts.jobs().batches().gathers(call)) {
           source.gathers(call.task());
         }
         parts.jobs().run(this);
@@ -89,14 +89,14 @@ final class ClaimedJob implements Job, HeldTask {
   }
 
   private @Nullable Outcome refusal(TaskMessage call) {
-    TaskRegistry registry = parts.registry();
-    if (call.expires() != null && !parts.clock().instant().isBefore(call.expires())) {
+    TaskRegistry registry = parts.jobs().registry();
+    if (call.expires() != null && !parts.context().clock().instant().isBefore(call.expires())) {
       return Outcome.expired();
     }
     if (!registry.knows(call)) {
       return registry.unknown(call);
     }
-    if (losses() >= parts.properties().maxLostAttempts()) {
+    if (losses() >= parts.context().properties().maxLostAttempts()) {
       task = call.withLostAttempts(call.lostAttempts() - 1); // the attempt that was lost last
       return facts.isCancelled()
           ? Outcome.undoReplayFailed(TaskError.WORKER_LOST)
@@ -111,7 +111,7 @@ final class ClaimedJob implements Job, HeldTask {
   }
 
   private boolean isLastAttempt() {
-    return losses() >= parts.properties().maxLostAttempts() - 1;
+    return losses() >= parts.context().properties().maxLostAttempts() - 1;
   }
 
   @Override
@@ -129,13 +129,13 @@ final class ClaimedJob implements Job, HeldTask {
 
   private void claimAndRun(TaskMessage call) {
     TaskLogContext.put(call, facts.queue());
-    TaskRegistry registry = parts.registry();
+    TaskRegistry registry = parts.jobs().registry();
     StepRun steps =
         new StepRun(
             UUID.fromString(call.id()),
             facts.run(),
             registry.wire(),
-            parts.telemetry(),
+            parts.context().telemetry(),
             request -> ask(call, request),
             () -> forgiven = call.lostAttempts());
     Outcome refused =
@@ -144,8 +144,8 @@ final class ClaimedJob implements Job, HeldTask {
                 facts.ticket(),
                 call.lostAttempts(),
                 call.task(),
-                parts.properties().name(),
-                parts.clock().instant(),
+                parts.context().properties().name(),
+                parts.context().clock().instant(),
                 Objects.requireNonNullElse(Life.of(call.headers()), Life.NONE),
                 registry.isDurable(call.task()) ? null : call.attempt(),
                 registry.codeOf(call.task()),
@@ -176,7 +176,7 @@ final class ClaimedJob implements Job, HeldTask {
   }
 
   private void run(TaskMessage call, StepRun steps, Consumer<Outcome> end) {
-    Instant now = parts.clock().instant();
+    Instant now = parts.context().clock().instant();
     task = call;
     begunAt = now;
     Instant dueAt = facts.dueAt();
@@ -189,7 +189,7 @@ final class ClaimedJob implements Job, HeldTask {
     claim.onLost(
         () -> {
           isLost = true;
-          parts.revocations().interrupt(call);
+          parts.jobs().revocations().interrupt(call);
         });
     Outcome outcome;
     parts.jobs().running().begin(this);
@@ -197,7 +197,8 @@ final class ClaimedJob implements Job, HeldTask {
         new ProgressReports(
             reached -> claim.report(settlement.progress(this, reached)),
             System::nanoTime,
-            (pause, action) -> Threads.later(parts.timer(), pause.toMillis() + 1, action))) {
+            (pause, action) ->
+                Threads.later(parts.context().timer(), pause.toMillis() + 1, action))) {
       JobRunner.Listener listener =
           new JobRunner.Listener(
               progress,
@@ -239,7 +240,7 @@ final class ClaimedJob implements Job, HeldTask {
 
   @Override
   public void defer(Duration wait) {
-    parts.signs().handled(facts.queue());
+    parts.settling().signs().handled(facts.queue());
     settle(() -> claim.giveBack(GiveBack.after(TaskRateLimit.spread(wait))));
   }
 
@@ -298,7 +299,7 @@ final class ClaimedJob implements Job, HeldTask {
 
   @Override
   public WireMessage message() {
-    return parts.registry().wire().ofAnySize().writeAttempt(task());
+    return parts.jobs().registry().wire().ofAnySize().writeAttempt(task());
   }
 
   @Override

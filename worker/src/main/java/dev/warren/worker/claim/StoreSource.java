@@ -65,7 +65,7 @@ public final class StoreSource implements Claimer {
   }
 
   public void start() {
-    parts.threads().onFree(this::announceRoom);
+    parts.jobs().threads().onFree(this::announceRoom);
     engines.add(this);
   }
 
@@ -83,18 +83,18 @@ public final class StoreSource implements Claimer {
       }
     }
     return new Offer(
-        parts.properties().name(),
+        parts.context().properties().name(),
         weights,
         known.all,
         known.plain,
         known.durable,
-        parts.registry().code(false),
-        parts.registry().code(true));
+        parts.jobs().registry().code(false),
+        parts.jobs().registry().code(true));
   }
 
   /** A task may wait for the limits of its name, or behind a task that takes several slots. */
   private Names readNames() {
-    TaskRegistry registry = parts.registry();
+    TaskRegistry registry = parts.jobs().registry();
     Set<String> all = registry.names();
     List<TaskMessage> calls =
         all.stream().map(name -> TaskMessage.of(name, name, List.of(), Map.of())).toList();
@@ -132,7 +132,9 @@ public final class StoreSource implements Claimer {
   }
 
   private int ahead() {
-    return waitingBytes.get() > MAX_WAITING_BYTES ? 0 : prefetch.size(parts.threads().size());
+    return waitingBytes.get() > MAX_WAITING_BYTES
+        ? 0
+        : prefetch.size(parts.jobs().threads().size());
   }
 
   /** The call of a batched task leaves its slot before it has an outcome. */
@@ -140,7 +142,7 @@ public final class StoreSource implements Claimer {
     if (isStopped || unsettled.get() - withoutOutcome.get() > MAX_UNCOMMITTED) {
       return 0;
     }
-    SlotThreads threads = parts.threads();
+    SlotThreads threads = parts.jobs().threads();
     return Math.min(threads.free(), threads.size() + gathered - withoutOutcome.get())
         + ahead
         - reserved;
@@ -151,7 +153,7 @@ public final class StoreSource implements Claimer {
   }
 
   private boolean needsTurn() { // S3
-    SlotThreads threads = parts.threads();
+    SlotThreads threads = parts.jobs().threads();
     return !isStopped
         && reserved == 0
         && waiting.isEmpty()
@@ -174,13 +176,13 @@ public final class StoreSource implements Claimer {
         ClaimedJob job = new ClaimedJob(task, parts, settlement, this);
         withoutOutcome.incrementAndGet();
         unsettled.incrementAndGet();
-        parts.unsettled().add(job);
+        parts.settling().unsettled().add(job);
         if (isStopped) {
           job.giveBack();
         } else {
           waitingBytes.addAndGet(task.facts().bytes());
           waiting.add(new Waiting(job, patience));
-          parts.threads().execute(this::takeNext);
+          parts.jobs().threads().execute(this::takeNext);
         }
       }
       reserved -= room.tasks();
@@ -208,7 +210,7 @@ public final class StoreSource implements Claimer {
 
   /** Lets as many calls be claimed as the batches of a task can take. */
   void gathers(String task) {
-    gathered = parts.batches().wanted(parts.threads().size(), task);
+    gathered = parts.jobs().batches().wanted(parts.jobs().threads().size(), task);
   }
 
   void hasOutcome() {

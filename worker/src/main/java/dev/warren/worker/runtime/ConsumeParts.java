@@ -44,28 +44,20 @@ record ConsumeParts(
             broker,
             context.clock(),
             properties.renewAfter(),
-            slot.revocations()::isRevoked,
+            slot.jobs().revocations()::isRevoked,
             unsettled::released);
-    slot.revocations().onRevoked(mover::revoked);
+    slot.jobs().revocations().onRevoked(mover::revoked);
     ClaimParts claims =
         new ClaimParts(
-            properties,
-            slot.registry(),
+            new ClaimParts.Context(
+                properties, context.telemetry(), context.timer(), context.clock()),
             queues,
-            slot.threads(),
             slot.jobs(),
-            slot.batches(),
             slot.limit(),
-            slot.revocations(),
-            unsettled,
             slot.claims(),
-            settle.continuations(),
+            new ClaimParts.Settling(unsettled, settle.continuations(), settle.settlement().signs()),
             slot.reports(),
-            events,
-            settle.settlement().signs(),
-            context.telemetry(),
-            context.timer(),
-            context.clock());
+            events);
     return new ConsumeParts(
         queues,
         new Consumers(broker, slot.slots(), unsettled, queues, properties.concurrency()),

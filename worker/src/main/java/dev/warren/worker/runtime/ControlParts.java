@@ -63,12 +63,12 @@ record ControlParts(ControlConsumer consumer, List<CommandLog> logs, ControlAnsw
   static ControlSubjects subjects(SettlementParts settle, SlotParts slot, ConsumeParts consume) {
     return new ControlSubjects(
         slot.running(),
-        slot.revocations(),
+        slot.jobs().revocations(),
         new HeldTasks(consume.mover(), consume.unsettled(), settle.shared(), settle.replies()),
         consume.consumers(),
         settle.replies(),
-        slot.registry(),
-        slot.executor(),
+        slot.jobs().registry(),
+        slot.jobs().executor(),
         slot.claims());
   }
 

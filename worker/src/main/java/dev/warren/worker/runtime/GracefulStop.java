@@ -54,7 +54,7 @@ final class GracefulStop {
   /** A task that has begun since {@link #expect} still gets the whole timeout. */
   private long nanosLeft() {
     long whole = TimeUnit.NANOSECONDS.convert(drainTimeout);
-    long ofNewest = Math.max(0, whole - slot.threads().newestAge().toNanos());
+    long ofNewest = Math.max(0, whole - slot.jobs().threads().newestAge().toNanos());
     return Math.max(ofNewest, Math.min(whole, drain.leftNanos()));
   }
 
@@ -74,12 +74,12 @@ final class GracefulStop {
     slot.running().abandonExiting();
     log.info(
         "stopping 3/4: {} tasks run and have {} s to end",
-        slot.threads().running(),
+        slot.jobs().threads().running(),
         Math.round(nanosLeft() / 1e9));
     int left =
         unsettled.awaitSettled(
-            drainTimeout, publishTimeout, slot.threads()::running, () -> nanosLeft() == 0);
-    int interrupted = left > 0 ? slot.threads().running() : 0; // a slot outlasts its ack
+            drainTimeout, publishTimeout, slot.jobs().threads()::running, () -> nanosLeft() == 0);
+    int interrupted = left > 0 ? slot.jobs().threads().running() : 0; // a slot outlasts its ack
     if (interrupted > 0) {
       left = interrupt();
     } else {
@@ -100,7 +100,8 @@ final class GracefulStop {
 
   private int interrupt() throws InterruptedException {
     log.warn(
-        "stopping 4/4: interrupting {} tasks that did not end in time", slot.threads().running());
+        "stopping 4/4: interrupting {} tasks that did not end in time",
+        slot.jobs().threads().running());
     slot.runner().interrupt(GRACE_AFTER_INTERRUPT);
     int left = awaitRequeued();
     if (left > 0) {
@@ -113,6 +114,6 @@ final class GracefulStop {
 
   private int awaitRequeued() throws InterruptedException {
     return unsettled.awaitSettled(
-        REQUEUE_TIMEOUT, REQUEUE_TIMEOUT, slot.threads()::running, () -> false);
+        REQUEUE_TIMEOUT, REQUEUE_TIMEOUT, slot.jobs().threads()::running, () -> false);
   }
 }

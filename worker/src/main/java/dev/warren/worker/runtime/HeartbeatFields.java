@@ -75,13 +75,18 @@ public final class HeartbeatFields {
 
   Map<String, Object> fields() {
     return Map.of(
-        "active", slot.threads().running(), "processed", tasks.processed(), "warren", warren());
+        "active",
+        slot.jobs().threads().running(),
+        "processed",
+        tasks.processed(),
+        "warren",
+        warren());
   }
 
   private Map<String, Object> warren() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("slots", consume.consumers().slotCount().all());
-    fields.put("busy", slot.threads().running());
+    fields.put("busy", slot.jobs().threads().running());
     fields.put("blocked", blocked.getAsInt());
     fields.put("overdue", slot.running().all().stream().filter(signs::isOverdue).count());
     Map<String, String> stalled = new HashMap<>(signs.jobs().stalled());
@@ -101,10 +106,11 @@ public final class HeartbeatFields {
       fields.put("delaysExpireSeconds", expiry.toSeconds() + 1);
     }
     // Workers with the same value know the same tasks, so a producer asks only one about them.
-    fields.put("tasks", Integer.toHexString(slot.registry().names().hashCode()));
+    fields.put("tasks", Integer.toHexString(slot.jobs().registry().names().hashCode()));
     fields.put("queues", queues());
-    if (!slot.registry().turnRules().isEmpty()) {
-      fields.put(TurnRule.MEMBER, JsonMapper.shared().valueToTree(slot.registry().turnRules()));
+    if (!slot.jobs().registry().turnRules().isEmpty()) {
+      fields.put(
+          TurnRule.MEMBER, JsonMapper.shared().valueToTree(slot.jobs().registry().turnRules()));
     }
     more.forEach((member, value) -> fields.put(member, value.get()));
     return fields;

@@ -23,20 +23,11 @@ import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The parts that run tasks.
- *
- * @param revocations the tasks that must not run
- */
+/** The parts that run tasks. */
 record SlotParts(
-    SlotThreads threads,
     TaskRunner runner,
     SlotPool slots,
-    Revocations revocations,
-    TaskRegistry registry,
-    TaskExecutor executor,
     TaskClaims claims,
-    Batches batches,
     JobRunner jobs,
     TaskReporter reports,
     MaxTasks limit) {
@@ -115,18 +106,7 @@ record SlotParts(
             runner,
             settle.settlement(),
             pauses);
-    return new SlotParts(
-        threads,
-        runner,
-        slots,
-        revocations,
-        registry,
-        executor,
-        claims,
-        batches,
-        jobs,
-        reports,
-        limit);
+    return new SlotParts(runner, slots, claims, jobs, reports, limit);
   }
 
   private static void every(WorkerContext context, Duration period, Runnable job) {

@@ -62,7 +62,7 @@ final class Upkeep implements Executor, AutoCloseable {
     this.renewals = consume.renewals();
     this.throttle = new RedeliveryThrottle(broker, slot.slots());
     this.spare =
-        new SpareSlots(slot.threads(), LENDING_GRACE, consumers::queues, consumers::resize);
+        new SpareSlots(slot.jobs().threads(), LENDING_GRACE, consumers::queues, consumers::resize);
     this.unsettled = consume.unsettled();
     this.renewAfter = context.properties().renewAfter();
     this.clock = context.clock();
@@ -125,8 +125,8 @@ final class Upkeep implements Executor, AutoCloseable {
       if (slot.running().all().stream().anyMatch(running -> running.hasRunSince(longAgo))) {
         prefetching.isSlow();
       }
-      prefetching.atLeast(slot.batches().wanted(consumers.slotCount().all()));
-      Set<String> due = new HashSet<>(slot.batches().withDeferredCalls());
+      prefetching.atLeast(slot.jobs().batches().wanted(consumers.slotCount().all()));
+      Set<String> due = new HashSet<>(slot.jobs().batches().withDeferredCalls());
       due.addAll(throttle.update());
       consumers.adaptPrefetch(prefetching, due, slot.slots().idle());
     } catch (RuntimeException e) {

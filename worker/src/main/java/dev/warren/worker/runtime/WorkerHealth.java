@@ -89,10 +89,10 @@ public final class WorkerHealth {
   }
 
   private @Nullable String reasonOfItsOwn() {
-    if (!slot.executor().isReady()) {
+    if (!slot.jobs().executor().isReady()) {
       return "the processes for tasks are not ready";
     }
-    if (!slot.threads().isWithinCap()) {
+    if (!slot.jobs().threads().isWithinCap()) {
       return "too many threads are stuck in tasks: restart the worker";
     }
     return consumers.isConsuming() || broker.ownEngine().holdsWorker()

@@ -143,7 +143,7 @@ public final class WorkerRuntime {
 
   /** Returns the worker's tasks. */
   public TaskRegistry registry() {
-    return slot.registry();
+    return slot.jobs().registry();
   }
 
   /** As {@link TaskRunner#surround}, for the faults of a test. */
@@ -153,12 +153,12 @@ public final class WorkerRuntime {
 
   /** Returns the batches, for a test that steps them. */
   public Batches batches() {
-    return slot.batches();
+    return slot.jobs().batches();
   }
 
   /** Returns how many tasks run now. */
   public int runningTasks() {
-    return slot.threads().running();
+    return slot.jobs().threads().running();
   }
 
   /** What this worker reports about itself to monitors and producers. */
@@ -177,20 +177,20 @@ public final class WorkerRuntime {
     context.queueNames().forEach(broker::declare);
     settle.shared().inspect(context.queueNames());
     consume.celeryDelays().ifPresent(CeleryDelays::start);
-    SecretCalls secrets = slot.registry().secrets();
+    SecretCalls secrets = slot.jobs().registry().secrets();
     if (!secrets.byTask().isEmpty()) {
       Map<String, JsonNode> places = new TreeMap<>();
       secrets.byTask().forEach((task, its) -> places.put(task, its.json()));
       heartbeat.add(SecretPlaces.ANNOUNCED, () -> places);
     }
-    TaskRegistry tasks = slot.registry();
+    TaskRegistry tasks = slot.jobs().registry();
     if (!tasks.durableNames().isEmpty()) {
       Map<String, Object> durable =
           Map.of("build", tasks.build().id(), "tasks", List.copyOf(tasks.durableNames()));
       heartbeat.add(CodeVersion.ANNOUNCED, () -> durable);
     }
     control.start();
-    slot.threads().start();
+    slot.jobs().threads().start();
     new Thread(this::keepAlive, "warren-worker").start();
     upkeep.start(control.logs(), settle.settlement().signs().jobs());
     sweeper.start();
@@ -211,7 +211,7 @@ public final class WorkerRuntime {
         context.worker(),
         String.join("', '", context.queueNames()),
         context.properties().concurrency(),
-        slot.registry().names());
+        slot.jobs().registry().names());
     context.queueNames().forEach(this::logBound);
   }
 
@@ -249,7 +249,7 @@ public final class WorkerRuntime {
    * @throws dev.warren.WarrenException if no engine answers
    */
   public Rehearsal rehearse() {
-    return rehearse(slot.registry());
+    return rehearse(slot.jobs().registry());
   }
 
   /** As above, for the tasks of another build. */
@@ -322,7 +322,9 @@ public final class WorkerRuntime {
 
   private void awaitLastTasks() {
     try {
-      consume.unsettled().awaitSettled(UNLIMITED, UNLIMITED, slot.threads()::running, () -> false);
+      consume
+          .unsettled()
+          .awaitSettled(UNLIMITED, UNLIMITED, slot.jobs().threads()::running, () -> false);
       spent.complete(null);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -348,7 +350,7 @@ public final class WorkerRuntime {
     } finally {
       upkeep.close();
       Threads.bounded("warren-stop", STOP_TIMEOUT, this::stopSending);
-      slot.executor().close();
+      slot.jobs().executor().close();
       timer.shutdownNow();
       stopped.countDown();
     }

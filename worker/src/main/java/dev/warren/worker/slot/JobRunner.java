@@ -74,6 +74,26 @@ public final class JobRunner {
     this.batches = batches;
   }
 
+  public TaskRegistry registry() {
+    return registry;
+  }
+
+  public TaskExecutor executor() {
+    return executor;
+  }
+
+  public Revocations revocations() {
+    return revocations;
+  }
+
+  public SlotThreads threads() {
+    return threads;
+  }
+
+  public Batches batches() {
+    return batches;
+  }
+
   /** Sets what surrounds each run on its slot's thread, and may change its outcome. */
   public void surround(BiFunction<TaskMessage, Supplier<Outcome>, Outcome> runs) {
     around = runs;
@@ -231,11 +251,6 @@ public final class JobRunner {
     } finally {
       batches.abandonWaiting();
     }
-  }
-
-  /** As {@link Revocations#interrupt}. */
-  void interrupt(TaskMessage task) {
-    revocations.interrupt(task);
   }
 
   /** Ends the chunks that ignore their interrupt, so that their finished items count. */

@@ -287,7 +287,7 @@ public final class TaskRunner {
   private void stopIfSuperseded(Delivery delivery, TaskMessage task, StepRun steps) {
     if (claims.isSuperseded(delivery, steps)) {
       log.info("task {} {} has gone to another run; interrupting this one", task.task(), task.id());
-      jobs.interrupt(task);
+      jobs.revocations().interrupt(task);
     }
   }
 
