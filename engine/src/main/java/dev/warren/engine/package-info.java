@@ -1,7 +1,7 @@
 /**
  * The engine: the store of tasks, and all that acts on it. It knows neither HTTP nor the worker.
  *
- * <h2>The path of a stored task from REST</h2>
+ * <h2>The path of a stored task from REST, on RabbitMQ</h2>
  *
  * <pre>{@code
  * 1 TasksApi → StoredSubmissions → Acceptor: row and outbox mark (publish_at) in one transaction, shared with concurrent requests
@@ -15,6 +15,10 @@
  *   EngineNews tells the engines that have waiting callers which tasks have ended; a poll, twice a second, finds all else
  * 6 Reconciler (LostTaskDetector): a task that was sent, but is silent, in no queue and with no worker, returns to the outbox
  * }</pre>
+ *
+ * <p>Without RabbitMQ, {@code dev.warren.engine.claim} takes the place of steps 2 to 6. One way at
+ * a time has a store's tasks ({@code EngineLease}), and all engines of one release count as one
+ * holder. A new holder makes each task due again that the last one had handed out.
  *
  * <h2>Why it is built this way</h2>
  *
