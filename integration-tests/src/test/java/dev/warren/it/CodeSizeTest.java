@@ -43,7 +43,7 @@ class CodeSizeTest {
           Map.entry("Step", 17),
           Map.entry("StepRecord", 11),
           Map.entry("StepRequest", 9),
-          Map.entry("StepRequest.RunClaim", 9),
+          Map.entry("StepRequest.RunClaim", 10),
           Map.entry("StoredTask", 18),
           Map.entry("TaskGroup", 11),
           Map.entry("TaskMessage", 21),

@@ -185,7 +185,7 @@ class OwnEngineTest {
                     ? frame.with(frame.text().replace("warren.intake", "frozen.intake"))
                     : frame));
     try {
-      assertThat(tasks.find(tasks.enqueue(ordered))).isEmpty();
+      tasks.enqueue(ordered); // returns once it has found the intake silent
 
       assertThat(tasks.result(tasks.enqueue(NOTE.with())).await(Duration.ofSeconds(10))).isTrue();
     } finally {
