@@ -162,15 +162,19 @@ final class ClaimedJob implements Job, HeldTask {
           span.trace(counted),
           steps,
           ofTheCode -> {
-            boolean isFenced = isLost && ofTheCode.kind() != Outcome.Kind.SUCCEEDED;
-            Outcome outcome = steps.ended(isFenced ? Outcome.fenced() : ofTheCode);
+            Outcome ended = steps.ended(ofTheCode);
+            Outcome outcome = isLost ? Outcome.fenced() : ended;
             TaskReporter.ended(span, outcome);
             settle(outcome);
           });
     }
   }
 
+  /** Code that returns after its interrupt may have left work undone, so nothing of it counts. */
   private StepAnswer ask(TaskMessage call, StepRequest request) {
+    if (isLost) {
+      return StepAnswer.of(StepAnswer.Verdict.RELEASED);
+    }
     StepAnswer started = request.verb() == StepRequest.Verb.CLAIM ? claim.started() : null;
     return started != null ? started : parts.store().ask(null, call, request);
   }
