@@ -57,9 +57,10 @@ final class OutboxSender implements AutoCloseable {
   private static final long MOST_BYTES = 4 << 20;
   private static final int MOST_HINTS = 50_000;
   private static final Duration SWEEPS = Duration.ofSeconds(1);
+  private static final Duration IDLE_SWEEPS = Duration.ofSeconds(2);
   private static final Duration EAGER_SWEEPS = Duration.ofMillis(20);
   private static final Duration DELETES = Duration.ofMillis(100);
-  private static final Duration HEAD_START = SWEEPS.multipliedBy(2);
+  private static final Duration HEAD_START = IDLE_SWEEPS.plus(SWEEPS);
   private static final Duration LAST_SENDS = Duration.ofSeconds(3);
   private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
 
@@ -93,6 +94,7 @@ final class OutboxSender implements AutoCloseable {
   private boolean isFailing;
   private boolean hasBacklog;
   private Deadline nextSweep = Deadline.in(Duration.ZERO);
+  private Deadline nextEagerSweep = Deadline.in(Duration.ZERO);
   private Deadline nextProbe = Deadline.in(Duration.ZERO);
   private Deadline nextDelete = Deadline.in(Duration.ZERO);
 
@@ -318,8 +320,7 @@ final class OutboxSender implements AutoCloseable {
   }
 
   private boolean isSweepDue() {
-    Duration since = SWEEPS.minus(nextSweep.left());
-    boolean isEager = !eager.hasPassed() && since.compareTo(EAGER_SWEEPS) >= 0;
+    boolean isEager = !eager.hasPassed() && nextEagerSweep.hasPassed();
     return !isClosing() && (nextSweep.hasPassed() || ((hasBacklog || isEager) && !isStuck()));
   }
 
@@ -345,7 +346,9 @@ final class OutboxSender implements AutoCloseable {
     long dueBy = isStuck() ? now - HEAD_START.toMillis() : now;
     long room = MOST_BYTES - bytesUnderWay;
     nextSweep = Deadline.in(SWEEPS);
+    nextEagerSweep = Deadline.in(EAGER_SWEEPS);
     if (!hasBacklog && underWay.isEmpty() && !OutboxRows.hasAny(source)) {
+      nextSweep = Deadline.in(IDLE_SWEEPS);
       watch.foundEmpty();
       return;
     }

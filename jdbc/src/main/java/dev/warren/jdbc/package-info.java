@@ -24,7 +24,7 @@
  * </ul>
  *
  * <p>Warren is not told of a commit on a plain JDBC connection. It looks for the row every 20 ms
- * for a second, and then once a second.
+ * for a second, and then once a second, or every 2 s while the outbox is empty.
  *
  * <p>The health indicator {@code warrenOutbox} is {@code DOWN} once a row has waited for six times
  * {@code take-over-after}. Each instance reads the table for it every 5 s, and knows only its own

@@ -47,6 +47,10 @@ public final class EngineLease implements AutoCloseable {
 
   private static final Duration LENGTH = Duration.ofSeconds(15);
   private static final Duration WHILE_BUSY = Duration.ofSeconds(3);
+
+  /** Each instance learns of cancels from the rows that it owns. */
+  private static final Duration WITHOUT_BROKER = Duration.ofSeconds(6);
+
   private static final Logger log = LoggerFactory.getLogger(EngineLease.class);
 
   private final LeaseRow row;
@@ -141,7 +145,9 @@ public final class EngineLease implements AutoCloseable {
       Deadline end = isInProcess && !isForGood ? Deadline.in(LENGTH.minus(EVERY)) : Deadline.NEVER;
       if (serves() && database.isPostgres() && renew()) {
         serves = end;
-        renewal = Deadline.in(!isInProcess && database.idle().isIdle() ? WHILE_IDLE : WHILE_BUSY);
+        renewal =
+            Deadline.in(
+                isInProcess ? WITHOUT_BROKER : database.idle().isIdle() ? WHILE_IDLE : WHILE_BUSY);
         return;
       }
       boolean isHeld = row.hold();
