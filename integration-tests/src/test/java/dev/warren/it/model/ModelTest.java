@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,16 +54,23 @@ class ModelTest {
   @Test
   void noProgramBreaksARuleOnH2(@TempDir Path blobs) throws IOException {
     String url = "jdbc:h2:mem:%s;MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;LOCK_TIMEOUT=3000";
-    check(() -> url.formatted(UUID.randomUUID()), blobs);
+    check(() -> url.formatted(UUID.randomUUID()), blobs, true);
   }
 
   @Test
   void noProgramBreaksARuleOnPostgres(@TempDir Path blobs) throws IOException {
-    check(TestPostgres.shared()::newDatabase, blobs);
+    check(TestPostgres.shared()::newDatabase, blobs, true);
   }
 
-  private void check(Supplier<String> newDatabase, Path blobs) throws IOException {
-    try (Site site = new Site(newDatabase, blobs)) {
+  @Test
+  @Tag(Ci.SLOW)
+  void noProgramBreaksARuleOnThreeInstancesWithoutRabbitMq(@TempDir Path blobs) throws IOException {
+    check(TestPostgres.shared()::newDatabase, blobs, false);
+  }
+
+  private void check(Supplier<String> newDatabase, Path blobs, boolean hasRabbitMq)
+      throws IOException {
+    try (Site site = new Site(newDatabase, blobs, hasRabbitMq)) {
       Instant start = Instant.now();
       List<Trial> trials =
           run(

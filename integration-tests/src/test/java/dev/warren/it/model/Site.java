@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
+import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -16,13 +17,14 @@ import dev.warren.jdbc.WarrenJdbcAutoConfiguration;
 import dev.warren.worker.pool.PoolWorker;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Import;
@@ -33,45 +35,54 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** An engine, and an application with an outbox and a worker, which all programs share. */
+/**
+ * An engine with REST, and an application with an outbox and a worker, which all programs share.
+ * Without RabbitMQ the application has three instances, each with an engine of its own.
+ */
 final class Site implements AutoCloseable {
   static final String TASKS = "/api/v1/tasks";
   static final String ONE_PER_KEY = "one";
   static final int BLOB_BYTES = 2_000;
   static final int PROGRAMS_AT_ONCE = 20;
   private static final int SLOTS = 30;
+  private static final int INSTANCES = 3;
 
   @ImportAutoConfiguration(WarrenJdbcAutoConfiguration.class)
-  @Import({PoolWorker.class, ModelTasks.class, Bank.class})
+  @Import(PoolWorker.class)
   static class Application {}
+
+  @ImportAutoConfiguration(WarrenEngineAutoConfiguration.class)
+  static class Engine {}
 
   final Rest rest;
   final Warren warren;
   final StoredTasks tasks;
   final ModelTasks worker;
-  final Bank bank;
+  final Bank bank = new Bank();
   final TransactionTemplate transaction;
   private final JdbcTemplate store;
   private final Path blobs;
   private final EmbeddedProducer engine;
   private final HikariDataSource pool = new HikariDataSource();
-  private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
+  private final List<AnnotationConfigApplicationContext> instances = new ArrayList<>();
 
   /**
    * Starts both.
    *
    * @param newDatabase gives the URL of an empty database; each of the two gets its own
    */
-  Site(Supplier<String> newDatabase, Path blobs) {
-    String uri = TestBroker.shared().newVirtualHost();
+  Site(Supplier<String> newDatabase, Path blobs, boolean hasRabbitMq) {
+    String uri = hasRabbitMq ? TestBroker.shared().newVirtualHost() : "";
     String url = newDatabase.get();
     this.blobs = blobs;
-    engine =
-        ProducerProcess.on(uri)
-            .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
-            .set("warren.limits." + ONE_PER_KEY + ".per-key.concurrent", 1)
-            .set("warren.producer.allow-clients", "search,bulk")
-            .startEmbedded();
+    Map<String, Object> settings = new HashMap<>();
+    settings.put("warren.embedded", !hasRabbitMq);
+    settings.put("warren.limits." + ONE_PER_KEY + ".per-key.concurrent", 1);
+    settings.put("warren.producer.allow-clients", "search,bulk");
+    ProducerProcess.Spec producer =
+        ProducerProcess.on(uri).database(url, TestPostgres.USER, TestPostgres.PASSWORD);
+    settings.forEach(producer::set);
+    engine = producer.startEmbedded();
     rest = engine.rest();
     store =
         new JdbcTemplate(
@@ -82,31 +93,28 @@ final class Site implements AutoCloseable {
     pool.setPassword(TestPostgres.PASSWORD);
     pool.setMinimumIdle(1);
     pool.setMaximumPoolSize(SLOTS + PROGRAMS_AT_ONCE);
-    PlatformTransactionManager manager = new DataSourceTransactionManager(pool);
-    transaction = new TransactionTemplate(manager);
-    Map<String, Object> settings =
-        Map.of(
-            "spring.rabbitmq.addresses",
-            uri,
-            "warren.worker.concurrency",
-            SLOTS,
-            "warren.worker.drain-timeout",
-            "0s",
-            "warren.jdbc.create-tables",
-            true,
-            "warren.payloads.blobs.folder",
-            blobs.toString(),
-            "warren.payloads.blobs.threshold",
-            BLOB_BYTES + "B");
-    beans.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", settings));
-    beans.registerBean("pool", DataSource.class, () -> pool);
-    beans.registerBean("manager", PlatformTransactionManager.class, () -> manager);
-    beans.register(Application.class);
-    beans.refresh();
-    warren = beans.getBean(Warren.class);
-    tasks = beans.getBean(StoredTasks.class);
-    worker = beans.getBean(ModelTasks.class);
-    bank = beans.getBean(Bank.class);
+    transaction = new TransactionTemplate(new DataSourceTransactionManager(pool));
+    worker = new ModelTasks(pool);
+    settings.put("warren.worker.drain-timeout", "0s");
+    settings.put("warren.jdbc.create-tables", true);
+    settings.put("warren.payloads.blobs.folder", blobs.toString());
+    settings.put("warren.payloads.blobs.threshold", BLOB_BYTES + "B");
+    if (hasRabbitMq) {
+      settings.put("spring.rabbitmq.addresses", uri);
+      settings.put("warren.worker.concurrency", SLOTS);
+      start(settings, Application.class);
+    } else {
+      settings.put("warren.engine.datasource.url", url);
+      settings.put("warren.engine.datasource.username", TestPostgres.USER);
+      settings.put("warren.engine.datasource.password", TestPostgres.PASSWORD);
+      settings.put("warren.engine.schema", "public");
+      settings.put("warren.worker.concurrency", SLOTS / INSTANCES);
+      for (int i = 0; i < INSTANCES; i++) {
+        start(settings, Application.class, Engine.class);
+      }
+    }
+    warren = instances.get(0).getBean(Warren.class);
+    tasks = instances.get(0).getBean(StoredTasks.class);
     Deadline.awaitAsserted( // a busy broker declares it later than a call waits
         "the client has its reply queue",
         Deadline.HEALED,
@@ -114,6 +122,19 @@ final class Site implements AutoCloseable {
             assertThatNoException()
                 .isThrownBy(
                     () -> tasks.result(tasks.enqueue(ModelTasks.ECHO.with(0))).get(Deadline.TASK)));
+  }
+
+  private void start(Map<String, Object> settings, Class<?>... parts) {
+    AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
+    instances.add(beans);
+    beans.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", settings));
+    beans.getBeanFactory().registerSingleton("pool", pool); // so that no instance closes it
+    beans.registerBean(
+        "manager", PlatformTransactionManager.class, transaction::getTransactionManager);
+    beans.registerBean(ModelTasks.class, () -> worker);
+    beans.registerBean(Bank.class, () -> bank);
+    beans.register(parts);
+    beans.refresh();
   }
 
   Set<String> placesOf(String text) throws IOException {
@@ -146,7 +167,7 @@ final class Site implements AutoCloseable {
 
   @Override
   public void close() {
-    beans.close();
+    instances.forEach(AnnotationConfigApplicationContext::close);
     pool.close();
     engine.close();
   }
