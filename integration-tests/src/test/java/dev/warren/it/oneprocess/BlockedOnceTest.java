@@ -8,7 +8,6 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
-import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.worker.Durable;
@@ -50,9 +49,9 @@ class BlockedOnceTest {
 
   @Test
   void aSuccessorEndsTheTransactionsOfAFrozenInstance() throws Exception {
-    try (Instance frozen = new Instance(database).set("frozen", true).start(Freezing.class);
-        Instance successor =
-            new Instance(database).set("warren.worker.concurrency", 2).start(Freezing.class)) {
+    try (Instance frozen = new Instance(database).withOwnRole().set("frozen", true);
+        Instance successor = new Instance(database).set("warren.worker.concurrency", 2)) {
+      frozen.start(Freezing.class);
       List<TaskId<String>> ids =
           Stream.of("once", "step")
               .map(name -> frozen.tasks().enqueue(TaskRef.of(name, String.class).with()))
@@ -62,11 +61,14 @@ class BlockedOnceTest {
           Deadline.TASK,
           () -> frozen.beans.getBean(Freezing.class).begun.getCount() == 0);
 
-      frozen.ofEngine(EngineLease.class).close();
+      frozen.cutOff();
+      frozen.jdbc.update("delete from store.instance_lease");
+      successor.start(Freezing.class);
 
       for (TaskId<String> id : ids) {
         assertThat(successor.result(id)).isEqualTo("successor");
       }
+      frozen.reconnect();
     }
   }
 

@@ -21,23 +21,16 @@ import org.junit.jupiter.api.Test;
 class GivingWayTest {
   private final String uri = TestBroker.shared().newVirtualHost();
   private final String url = TestPostgres.shared().newDatabase();
-  private final String role = TestBroker.uniqueName("cut").replace('-', '_');
   @AutoClose private final Instance cut = new Instance(url).onRabbit(uri);
   @AutoClose private final Instance healthy = new Instance(url).onRabbit(uri);
 
   @BeforeEach
   void cutTheIntakesActiveConsumerOff() throws Exception {
-    cut.jdbc.execute("create role " + role + " superuser login password 'cut'");
-    cut.set("warren.engine.datasource.url", url)
-        .set("warren.engine.datasource.username", role)
-        .set("warren.engine.datasource.password", "cut")
-        .start();
+    cut.withOwnRole().start();
     assertThat(cut.result(cut.tasks().enqueue(PLAIN.with("first")))).isEqualTo("first");
     healthy.start();
     awaitEngines(2);
-    cut.jdbc.execute("alter role " + role + " nologin");
-    cut.jdbc.queryForList(
-        "select pg_terminate_backend(pid) from pg_stat_activity where usename = ?", role);
+    cut.cutOff();
   }
 
   private void awaitEngines(int engines) {
@@ -63,7 +56,7 @@ class GivingWayTest {
   @Test
   void itWorksAgainWhenTheDatabaseIsBack() throws Exception {
     awaitEngines(1);
-    cut.jdbc.execute("alter role " + role + " login");
+    cut.reconnect();
     awaitEngines(2);
     healthy.stop();
 

@@ -8,6 +8,7 @@ import dev.warren.TaskRef;
 import dev.warren.client.stored.Intake;
 import dev.warren.engine.accept.IntakeBarrier;
 import dev.warren.it.kit.StatementCounter;
+import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.worker.Task;
 import java.util.Collections;
@@ -68,7 +69,8 @@ class HandOverTest {
   }
 
   @Test
-  void noIdIsCalledUnknownWhileTheEngineStoresARow() throws Exception {
+  void onRabbitMqNoIdIsCalledUnknownWhileTheEngineStoresARow() throws Exception {
+    one.onRabbit(TestBroker.shared().newVirtualHost());
     one.start().result(one.tasks().enqueue(Chores.PLAIN.with("first")));
     Intake intake = Intake.of(one.tasks());
     Intake.Entry row = intake.write(Chores.PLAIN.with("row"));

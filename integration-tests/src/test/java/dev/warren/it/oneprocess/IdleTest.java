@@ -9,14 +9,10 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.StatementCounter;
 import dev.warren.it.kit.TestPostgres;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,8 +48,10 @@ class IdleTest {
   }
 
   @Test
-  void itAddsAtMost120StatementsAMinute20ThreadsAnd3Connections() {
-    try (StatementCounter statements = new StatementCounter()) {
+  void eachInstanceAddsAtMost120StatementsAMinute20ThreadsAnd3Connections() {
+    try (StatementCounter statements = new StatementCounter();
+        Instance other = new Instance(url)) {
+      other.start();
       NavigableMap<Long, Integer> counts = new TreeMap<>();
       Deadline.awaitAsserted(
           "half a minute with few statements",
@@ -63,7 +61,8 @@ class IdleTest {
             counts.put(now, statements.get());
             var earlier = counts.floorEntry(now - Duration.ofSeconds(30).toNanos());
             assertThat(earlier).isNotNull();
-            assertThat(statements.get() - earlier.getValue()).isBetween(1, 60 - CONSOLE_STATEMENTS);
+            assertThat(statements.get() - earlier.getValue())
+                .isBetween(1, 2 * (60 - CONSOLE_STATEMENTS));
           });
     }
 
@@ -98,18 +97,5 @@ class IdleTest {
     app.jdbc.update(
         "update store.task set publish_at = now(), due_at = null, eta = null where finished_at is null");
     app.result(id);
-  }
-
-  @Test
-  @SuppressWarnings("try") // it only has to be open
-  void theConnectionOfAnotherEngineEndsTheIdleState() throws SQLException {
-    try (Connection other =
-        DriverManager.getConnection(
-            url + "?ApplicationName=warren-producer", TestPostgres.USER, TestPostgres.PASSWORD)) {
-      Awaitility.await("polling")
-          .during(Duration.ofSeconds(3))
-          .atMost(Deadline.TASK)
-          .until(() -> !store.isIdle());
-    }
   }
 }

@@ -9,6 +9,7 @@ import dev.warren.TaskStatus;
 import dev.warren.engine.embed.EmbeddedEngine;
 import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.jdbc.WarrenJdbcAutoConfiguration;
 import dev.warren.worker.pool.PoolWorker;
@@ -39,11 +40,12 @@ final class Instance implements AutoCloseable {
   final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
   private final HikariDataSource pool = new HikariDataSource();
   private final Map<String, Object> settings = new HashMap<>();
+  private final String role = TestBroker.uniqueName("engine").replace('-', '_');
   final JdbcTemplate jdbc = new JdbcTemplate(pool);
   final TransactionTemplate transaction =
       new TransactionTemplate(new DataSourceTransactionManager(pool));
 
-  /** Has its broker in the process, and has not started. */
+  /** Has no RabbitMQ, and has not started. */
   Instance(String url) {
     pool.setJdbcUrl(url);
     pool.setUsername(TestPostgres.USER);
@@ -69,6 +71,25 @@ final class Instance implements AutoCloseable {
 
   Instance onRabbit(String uri) {
     return set("warren.embedded", false).set("spring.rabbitmq.addresses", uri);
+  }
+
+  /** Gives the engine a role of its own on PostgreSQL, for {@link #cutOff}. */
+  Instance withOwnRole() {
+    jdbc.execute("create role " + role + " superuser login password 'own'");
+    return set("warren.engine.datasource.url", pool.getJdbcUrl())
+        .set("warren.engine.datasource.username", role)
+        .set("warren.engine.datasource.password", "own");
+  }
+
+  /** Takes the database from the engine, so others find it dead. Its tasks keep their own pool. */
+  void cutOff() {
+    jdbc.execute("alter role " + role + " nologin");
+    jdbc.queryForList(
+        "select pg_terminate_backend(pid) from pg_stat_activity where usename = ?", role);
+  }
+
+  void reconnect() {
+    jdbc.execute("alter role " + role + " login");
   }
 
   Instance start(Class<?>... more) {

@@ -16,9 +16,10 @@ import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
-import dev.warren.TaskStatus.State;
 import dev.warren.Warren;
 import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.db.IdleState;
 import dev.warren.engine.problem.Cause;
 import dev.warren.engine.problem.ProblemList;
 import dev.warren.engine.queue.PausedQueues;
@@ -32,6 +33,7 @@ import dev.warren.worker.Stored;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -41,6 +43,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -48,7 +51,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.event.TransactionalEventListener;
 
-/** Several instances on one PostgreSQL, of which one at least has its broker in the process. */
+/** Instances with and without RabbitMQ on one PostgreSQL. */
 class OneStoreTest {
   private final String database = TestPostgres.shared().newDatabase();
 
@@ -93,46 +96,7 @@ class OneStoreTest {
   }
 
   @Test
-  void aSecondInstanceAcceptsFindsSignalsAndCancelsAndTakesOverWhenTheFirstStops()
-      throws Exception {
-    try (Instance first = new Instance(database).start();
-        Instance second = new Instance(database).start()) {
-      assertThat(second.health()).containsEntry("role", "stands by");
-      assertThat(second.health().get("reason"))
-          .asString()
-          .contains("With RabbitMQ, all instances run tasks");
-      StoredTasks tasks = second.tasks();
-
-      TaskId<String> approval = tasks.enqueue(APPROVAL.with("approval"));
-      TaskId<String> cancelled = tasks.enqueue(HOLD.with("cancelled").limits("single"));
-      TaskId<String> limited = tasks.enqueue(PLAIN.with("limited").limits("single"));
-      TaskId<String> held =
-          second.transaction.execute(open -> tasks.enqueue(HOLD.with("held").key("k").inOrder()));
-      TaskId<String> ordered = tasks.enqueue(PLAIN.with("ordered").key("k").inOrder());
-      second.awaitEffects("cancelled", "began", 1);
-      second.awaitEffects("approval", "once", 1);
-      tasks.signal(approval, APPROVED, "yes");
-      assertThat(tasks.cancel(cancelled)).isTrue();
-
-      assertThat(second.result(approval)).isEqualTo("yes");
-      assertThat(second.result(limited)).isEqualTo("limited");
-      second.awaitState(cancelled, State.REVOKED);
-      second.awaitEffects("held", "began", 1);
-      assertThat(second.runs()).isZero();
-
-      first.stop();
-
-      second.awaitEffects("held", "began", 2);
-      assertThat(second.count("ordered", "ran")).isZero();
-      Chores.release(second.jdbc, "held");
-      assertThat(second.result(held)).isEqualTo("held");
-      assertThat(second.result(ordered)).isEqualTo("ordered");
-      assertThat(second.health()).containsEntry("role", "runs tasks");
-    }
-  }
-
-  @Test
-  void anInstanceThatHasLostItsLeaseBeginsNoTaskOfItsQueue() throws Exception {
+  void anInstanceClaimsNoTaskWhileOtherEnginesHoldTheStore() throws Exception {
     try (Instance one = new Instance(database).set("warren.worker.concurrency", 1).start()) {
       one.tasks().enqueue(HOLD.with("held"));
       one.awaitEffects("held", "began", 1);
@@ -272,6 +236,24 @@ class OneStoreTest {
       assertThat(next.result(stored)).isEqualTo("stored");
       assertThat(direct.get(Deadline.TASK)).isEqualTo(6);
       awaitUnfinishedUpgrade(next, false);
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // it only has to be open
+  void onRabbitMqTheConnectionOfAnotherEngineEndsTheIdleState() throws SQLException {
+    try (Instance one = new Instance(database).onRabbit(TestBroker.shared().newVirtualHost())) {
+      IdleState store = one.start().ofEngine(Database.class).idle();
+      Deadline.await("an idle store", Deadline.TASK, store::isDrained);
+      String url = database + "?ApplicationName=warren-producer";
+
+      try (Connection other =
+          DriverManager.getConnection(url, TestPostgres.USER, TestPostgres.PASSWORD)) {
+        Awaitility.await("polling")
+            .during(Duration.ofSeconds(3))
+            .atMost(Deadline.TASK)
+            .until(() -> !store.isIdle());
+      }
     }
   }
 

@@ -15,17 +15,21 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.StatementCounter;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Counts what one stored task costs on PostgreSQL, from its call to its result. */
@@ -37,8 +41,15 @@ class ShortPathTest {
   private final String url = TestPostgres.shared().newDatabase();
 
   public static class Work {
+    private final AtomicInteger runs = new AtomicInteger();
+
+    public AtomicInteger runs() {
+      return runs;
+    }
+
     @Task("plain")
     public int plain() {
+      runs.incrementAndGet();
       return 3;
     }
 
@@ -101,6 +112,30 @@ class ShortPathTest {
           "the replies stay off the broker, also after a slow commit",
           Deadline.TASK,
           () -> assertThat(HandOffs.of(run(one, withOptions))).isBetween(2L, 5L));
+    }
+  }
+
+  @Test
+  void withoutRabbitMqATaskSendsNoMessageAndOneOfABacklogTakesAThirdOfAStatement()
+      throws Exception {
+    try (Instance one = new Instance(url).start(Work.class);
+        Instance other = new Instance(url).start(Work.class)) {
+      InProcessBroker broker = one.beans.getBean(InProcessBroker.class);
+      assertThat(cost(() -> (int) broker.callbacksSoFar(), run(one, STEPS))).isZero();
+
+      List<TaskCall<Integer>> backlog = Collections.nCopies(3_000, PLAIN);
+      List<AtomicInteger> runs =
+          Stream.of(one, other).map(each -> each.beans.getBean(Work.class).runs()).toList();
+      long callbacks = broker.callbacksSoFar();
+      try (StatementCounter counter = new StatementCounter()) {
+        one.tasks().enqueueAll(backlog);
+        Deadline.await(
+            "all have run",
+            Deadline.TASK,
+            () -> runs.stream().mapToInt(AtomicInteger::get).sum() == backlog.size());
+        assertThat(counter.get()).isLessThanOrEqualTo(backlog.size() * 3 / 10);
+      }
+      assertThat(broker.callbacksSoFar() - callbacks).as("heartbeats").isLessThan(100);
     }
   }
 

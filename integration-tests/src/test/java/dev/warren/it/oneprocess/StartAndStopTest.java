@@ -204,7 +204,7 @@ class StartAndStopTest {
   }
 
   @Test
-  void anInstanceWithoutAWorkerLeavesTheLeaseToOneThatHasOne() throws Exception {
+  void anInstanceWithoutAWorkerLeavesItsTasksToOneThatHasOne() throws Exception {
     try (Instance web = new Instance(database).set("warren.worker.enabled", false).start();
         Instance worker = new Instance(database).start()) {
       assertThat(worker.health()).containsEntry("role", "runs tasks");
