@@ -215,7 +215,7 @@ public final class ClaimLoop implements AutoCloseable {
     }
     List<ClaimedTask> tasks = new ArrayList<>();
     try {
-      QueueTurns order = turns.computeIfAbsent(worker, first -> new QueueTurns());
+      QueueTurns order = turns.computeIfAbsent(worker, first -> new QueueTurns(System::nanoTime));
       Instant now = DatabaseTime.micros(clock.instant());
       UUID run = lease.nextRun(owner);
       StoredTask template = StoredTask.submitted(run, "", "", TaskOptions.NONE, now, null);

@@ -6,11 +6,13 @@ import dev.warren.rabbit.connection.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 /**
  * Decides how many tasks each queue of one worker may give to a claim, and where the search for
@@ -30,6 +32,11 @@ final class QueueTurns {
   /** Searches from the start take at most this part of the time. */
   private static final int FULL_SEARCH_SHARE = 20;
 
+  /**
+   * Only such a search finds a task that was committed late, so one slow claim must not end them.
+   */
+  private static final Duration MAX_BETWEEN_FULL_SEARCHES = Duration.ofSeconds(3);
+
   private static final class Line {
     double pass;
     boolean hasBacklog = true;
@@ -37,9 +44,14 @@ final class QueueTurns {
   }
 
   private final Map<String, Line> lines = new HashMap<>();
+  private final LongSupplier nanoTime;
   private Deadline fullSearch = Deadline.in(Duration.ZERO);
   private boolean isFullSearch;
   private long beganNanos;
+
+  QueueTurns(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
 
   /** Returns the lanes of a claim, in their order. Call {@link #claimed} after it. */
   List<Lane> lanes(Map<String, Integer> weights, int limit) {
@@ -52,7 +64,7 @@ final class QueueTurns {
       competing += line.hasBacklog ? queue.getValue() : 0;
     }
     isFullSearch = fullSearch.hasPassed();
-    beganNanos = System.nanoTime();
+    beganNanos = nanoTime.getAsLong();
     List<Lane> lanes = new ArrayList<>();
     for (Map.Entry<String, Integer> queue : weights.entrySet()) {
       Line line = line(queue.getKey());
@@ -67,7 +79,9 @@ final class QueueTurns {
   /** Notes what a claim has found. Returns whether it has left no due task. */
   boolean claimed(Map<String, Integer> weights, DueTasks.Request request, List<Row> rows) {
     if (isFullSearch) {
-      fullSearch = Deadline.inNanos(FULL_SEARCH_SHARE * (System.nanoTime() - beganNanos));
+      Duration pause = Duration.ofNanos(FULL_SEARCH_SHARE * (nanoTime.getAsLong() - beganNanos));
+      fullSearch =
+          Deadline.in(Collections.min(List.of(pause, MAX_BETWEEN_FULL_SEARCHES)), nanoTime);
     }
     Map<String, Integer> counts = new HashMap<>();
     long bytes = 0;

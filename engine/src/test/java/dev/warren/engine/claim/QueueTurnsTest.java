@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QueueTurnsTest {
   private static final Map<String, Integer> WEIGHTS = Map.of("heavy", 3, "light", 1);
 
-  private final QueueTurns turns = new QueueTurns();
+  private final AtomicLong nanos = new AtomicLong();
+  private final QueueTurns turns = new QueueTurns(nanos::get);
   private final Map<String, Integer> due = new HashMap<>(Map.of("heavy", 0, "light", 0));
 
   @ParameterizedTest
@@ -54,6 +57,19 @@ class QueueTurnsTest {
 
     assertThat(due.get("light")).isZero();
     assertThat(claims).isLessThanOrEqualTo(4);
+  }
+
+  @Test
+  void afterASlowClaimASearchBeginsAtTheStartWithinThreeSeconds() {
+    List<DueTasks.Lane> lanes = turns.lanes(WEIGHTS, 1);
+    nanos.addAndGet(Duration.ofSeconds(10).toNanos());
+    turns.claimed(
+        WEIGHTS, new DueTasks.Request(1, lanes, 1, Set.of(), null, Instant.now()), List.of());
+    assertThat(turns.lanes(WEIGHTS, 1).get(0).since()).isAfter(Instant.EPOCH);
+
+    nanos.addAndGet(Duration.ofMillis(3001).toNanos());
+
+    assertThat(turns.lanes(WEIGHTS, 1)).map(DueTasks.Lane::since).containsOnly(Instant.EPOCH);
   }
 
   private void claimAtLeast(int tasks, int limit) {
