@@ -116,7 +116,7 @@ final class Comparison {
         tables.busy(rounds(warm, List.of(limited), ONE, APP, JAVA));
       }
       case "instances" -> {
-        Order sleeping = new Order("SLEEPING", StoredLoad.LIMITED_MILLIS, window);
+        Order sleeping = new Order("SLEEPING", StoredLoad.LIMITED_MILLIS, window.multipliedBy(3));
         List<Side> warm =
             warmUp(0.3, List.of(new Order("SLEEPING", 1, window)), Side.ALONE, Side.THREE);
         tables.rates("tasks of 50 ms", rounds(warm, List.of(sleeping), Side.ALONE, Side.THREE));

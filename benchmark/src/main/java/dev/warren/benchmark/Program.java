@@ -75,8 +75,11 @@ final class Program {
         yield oneJvm(plain, side.option(), "--address=" + server.awaitAnswer("/").address());
       }
       case ALONE, THREE -> {
-        String[] options = {"--slots=" + StoredLoad.LIMIT, "--embedded=true"};
-        for (int i = 1; side == Side.THREE && i < StoredLoad.INSTANCES; i++) {
+        int instances = side == Side.THREE ? 3 : 1;
+        String[] options = {
+          "--slots=" + StoredLoad.LIMIT, "--embedded=true", "--instances=" + instances
+        };
+        for (int i = 1; i < instances; i++) {
           RemoteClient other = oneJvm(whole, StoredLoad.WARREN, options);
           started.add(other.process());
           other.round(Way.VACUUM.name(), 0, START);

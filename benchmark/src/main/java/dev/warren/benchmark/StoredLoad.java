@@ -32,10 +32,9 @@ final class StoredLoad implements Load {
    */
   static final int MAX_UNFINISHED = 2000;
 
-  /** The tasks that may run at a time in {@link Way#LIMITED}, or in one of {@link #INSTANCES}. */
+  /** The tasks that may run at a time in {@link Way#LIMITED}, or in one of several instances. */
   static final int LIMIT = 8;
 
-  static final int INSTANCES = 3;
   static final int CONNECTIONS = 40;
 
   static final int LIMITED_MILLIS = 50;
@@ -80,6 +79,8 @@ final class StoredLoad implements Load {
   private final HikariDataSource database;
   private final String store;
   private final int maxUnfinished;
+  private final int instances;
+
   private final Jobs jobs;
   private final TransactionTemplate transactions;
   private final JdbcTemplate jdbc;
@@ -92,6 +93,7 @@ final class StoredLoad implements Load {
   StoredLoad(Arguments arguments, Factory factory) throws Exception {
     store = arguments.text("store", "");
     maxUnfinished = arguments.number("unfinished", MAX_UNFINISHED);
+    instances = arguments.number("instances", 1);
     database = arguments.database(CONNECTIONS);
     database.addDataSourceProperty("currentSchema", schema(arguments));
     observer = new JdbcTemplate(new SingleConnectionDataSource(database.getJdbcUrl(), true));
@@ -182,7 +184,7 @@ final class StoredLoad implements Load {
    */
   private RemoteClient.Round sleeping(int millis, Duration time, boolean isLimited)
       throws Exception {
-    int slots = isLimited ? LIMIT : INSTANCES * LIMIT;
+    int slots = instances * LIMIT;
     List<long[]> spans =
         jobs.runSleeping((int) (slots * time.toMillis() / LIMITED_MILLIS), millis, isLimited);
     LongSummaryStatistics times = spans.stream().flatMapToLong(LongStream::of).summaryStatistics();
