@@ -273,10 +273,16 @@ class SeveralInstancesTest {
     List<TaskId<String>> ids = runOnA();
 
     a.cutOff();
-    Instant cut = Instant.now();
 
-    awaitEvents("b begins plain", "b begins ordered", "b begins limited");
-    assertThat(ids).allMatch(id -> b.status(id).startedAt().isBefore(cut.plusSeconds(15)));
+    // A stalled machine delays the takeover. So the test bounds the lease's age, and not the time.
+    Deadline.awaitAsserted(
+        "b takes over a lease that is 13 s old",
+        Deadline.TASK,
+        () -> {
+          b.jdbc.update(
+              "update store.instance_lease set renewed_at = greatest(renewed_at, now() - interval '13 s')");
+          assertThat(events).contains("b begins plain", "b begins ordered", "b begins limited");
+        });
     assertThat(events)
         .containsSubsequence("a abandons ordered", "b begins ordered")
         .containsSubsequence("a abandons limited", "b begins limited");
