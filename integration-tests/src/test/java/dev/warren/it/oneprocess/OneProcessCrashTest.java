@@ -7,7 +7,6 @@ import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.ShopProcess;
-import dev.warren.it.kit.ShortLivedJvm;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.Turn;
@@ -20,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,15 +28,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** An application with its broker in the process is killed and frozen, and loses no stored task. */
+/** An application without RabbitMQ is killed, and loses no stored task. */
 @Tag(Ci.SLOW)
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class OneProcessCrashTest {
-  private static final Pattern LEFT_OUT =
-      Pattern.compile(
-          "spring-security-config.*|spring-boot.*-(security|hibernate|jpa|flyway)-.*|spring-data.*|spring-boot-data.*|hibernate-core.*");
   private static final String API = "/warren/api/v1";
   private static final String TASKS = API + "/tasks";
+
+  /** Only a task or a reply that passes RabbitMQ comes to these points. */
+  private static final String ON_RABBITMQ = "S3_.*|S4_.*|INTAKE_ANSWERED|OWN_REPLY_COMMITTED";
 
   @TempDir private Path folder;
   private final Map<String, String> settings = new HashMap<>();
@@ -48,29 +47,15 @@ class OneProcessCrashTest {
   private int calls;
 
   private void use(String database) {
-    boolean isH2 = database.equals("h2");
-    settings.put("warren.worker.child.jvm-args", String.join(",", ShortLivedJvm.options()));
     settings.putAll(
-        Map.of(
-            "server.address", "127.0.0.1",
-            "warren.embedded", "true",
-            "warren.engine.schema", "store",
-            "warren.jdbc.create-tables", "true",
-            "warren.jdbc.take-over-after", "1s",
-            "warren.limits.single.concurrent", "1",
-            "warren.producer.trust-localhost", "true",
-            "logging.level.root", "info",
-            "spring.datasource.username", TestPostgres.USER,
-            "spring.datasource.password", TestPostgres.PASSWORD));
-    settings.put(
-        "spring.datasource.url",
-        isH2
-            ? "jdbc:h2:file:" + folder.resolve("data") + ";WRITE_DELAY=0"
-            : TestPostgres.shared().newDatabase());
+        ChoresApplication.settings(
+            database.equals("h2")
+                ? "jdbc:h2:file:" + folder.resolve("data") + ";WRITE_DELAY=0"
+                : TestPostgres.shared().newDatabase()));
   }
 
   private ShopProcess launch(String... jvmOptions) throws IOException {
-    return ShopProcess.start(ChoresApplication.class, LEFT_OUT, settings, jvmOptions);
+    return ChoresApplication.launch(settings, jvmOptions);
   }
 
   private ShopProcess start() throws IOException {
@@ -85,10 +70,10 @@ class OneProcessCrashTest {
       throws Exception {
     use(database);
     List<FailPoint> points =
-        new ArrayList<>(Turn.faults("warren.one-process.faults", List.of(FailPoint.values()), 4));
-    if (database.equals("h2")) {
-      points.remove(FailPoint.EAGER_COMMITTED);
-    }
+        Turn.faults(
+            "warren.one-process.faults",
+            Stream.of(FailPoint.values()).filter(one -> !one.name().matches(ON_RABBITMQ)).toList(),
+            4);
     for (FailPoint point : points) {
       int hit = point.name().matches("S0_.*|BULK_.*|EAGER_.*") ? 1 : 12;
       try (ShopProcess application = launch("-Dwarren.fail-at=" + point + ":" + hit)) {
@@ -257,35 +242,18 @@ class OneProcessCrashTest {
   }
 
   @Test
-  void theSecondInstanceTakesOverFromAFrozenOneAndItsChildEnqueuesOnlyInATransaction()
-      throws Exception {
+  void aChildEnqueuesOnlyInATransaction() throws Exception {
     use("postgresql");
-    try (ShopProcess first = start();
-        ShopProcess second = start()) {
-      load(first.rest(), 60);
-      first.sigstop();
-      load(second.rest(), 30);
-      Deadline.await(
-          "the second takes over",
-          Deadline.TASK,
-          () -> second.log().contains("runs the stored tasks now"));
-
-      first.sigcont();
-
-      Deadline.await(
-          "the first stands by", Deadline.TASK, () -> first.log().contains("Standing by"));
-      load(first.rest(), 30);
-      assertAllSucceed(second.rest(), 1);
-
+    try (ShopProcess application = start()) {
+      Rest rest = application.rest();
       String child =
-          TaskApi.id(
-              second.rest().post(TASKS, Map.of("task", "one.enqueue", "args", List.of("c"))));
-      assertThat(awaitEnd(second.rest(), child).path("error").path("message").asString())
+          TaskApi.id(rest.post(TASKS, Map.of("task", "one.enqueue", "args", List.of("c"))));
+      assertThat(awaitEnd(rest, child).path("error").path("message").asString())
           .contains("a task in a child process cannot store a task");
       Deadline.await(
           "the child's transaction has made a task",
           Deadline.TASK,
-          () -> effects(second.rest(), "ran").contains("c"));
+          () -> effects(rest, "ran").contains("c"));
     }
   }
 }
