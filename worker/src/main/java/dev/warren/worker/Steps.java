@@ -196,7 +196,8 @@ public interface Steps {
    *
    * <p>A cancelled task is replayed for at most 10 s, to reach this call; again if that has
    * recorded one. If the replay fails, the task warns. If no worker has replayed it after 5
-   * minutes, a second cancel ends it without, and warns too.
+   * minutes, a second cancel ends it without, and warns too. So does the first cancel in a queue
+   * that is held for review after a restore.
    *
    * <p>If a call fails, {@code warren.undo} is held, and a plain retry of the task or of an
    * ancestor is refused. Resume the undo, or retry its failed calls. To give it up, cancel it.

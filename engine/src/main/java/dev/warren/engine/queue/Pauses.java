@@ -70,6 +70,14 @@ public final class Pauses {
     open.forEach(queue -> pause(queue, "held for review", QueuePause.REVIEW, null, now));
   }
 
+  /** Returns whether a queue is held for review. */
+  public boolean isInReview(String queue) {
+    return database.exists(
+        "select 1 from queue_pause where queue = ? and paused and caller = ?",
+        queue,
+        QueuePause.REVIEW);
+  }
+
   /** Begins an {@linkplain Ticket#EPOCH epoch} of the store. */
   void beginEpoch(Instant now) {
     resume(resultQueue(), null, now);

@@ -5,6 +5,7 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRequests;
 import dev.warren.engine.flow.TurnRequests.Kind;
+import dev.warren.engine.queue.Pauses;
 import dev.warren.engine.result.Cancellations.Cancelled;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.CountedTask;
@@ -153,6 +154,8 @@ public final class CancelStatements {
     boolean needsReplay = needsReplay(task);
     if (needsReplay
         && !isUnknownToWorkers(task)
+        // The operator must see the undo before the queue resumes, as it may have happened already.
+        && !new Pauses(database).isInReview(task.queue())
         && !(maySkipReplay && isReplayOverdue(task, now))) {
       boolean waits =
           task.waitsFor() != null || (task.dueAt() != null && task.dueAt().isAfter(now));
