@@ -62,7 +62,20 @@ public final class Release {
   /** As {@link #start}, with the release's warren-jdbc and what that needs for PostgreSQL. */
   public AppProcess startWithDatabase(String name, Class<?> main, Map<String, String> settings)
       throws IOException {
-    List<String> entries = unpack(producer(), WorkerProcess.Spec.JDBC_LIBRARIES.pattern());
+    return startWith(WorkerProcess.Spec.JDBC_LIBRARIES.pattern(), name, main, settings);
+  }
+
+  /** As {@link #startWithDatabase}, with the release's engine as well. */
+  public AppProcess startWithEngine(String name, Class<?> main, Map<String, String> settings)
+      throws IOException {
+    String libraries = "(.*(validat|health).*|(warren-engine|flyway|classmate|jboss|tomcat-embed-el)-.*|%s)";
+    return startWith(libraries.formatted(WorkerProcess.Spec.JDBC_LIBRARIES), name, main, settings);
+  }
+
+  private AppProcess startWith(
+      String libraries, String name, Class<?> main, Map<String, String> settings)
+      throws IOException {
+    List<String> entries = unpack(producer(), libraries);
     entries.add(checkout.resolve("jdbc/target/classes").toString());
     entries.add(classPath);
     String all = String.join(File.pathSeparator, entries);
