@@ -68,7 +68,8 @@ public final class Release {
   /** As {@link #startWithDatabase}, with the release's engine as well. */
   public AppProcess startWithEngine(String name, Class<?> main, Map<String, String> settings)
       throws IOException {
-    String libraries = "(.*(validat|health).*|(warren-engine|flyway|classmate|jboss|tomcat-embed-el)-.*|%s)";
+    String libraries =
+        "(.*(validat|health).*|(warren-engine|flyway|classmate|jboss|tomcat-embed-el)-.*|%s)";
     return startWith(libraries.formatted(WorkerProcess.Spec.JDBC_LIBRARIES), name, main, settings);
   }
 

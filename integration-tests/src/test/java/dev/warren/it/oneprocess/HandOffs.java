@@ -45,7 +45,7 @@ final class HandOffs {
 
   private static long handOffs(String thread, long waits) {
     if (thread.equals("warren-own-intake")) {
-      return Math.min(TASKS, waits); // it also waits for an eager start, which gives it no work
+      return Math.min(TASKS, waits); // it also waits for further calls
     }
     return COUNTED.matcher(thread).matches() || thread.equals(Thread.currentThread().getName())
         ? waits

@@ -1,7 +1,5 @@
 package dev.warren.it.oneprocess;
 
-import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import static dev.warren.it.oneprocess.Chores.APPROVAL;
 import static dev.warren.it.oneprocess.Chores.APPROVED;
 import static dev.warren.it.oneprocess.Chores.FLAKY;
@@ -14,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.StoredTasks;
 import dev.warren.TaskQuery;
 import dev.warren.TaskStatus;
+import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import dev.warren.it.kit.AppProcess;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 /**
@@ -73,7 +73,10 @@ class UpgradeWithoutBrokerTest {
     try (Instance one = new Instance(url);
         Instance other = new Instance(url);
         AppProcess old = release.startWithEngine("old", OldApplication.class, settings)) {
-      Deadline.await("it starts", Deadline.APP_START, () -> !old.isAlive() || old.log().contains(": Started "));
+      Deadline.await(
+          "it starts",
+          Deadline.APP_START,
+          () -> !old.isAlive() || old.log().contains(": Started "));
       Deadline.awaitAsserted(
           "its tasks are under way",
           Deadline.TASK,
