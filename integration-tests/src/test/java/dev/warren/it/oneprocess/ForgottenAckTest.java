@@ -75,6 +75,7 @@ class ForgottenAckTest {
         Instance worker = new Instance(database)) {
       GetResponse message = amqp.awaitOne("tasks", Deadline.TASK);
       Map<String, Object> headers = new HashMap<>(message.getProps().getHeaders());
+      headers.put(WireFormat.LOST_ATTEMPTS, 1);
       headers.put(WireFormat.COUNTED_AT, System.currentTimeMillis());
       amqp.put("tasks", message.getProps().builder().headers(headers).build(), message.getBody());
 
