@@ -45,7 +45,7 @@ public final class Diagnosis {
       findings.add(
           new Finding(
               Level.OK,
-              "the broker is embedded in the producer; workers and clients in other processes need RabbitMQ",
+              "the broker is embedded; workers and clients in other processes need RabbitMQ",
               ""));
     }
     return findings;

@@ -49,7 +49,7 @@ class GroupConfiguration {
     BooleanSupplier job = SerialScheduler.once(() -> groups.releaseForgotten(clock.instant()));
     SerialScheduler scheduler = new SerialScheduler("warren-group-releases");
     scheduler.whileBusy(Duration.ofSeconds(1), database.jobs().watching("group-releases", job));
-    return scheduler::close;
+    return () -> scheduler.close();
   }
 
   @Bean

@@ -366,8 +366,9 @@ class TaskConfiguration {
                 && System.currentTimeMillis() - broker.consuming().lastOutageMillis() > 2 * period;
     SilentWorkers watch =
         new SilentWorkers(workers, hearsWorkers, database, after, System::nanoTime);
-    return new SerialScheduler("warren-silent-workers").every(SilentWorkers.PERIOD, watch::check)
-        ::close;
+    SerialScheduler scheduler = new SerialScheduler("warren-silent-workers");
+    scheduler.every(SilentWorkers.PERIOD, watch::check);
+    return () -> scheduler.close(); // as a bean, Spring would give it other work
   }
 
   /** Creates the search for lost tasks beside a consumer of results. */
