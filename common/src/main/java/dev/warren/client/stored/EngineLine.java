@@ -290,6 +290,10 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
       return new EngineUnavailableException(
           "no engine can be asked, because the broker is short of memory or disk; ask again when its alarm has ended");
     }
+    if (broker.claimers() != null && broker.ownEngine().exists()) {
+      return new EngineUnavailableException(
+          "this application's engine does not answer; see that it reaches its database, and that the machine is not overloaded");
+    }
     return new EngineUnavailableException(
         "no engine answers on queue '%s'; start the producer, or the application that has the engine; if one runs, see that it reaches its database"
             .formatted(IntakeTopology.requests(intake)));

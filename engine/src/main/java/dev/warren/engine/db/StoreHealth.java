@@ -134,7 +134,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
     refusal = why;
     if (logLimit.tryAcquire(why)) {
       log.warn(
-          "{} ({}); tasks are refused, and replies wait on the broker", why, cause.getMessage());
+          "{} ({}); tasks are refused, and results wait until it is back", why, cause.getMessage());
     }
     if (isReadOnly) { // after a failover, only a new connection reaches the new primary
       pool.getHikariPoolMXBean().softEvictConnections();

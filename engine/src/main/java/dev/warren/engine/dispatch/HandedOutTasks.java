@@ -32,7 +32,8 @@ public final class HandedOutTasks {
   public static final String IS_HANDED_OUT =
       "heard_at " + SqlValues.IS_SET + " and publish_at is null";
 
-  public static final GiveBack PROCESS_LOST = GiveBack.lost("the process that ran it has ended");
+  public static final GiveBack PROCESS_LOST =
+      GiveBack.lost("the process that ran it has ended, or has stood still");
 
   private static final int BATCH = 500;
   private static final String HANDED_OUT = "select id from task where " + IS_HANDED_OUT;

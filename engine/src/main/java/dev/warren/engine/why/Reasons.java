@@ -149,7 +149,9 @@ final class Reasons {
     if (task.state() == TaskState.SCHEDULED) {
       add("scheduled", "the task is not due yet").with("dueAt", task.dueAt());
     } else {
-      add("retry-wait", "the last attempt failed; the next one is not due yet")
+      add(
+              "retry-wait",
+              "the last attempt failed; the next one is not due yet. A resume with --now ends the wait")
           .with("dueAt", task.dueAt())
           .with("error", error());
     }

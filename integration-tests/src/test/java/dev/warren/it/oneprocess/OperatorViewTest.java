@@ -161,6 +161,8 @@ class OperatorViewTest {
                   .contains(Cause.TASKS_RETRYING));
       for (TaskId<Void> id : List.of(ordered, plain.get(0))) {
         one.awaitState(id, State.RETRYING);
+        assertThat(why(one, id).toString()).contains("--now");
+
         assertThat(runNow(one, id)).isTrue();
         Deadline.await("the second attempt", Deadline.TASK, () -> stored(one, id).attempts() == 2);
       }
