@@ -221,7 +221,7 @@ class ThreeInstancesCrashTest {
         note(fault, 0, begin);
       }
       case DEPLOYMENT -> {
-        for (ShopProcess old : serving) {
+        for (ShopProcess old : List.copyOf(serving)) {
           serve(launch());
           serving.remove(old);
           long stop = System.currentTimeMillis();
