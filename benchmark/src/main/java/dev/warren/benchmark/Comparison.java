@@ -38,6 +38,9 @@ final class Comparison {
   /** Lets a side that was frozen renew its lease and run its overdue timers. */
   private static final Duration LEAD_IN = Duration.ofMillis(250);
 
+  /** For so long after a freeze, a worker on RabbitMQ asks its engine before each task. */
+  private static final Duration AFTER_THAW = Duration.ofMillis(5500);
+
   private final Arguments arguments;
   private final RunningSides running;
   private final Tables tables;
@@ -232,6 +235,9 @@ final class Comparison {
       for (Tables.Row row : rows) {
         RunningSides.Turn turn =
             program -> {
+              if (List.of(APP, JAVA, REST).contains(row.side())) {
+                Thread.sleep(AFTER_THAW.toMillis());
+              }
               if (program.isStored()) {
                 leadIn.run(row.side(), program);
               }

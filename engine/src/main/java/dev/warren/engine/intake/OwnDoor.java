@@ -5,7 +5,6 @@ import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.OwnEngine;
-import dev.warren.rabbit.connection.Gathering;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
@@ -39,18 +38,12 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
     this.clients = clients;
     this.results = results;
     this.steps =
-        together(
-            "warren-own-steps",
-            MOST_STEPS,
-            OwnDoor::bytes,
-            Gathering.FOR_CALLERS,
-            requests.runs().steps()::commit);
+        together("warren-own-steps", MOST_STEPS, OwnDoor::bytes, requests.runs().steps()::commit);
     this.replies =
         together(
             "warren-own-replies",
             MAX_REPLY_MESSAGES,
             message -> message.body().length,
-            Duration.ZERO,
             results::record);
   }
 
@@ -61,12 +54,12 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   }
 
   private static <T> GroupCommit<T, Boolean> together(
-      String name, int most, ToLongFunction<T> bytes, Duration linger, Consumer<List<T>> work) {
+      String name, int most, ToLongFunction<T> bytes, Consumer<List<T>> work) {
     return new GroupCommit<>(
         name,
         most,
         bytes,
-        linger,
+        Duration.ZERO,
         all -> {
           work.accept(all);
           return Collections.nCopies(all.size(), true);
