@@ -29,7 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class Comparison {
   private static final String TABLES =
-      "cold,enqueue,rest,steps,transaction,batch,busy,instances,paced,cold-delay,direct,map";
+      "cold,enqueue,rest,steps,transaction,batch,busy,paced,cold-delay,instances,direct,map";
   private static final List<String> WARMED_TOGETHER =
       List.of("enqueue", "rest", "steps", "transaction", "batch");
   private static final int CALLERS = 32;
@@ -119,6 +119,8 @@ final class Comparison {
         tables.busy(rounds(warm, List.of(limited), ONE, APP, JAVA));
       }
       case "instances" -> {
+        running.stopAll(); // their connections are needed
+
         Order sleeping = new Order("SLEEPING", StoredLoad.LIMITED_MILLIS, window.multipliedBy(3));
         List<Side> warm =
             warmUp(0.3, List.of(new Order("SLEEPING", 1, window)), Side.ALONE, Side.THREE);
