@@ -63,7 +63,7 @@ class PartMessageTest {
   void onlyWhatHasNoOutcomeIsSentAgainUnderAnotherId() {
     TaskMessage message = message("[0,1,2,3]", new GroupPart(id, 8, 4, 2, 1, 5, false));
 
-    assertThat(message.kwargs().get("it")).hasToString("[2, 3]");
+    assertThat(message.kwargs().get("it")).hasToString("[2,3]");
     UUID messageId = UUID.fromString(message.id());
     assertThat(StoreIds.inStore(messageId)).isEqualTo(id);
     assertThat(StoreIds.generation(messageId)).isEqualTo(5);
