@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.type.TypeReference;
 
 /** A child process uses the queues and the tasks of its parent, which has no broker. */
@@ -205,17 +207,20 @@ class ChildCallsParentTest {
         .hasMessageContaining("warren.max-message-bytes");
   }
 
-  @Test
-  void closingWaitsForAMapThatAChildHasBegun() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"its Warren is closed", "its pool is closed", "it is replaced"})
+  void aChildFinishesTheMapThatItHasBegunAlthough(String end) throws Exception {
     InThreads tasks = new InThreads();
+    ProcessPoolSettings one =
+        ProcessPoolSettings.of(1).running(InChildren.class).withJvmArgs(ShortLivedJvm.options());
     try (Warren own = Warren.local(tasks)) {
-      own.pool(
-              ProcessPoolSettings.of(1)
-                  .running(InChildren.class)
-                  .withJvmArgs(ShortLivedJvm.options()))
-          .apply(TaskRef.of("forget", Void.class), 5_000);
+      WorkerPool pool = own.pool(end.contains("replaced") ? one.withMaxTasksPerChild(1) : one);
+      pool.apply(TaskRef.of("forget", Void.class), 50_000);
+      if (end.contains("pool")) {
+        pool.close();
+      }
     }
 
-    assertThat(tasks.counted).hasValue(5_000);
+    assertThat(tasks.counted).hasValue(50_000);
   }
 }

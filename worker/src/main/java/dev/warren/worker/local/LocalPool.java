@@ -39,6 +39,7 @@ final class LocalPool implements OwnProcesses {
 
   private final MemorySource source;
   private final WorkerProcessPool.Listener listener;
+  private final ProcessExecutor executor;
   private final MemoryWorker worker;
   private final TaskQueue queue;
   private final AtomicBoolean isEnding = new AtomicBoolean();
@@ -66,7 +67,7 @@ final class LocalPool implements OwnProcesses {
             .withSystemProperty(WarrenClient.PARENT, source.childSocket());
     ChildSettings children =
         ChildSettings.of(properties, PlainChild.inheritedVariables(), wire.maxMessageBytes());
-    ProcessExecutor executor = new ProcessExecutor(registry, wire, children, () -> orders);
+    this.executor = new ProcessExecutor(registry, wire, children, () -> orders);
     executor.whenNoneStarts(this::giveUp);
     // A pool runs every task in a process, also one that asks for a thread.
     this.worker =
@@ -105,10 +106,13 @@ final class LocalPool implements OwnProcesses {
     return broken.get();
   }
 
-  /** Lets the tasks finish that others have sent to the pool's queue, such as its own children. */
+  /**
+   * Lets the tasks finish that others have sent to the pool's queue, such as its own children, and
+   * the maps that those have begun.
+   */
   @Override
   public void stop() {
-    end(() -> source.queues().awaitIdle(queue));
+    end(() -> source.queues().awaitIdle(queue, executor::hasOpenMaps));
   }
 
   @Override

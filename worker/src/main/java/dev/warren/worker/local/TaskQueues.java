@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -39,6 +40,9 @@ import org.slf4j.LoggerFactory;
  * </ul>
  */
 final class TaskQueues {
+  /** How often a wait looks at work that cannot wake it. */
+  private static final long OTHER_WORK_MILLIS = 20;
+
   private static final Logger log = LoggerFactory.getLogger(TaskQueues.class);
   private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
@@ -275,11 +279,11 @@ final class TaskQueues {
   }
 
   /** Waits until a queue has no work, or is abandoned. */
-  synchronized void awaitIdle(TaskQueue queue) {
+  synchronized void awaitIdle(TaskQueue queue, BooleanSupplier hasOtherWork) {
     waitingCallers++;
     try {
-      while (queue.hasWork() && !queue.isAbandoned && !isClosed) {
-        wait();
+      while ((queue.hasWork() || hasOtherWork.getAsBoolean()) && !queue.isAbandoned && !isClosed) {
+        wait(OTHER_WORK_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,9 +27,10 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li><b>P1</b> There are never more children than {@link ChildSettings#most}, or than the last
- *       {@link #resize} allows. Children that are starting count. When the limit falls, a child
- *       with a task ends after that task. The exception is a spare child for each one that waits
- *       for another task. It takes only tasks of other names, which are less likely to wait too.
+ *       {@link #resize} allows. Children that are starting count, and those that only finish their
+ *       maps do not. When the limit falls, a child with a task ends after that task. The exception
+ *       is a spare child for each one that waits for another task. It takes only tasks of other
+ *       names, which are less likely to wait too.
  *   <li><b>P2</b> A child that ends is replaced, whatever the reason, until the worker stops.
  *   <li><b>P3</b> A caller that waits for a child gets one, or an exception with the reason why
  *       none can be started.
@@ -64,6 +66,7 @@ final class ChildPool implements AutoCloseable {
   private final Deque<Child> idle = new ArrayDeque<>();
   private final Set<Child> all = new HashSet<>(); // ready ones
   private final Set<Child> leaving = new HashSet<>(); // because the limit has fallen
+  private final Set<Child> mapping = new HashSet<>(); // retired, but for their open maps
   private final Map<Child, String> busy = new HashMap<>(); // with the name of the task
   private final StartFailures failures = new StartFailures();
   private int most;
@@ -112,7 +115,31 @@ final class ChildPool implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    unwanted.forEach(retirement::retire);
+    unwanted.forEach(this::retire);
+  }
+
+  /** Ends a child without a task. One with {@link OpenMaps} first gives up only its place. */
+  private void retire(Child child) {
+    if (!OpenMaps.has(child.pid())) {
+      retirement.retire(child);
+      return;
+    }
+    lock.lock();
+    try {
+      all.remove(child);
+      leaving.remove(child);
+      mapping.add(child);
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns whether a child has an unfinished map. */
+  boolean hasOpenMaps() {
+    return locked(
+        () ->
+            Stream.concat(all.stream(), mapping.stream()).map(Child::pid).anyMatch(OpenMaps::has));
   }
 
   private boolean isOneTooMany() {
@@ -222,7 +249,7 @@ final class ChildPool implements AutoCloseable {
     String why = retirement.reason(child);
     if (why != null) {
       log.debug("{} is replaced: {}", child, why);
-      retirement.retire(child);
+      retire(child);
       return;
     }
     boolean isUnwanted;
@@ -237,7 +264,7 @@ final class ChildPool implements AutoCloseable {
       lock.unlock();
     }
     if (isUnwanted) {
-      retirement.retire(child);
+      retire(child);
     }
   }
 
@@ -340,10 +367,15 @@ final class ChildPool implements AutoCloseable {
     List<Child> now = locked(() -> List.copyOf(all));
     now.forEach(child -> child.check(settings.child().silence()));
     retireExcess();
+    for (Child child : locked(() -> List.copyOf(mapping))) {
+      if (!OpenMaps.has(child.pid()) && locked(() -> mapping.remove(child))) {
+        retirement.retire(child);
+      }
+    }
     for (Child child : now) {
       if (retirement.isTooOld(child) && locked(() -> idle.remove(child))) {
         log.debug("{} is replaced: it is older than {}", child, settings.child().maxAge());
-        retirement.retire(child);
+        retire(child);
       }
     }
   }
@@ -368,7 +400,7 @@ final class ChildPool implements AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      free = List.copyOf(idle);
+      free = Stream.concat(idle.stream(), mapping.stream()).toList();
       working = all.stream().filter(child -> !idle.contains(child)).toList();
       idle.clear();
       changed.signalAll();

@@ -31,7 +31,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +67,7 @@ final class ChildSession implements Runnable {
   private final ExecutorService replies =
       Executors.newSingleThreadExecutor(Threads.named("warren-child-replies"));
 
-  private final AtomicInteger maps = new AtomicInteger(); // that the child has not ended
+  private volatile long pid = -1; // written by the reading thread
   private final Map<Integer, Waiting> waiting = new ConcurrentHashMap<>();
 
   // Only the reading thread uses these.
@@ -105,10 +104,11 @@ final class ChildSession implements Runnable {
       handles.values().forEach(MemoryQueue.Handle::close); // D3
       waiting.values().forEach(Waiting::interrupt);
       replies.shutdownNow();
-      if (hasOpenMaps()) {
+      int maps = OpenMaps.drop(pid);
+      if (maps > 0) {
         log.warn(
             "A child has ended with {} unfinished maps, whose remaining items are dropped; let a task wait for the maps that it begins",
-            maps.getAndSet(0));
+            maps);
       }
       if (port != null) {
         port.close();
@@ -117,7 +117,7 @@ final class ChildSession implements Runnable {
   }
 
   boolean hasOpenMaps() {
-    return maps.get() > 0;
+    return OpenMaps.has(pid);
   }
 
   private void serve(FieldFrames.Fields fields) {
@@ -127,11 +127,12 @@ final class ChildSession implements Runnable {
       case HELLO -> answer(number, this::hello);
       case SUBMIT -> submit(number, fields);
       case MAP_BEGINS -> {
-        maps.incrementAndGet();
+        pid = fields.number();
+        OpenMaps.begin(pid);
 
         answer(number, List::of);
       }
-      case MAP_ENDS -> maps.decrementAndGet();
+      case MAP_ENDS -> OpenMaps.end(pid);
       case REVOKE -> Objects.requireNonNull(port).revoke(fields.rest());
       case STATUS -> answer(number, () -> status(fields.text()));
       case OPEN -> answer(number, () -> open(fields));

@@ -16,7 +16,7 @@ enum LinkRequest {
   HELLO,
   /** The queue, whether to wait for room, and the message of a task. */
   SUBMIT,
-  /** The child has begun a map, whose items it submits as it goes. */
+  /** The process id of a child that has begun a map, whose items it submits as it goes. */
   MAP_BEGINS,
   /** One such map has ended. */
   MAP_ENDS,

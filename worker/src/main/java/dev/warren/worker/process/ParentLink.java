@@ -257,7 +257,7 @@ public final class ParentLink implements LocalWorkers.Parent {
     @Override
     public void submitsUntil(CompletableFuture<?> end) {
       var unused = session();
-      askBriefly("", LinkRequest.MAP_BEGINS);
+      askBriefly("", LinkRequest.MAP_BEGINS, ProcessHandle.current().pid());
       var ignored = end.whenComplete((value, failure) -> tell(LinkRequest.MAP_ENDS));
     }
 

@@ -122,6 +122,11 @@ public final class ProcessExecutor implements TaskExecutor {
     return pool.pids();
   }
 
+  /** Returns whether a child has begun a map that has not ended. */
+  public boolean hasOpenMaps() {
+    return pool.hasOpenMaps();
+  }
+
   /** Empty if the slot's task is in no child. */
   @Override
   public CompletableFuture<List<ThreadStack>> stacks(Thread slot) {
