@@ -135,14 +135,7 @@ public final class PendingResult<R> extends FutureResult<R> {
   private void release(List<String> blobs) {
     if (!blobs.isEmpty()) {
       PendingResult<?> last = Objects.requireNonNullElse(whole, this);
-      var unused =
-          last.future()
-              .thenRun(
-                  () -> {
-                    if (!last.keepsBlobs) {
-                      reader.discard(blobs);
-                    }
-                  });
+      reader.discardAfter(last.future(), () -> last.keepsBlobs, blobs);
     }
   }
 

@@ -6,9 +6,13 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.PlainValues;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
@@ -28,6 +32,7 @@ public final class ResultReader implements AutoCloseable {
   private final JsonMapper mapper;
   private final PlainValues plain;
   private final Payloads payloads;
+  private final Set<Runnable> deletions = ConcurrentHashMap.newKeySet(); // that have not begun
   private final AtomicInteger jobs = new AtomicInteger();
   private final ThreadPoolExecutor threads =
       Threads.pool("warren-payloads", THREADS, Integer.MAX_VALUE, IDLE);
@@ -70,13 +75,30 @@ public final class ResultReader implements AutoCloseable {
     return jobs.get() > 0;
   }
 
-  /** Deletes blobs in the background. */
-  void discard(List<String> blobs) {
-    later(() -> payloads.discard(blobs));
+  /** Deletes blobs in the background once a result has succeeded, unless they are to be kept. */
+  void discardAfter(CompletableFuture<?> result, BooleanSupplier isKept, List<String> blobs) {
+    Runnable deletion =
+        () -> {
+          if (result.isDone() && !result.isCompletedExceptionally() && !isKept.getAsBoolean()) {
+            later(() -> payloads.discard(blobs));
+          }
+        };
+    deletions.add(deletion);
+    var unused = result.whenComplete((value, failure) -> begin(deletion));
   }
 
+  private synchronized void begin(Runnable deletion) {
+    if (deletions.remove(deletion)) {
+      deletion.run();
+    }
+  }
+
+  /** A caller can get its result and close before that result's deletion has begun. */
   @Override
   public void close() {
+    synchronized (this) {
+      deletions.forEach(this::begin);
+    }
     Threads.finish(threads, LAST_DELETIONS);
   }
 }
