@@ -320,7 +320,8 @@ public interface StoredTasks {
   boolean resume(TaskId<?> id, RepairChoice choice);
 
   /**
-   * Ends a {@link TaskStatus#isHeld held} task as failed, with its error.
+   * Ends a {@link TaskStatus#isHeld held} task as failed, with its error. If Warren has cut its
+   * last run short, a worker first replays it to find its undo calls, as after a cancel.
    *
    * @param undo whether the calls of its {@code undoWith} run
    * @return false if the task is not held

@@ -20,6 +20,9 @@ public record TaskError(
   /** Celery's type for a task whose worker or child process was lost. */
   public static final String WORKER_LOST = "WorkerLostError";
 
+  /** Warren itself holds a durable task, as when its code does not fit its steps. */
+  public static final String CODE_DOES_NOT_FIT = "CodeDoesNotFit";
+
   /** The type if a local Warren has dropped the task while it closed. */
   public static final String WARREN_CLOSED = "WarrenClosed";
 

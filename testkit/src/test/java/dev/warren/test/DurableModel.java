@@ -53,6 +53,7 @@ final class DurableModel {
   final List<String> effects = new ArrayList<>();
   List<String> broken = List.of();
   String cancelAfter = "";
+  final Set<String> keysInDoubt = new HashSet<>(); // only these steps may ask about their keys
   private boolean isUndecided;
   private final Map<String, State> steps = new LinkedHashMap<>(); // in the order of recording
   private final List<Node> asked = new ArrayList<>(); // by this run
@@ -129,8 +130,12 @@ final class DurableModel {
   /** Returns the steps that are undone now. If there are any, a retry begins anew. */
   List<String> undo() {
     List<String> undone = named(State.DONE_WITH_UNDO);
-    steps.keySet().removeIf(any -> !undone.isEmpty());
-    isUndecided &= undone.isEmpty();
+    if (!undone.isEmpty()) {
+      keysInDoubt.addAll(named(State.FAILED));
+      keysInDoubt.addAll(named(State.AGAIN));
+      steps.clear();
+      isUndecided = false;
+    }
     return undone;
   }
 

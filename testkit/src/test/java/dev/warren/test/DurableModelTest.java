@@ -11,6 +11,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.test.DurableModel.End;
 import dev.warren.test.DurableModel.Kind;
 import dev.warren.test.DurableModel.Node;
+import dev.warren.wire.step.LaterSteps;
 import dev.warren.worker.Retry;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -132,8 +133,20 @@ class DurableModelTest extends UndoFixture {
     log.add("broken " + broken + ", cancel after " + model.cancelAfter);
   }
 
-  private End compare(TaskId<Object> id, End expected) {
+  /** Lets the task run. It may ask once about the key of each step that an undo may have hit. */
+  private void runKeepingKeys(TaskId<Object> id) {
     probe.advance(Duration.ofMinutes(2));
+    while (LaterSteps.isAboutKey(stored(id).undecided())) {
+      String step = stored(id).undecided().failed();
+      log.add("keep the key of " + step);
+      assertThat(model.keysInDoubt.remove(step)).as("%s", log).isTrue();
+      tasks.resume(id, RepairChoice.keepLaterSteps());
+      probe.advance(Duration.ofMinutes(2));
+    }
+  }
+
+  private End compare(TaskId<Object> id, End expected) {
+    runKeepingKeys(id);
     if (stored(id).waitsFor() != null && !stored(id).isHeld()) {
       tasks.cancel(id);
       probe.advance(Duration.ofMinutes(2));

@@ -39,8 +39,8 @@ class InterruptedDurableRunTest extends UndoFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"cancel, 0", "fail, 1", "fail without undo, 0"})
-  void aTaskThatHasLostItsWorkersAfterAStepWarnsIfItIsUndoneWithoutAReplay(String end, int count) {
+  @CsvSource({"cancel, 4", "fail, 4", "fail without undo, 3"})
+  void aTaskThatHasLostItsWorkersAfterAStepIsReplayedBeforeItIsUndone(String end, int allRuns) {
     TaskId<Object> id = start(3, (c, run) -> {});
     assertThat(stored(id).isHeld()).isTrue();
 
@@ -50,7 +50,8 @@ class InterruptedDurableRunTest extends UndoFixture {
       tasks.fail(id, end.equals("fail"));
     }
 
-    assertEnded(id, count);
+    assertEnded(id, 0);
+    assertThat(runs).hasValue(allRuns);
   }
 
   @ParameterizedTest

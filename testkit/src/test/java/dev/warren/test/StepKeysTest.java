@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.RepairChoice;
 import dev.warren.TaskId;
+import dev.warren.worker.Retry;
 import dev.warren.worker.TaskContext;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,18 @@ class StepKeysTest extends UndoFixture {
     throw new InterruptedException();
   }
 
+  private void noteOrFail(String step, TaskContext c) {
+    c.step(
+        step,
+        Retry.times(1),
+        () -> {
+          note(step, c);
+          if (broken.contains(step)) {
+            throw new IllegalStateException("a bug");
+          }
+        });
+  }
+
   private TaskId<Object> retried(TaskId<Object> id) {
     TaskId<Object> next = tasks.retry(id);
     probe.drain();
@@ -51,7 +64,11 @@ class StepKeysTest extends UndoFixture {
               c.step("charge", () -> cutOff("charge", c));
             });
 
-    retried(retried(id));
+    for (int retries = 0; retries < 2; retries++) {
+      id = retried(id);
+      tasks.resume(id, RepairChoice.keepLaterSteps());
+      probe.drain();
+    }
 
     assertThat(distinct("charge", 3)).isOne();
     assertThat(distinct("reserve", 3)).isEqualTo(3);
@@ -80,7 +97,6 @@ class StepKeysTest extends UndoFixture {
         retried(
             start(
                 c -> {
-                  c.undoWith("release", BOOK.with("release"));
                   c.step("reserve", () -> note("reserve", c));
                   c.undoWith("refund", BOOK.with("refund"));
                   c.step("charge", () -> cutOff("charge", c));
@@ -91,6 +107,34 @@ class StepKeysTest extends UndoFixture {
     probe.drain();
 
     assertThat(distinct("charge", 2)).isEqualTo(wasReversed ? 2 : 1);
+  }
+
+  @Test
+  void keepingAKeyIsNoConsentToRepeatAStepBehindItsCleanUp() {
+    broken = List.of("unlock");
+    TaskId<Object> first =
+        start(
+            c -> {
+              c.step("lock", () -> {});
+              c.undoWith("release", BOOK.with("release"));
+              try {
+                noteOrFail("work", c);
+              } finally {
+                noteOrFail("unlock", c);
+              }
+            });
+    tasks.fail(first, true);
+    probe.drain();
+    broken = List.of("work");
+    TaskId<Object> id = retried(first);
+    broken = List.of();
+
+    tasks.resume(id, RepairChoice.keepLaterSteps());
+    probe.drain();
+
+    assertThat(distinct("unlock", 2)).isOne();
+    assertThat(keys.get("work")).hasSize(2);
+    assertThatThrownBy(() -> tasks.resume(id)).hasMessageContaining("'unlock' after 'work'");
   }
 
   @Test

@@ -87,6 +87,29 @@ class UndoNamesTest extends UndoFixture {
     assertThat(undo(id)).singleElement().asString().startsWith("recall in run");
   }
 
+  @Test
+  void aTaskThatWarrenHasHeldIsReplayedForItsUndoCallsBeforeItFails() {
+    TaskId<Object> id =
+        start(
+            c -> {
+              try {
+                c.step("charge", () -> {});
+                c.step("charge", () -> {});
+              } finally {
+                c.undoWith("refund", BOOK.with("refund"));
+              }
+            });
+    String held = stored(id).error().message();
+
+    assertThat(tasks.fail(id, true)).isTrue();
+    probe.drain();
+
+    assertThat(ledger).containsExactly("refund");
+    assertThat(stored(id).state()).hasToString("FAILED");
+    assertThat(stored(id).error().type()).isEqualTo("CodeDoesNotFit");
+    assertThat(stored(id).error().message()).startsWith(held);
+  }
+
   private void ships(TaskContext c) {
     c.step("ship", () -> {});
     c.undoWith("recall", BOOK.with("recall in run " + runs.get()));

@@ -174,7 +174,7 @@ public interface Steps {
   /**
    * A UUID for the step that runs on this thread, which is the same whenever this task or a retry
    * of it runs that step. Pass it to services that detect repeated requests. A step that was
-   * undone, or is repeated on request, gets a new one. If an {@link #undoWith} that follows no step
+   * undone, or is repeated on request, gets a new one. If an {@link #undoWith} outside the steps
    * has run since the step failed, this method holds the retry until a person chooses the key.
    *
    * @throws IllegalStateException outside a step

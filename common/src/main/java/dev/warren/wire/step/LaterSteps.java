@@ -2,6 +2,7 @@ package dev.warren.wire.step;
 
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps that a task has begun after the failure that has left its method, as in a catch or
@@ -24,12 +25,17 @@ public record LaterSteps(String failed, List<String> steps) {
     return new LaterSteps(step, List.of());
   }
 
+  /** Returns whether the choice is about a key. It then says nothing of any later step. */
+  public static boolean isAboutKey(@Nullable LaterSteps choice) {
+    return choice != null && choice.steps.isEmpty();
+  }
+
   /** Returns both choices, with what each repeats and keeps. */
   public String choices() {
-    if (steps.isEmpty()) {
-      return ("an undoWith that follows no step has run since '%1$s' was tried, so choose how to resume"
+    if (isAboutKey(this)) {
+      return ("an undoWith outside the steps has run since '%1$s' was tried, so choose how to resume"
               + " the task. From '%1$s', if that call has reversed it: it gets a new idempotency key. Or"
-              + " keep: it has its earlier key. Put each undoWith inside its step, or directly after it")
+              + " keep: it has its earlier key. An undoWith inside its step needs no choice")
           .formatted(failed);
     }
     String later = "'" + String.join("', '", steps) + "'";

@@ -108,7 +108,7 @@ record Mentions(Set<String> values) {
         "step_value",
         "case when error_type is not null then step_value end",
         this::maskedFailedStep);
-    replace(database, TextScan.all("task", "id"), "durable_state", this::maskedTries);
+    replace(database, TextScan.all("task", "id"), "durable_state", this::maskedStory);
     replace(database, TextScan.all("task_recipient", "task_id"), "python_error", this::maskedJson);
   }
 
@@ -150,9 +150,10 @@ record Mentions(Set<String> values) {
     return ExactJson.write(step);
   }
 
-  private String maskedTries(String json) {
+  private String maskedStory(String json) {
     JsonNode state = ExactJson.read(json);
     state.at("/story/tries").forEach(tries -> maskMembers(tries.path("error"), "message"));
+    maskMembers(state.at("/story/failure"), "message");
     return ExactJson.write(state);
   }
 

@@ -164,7 +164,8 @@ public final class Repairs {
     String from = choice == null ? null : choice.step();
     if (from == null) {
       TaskStory story = withKeptKey(durable.story(), task.undecided());
-      durable = durable.with(story.repaired(RepairState.after(outline, choice != null)));
+      boolean keepsLaterSteps = choice != null && !LaterSteps.isAboutKey(task.undecided());
+      durable = durable.with(story.repaired(RepairState.after(outline, keepsLaterSteps)));
     } else if (PlanFormat.is(task.task()) || RetrySteps.indexOf(outline, from) < 0) {
       return Obstacle.NO_SUCH_STEP;
     } else {
@@ -177,7 +178,7 @@ public final class Repairs {
   /** Notes that a person has chosen to keep the key of the step that has asked. */
   private static TaskStory withKeptKey(TaskStory story, @Nullable LaterSteps asked) {
     StepKeys keys = story.keys();
-    return keys == null || asked == null
+    return keys == null || asked == null || !LaterSteps.isAboutKey(asked)
         ? story
         : story.keyed(keys.settle(List.of(StepKeys.hash(asked.failed()))));
   }
@@ -245,36 +246,50 @@ public final class Repairs {
         .list();
   }
 
-  /** Fails those of the tasks that are held, each with its error, and returns how many that are. */
+  /**
+   * Fails those of the tasks that are held, each with its error, and returns how many that are. One
+   * whose last run was cut short may not have reached an undo call, so it is replayed first.
+   */
   public int fail(Collection<UUID> tasks, boolean undo, Instant time) {
     Instant now = DatabaseTime.micros(time);
     return database.write(
         () -> {
-          List<TaskUpdate> ends =
+          List<TaskUpdate> ends = new ArrayList<>();
+          int count =
               store.write(
                   now,
                   tables -> {
                     List<StoredTask> held = held(tables, tasks);
-                    for (StoredTask task : undo ? List.<StoredTask>of() : held) {
-                      tables.noted(task.with(task.steps().durable().withoutUndo()));
-                    }
-                    return held.stream()
-                        .map(
-                            task ->
-                                TaskUpdate.decided(
-                                    task.id(),
-                                    TaskStatus.FAILURE,
-                                    EndNote.FINAL.beside(null).toString(),
-                                    task.error(),
-                                    task.attempts(),
-                                    null))
-                        .toList();
+                    held.stream()
+                        .filter(task -> !defersEnd(tables, task, undo, now))
+                        .map(Repairs::failure)
+                        .forEach(ends::add);
+                    return held.size();
                   });
           if (!ends.isEmpty()) {
             results.applyNow(ends, now, false);
           }
-          return ends.size();
+          return count;
         });
+  }
+
+  /** Prepares the end of a held task, and returns whether an undo replay brings it. */
+  private static boolean defersEnd(StepTables tables, StoredTask task, boolean undo, Instant now) {
+    DurableState durable = task.steps().durable();
+    if (!undo) {
+      tables.noted(task.with(durable.withoutUndo()));
+    } else if (StepEnds.hasCutRunShort(task.error()) && tables.wouldReplay(task)) {
+      tables.noted(task.with(durable.with(durable.story().failingWith(task.error()))));
+      tables.cancel(List.of(task.id()), now);
+      return true;
+    }
+    return false;
+  }
+
+  private static TaskUpdate failure(StoredTask task) {
+    String note = EndNote.FINAL.beside(null).toString();
+    return TaskUpdate.decided(
+        task.id(), TaskStatus.FAILURE, note, task.error(), task.attempts(), null);
   }
 
   private static List<StoredTask> held(StepTables tables, Collection<UUID> tasks) {

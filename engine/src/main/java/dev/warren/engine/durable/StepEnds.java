@@ -302,10 +302,10 @@ public final class StepEnds {
         || PlanFormat.is(task.task())) {
       return;
     }
+    boolean wasToReplay =
+        task.state() == TaskState.REVOKED || task.steps().durable().story().failure() != null;
     boolean isCutShort =
-        task.state() == TaskState.REVOKED
-            ? error.message().contains("its undo replay")
-            : error.type().equals(TaskError.WORKER_LOST) || error.exceedsTimeLimit();
+        wasToReplay ? error.message().contains("its undo replay") : hasCutRunShort(error);
     if (!isCutShort) {
       return;
     }
@@ -322,6 +322,13 @@ public final class StepEnds {
       ParentStep parent = one.steps().parent();
       next = parent == null ? List.of() : tables.lock(List.of(parent.task()));
     }
+  }
+
+  /** Returns whether Warren has ended a run with this error, and not the task's code. */
+  static boolean hasCutRunShort(@Nullable TaskError error) {
+    return error != null
+        && (List.of(TaskError.WORKER_LOST, TaskError.CODE_DOES_NOT_FIT).contains(error.type())
+            || error.exceedsTimeLimit());
   }
 
   /** Returns the children of the steps that have not ended. */

@@ -319,6 +319,11 @@ public final class StepTables {
     new CancelStatements(database, after, relatives).cascade(List.copyOf(tasks), time);
   }
 
+  /** See {@link CancelStatements#wouldReplay}. */
+  boolean wouldReplay(StoredTask task) {
+    return new CancelStatements(database, after, relatives).wouldReplay(task);
+  }
+
   /** The tasks that exist of these, without a lock and without their results. */
   List<StoredTask> find(Collection<UUID> tasks) {
     flush();

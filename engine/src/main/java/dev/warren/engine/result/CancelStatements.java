@@ -125,6 +125,16 @@ public final class CancelStatements {
         && !reads.withEffects(List.of(task.id())).isEmpty();
   }
 
+  /** Returns whether a cancel would let a worker replay a waiting task before it ends. */
+  public boolean wouldReplay(StoredTask task) {
+    return needsReplay(task) && mayReplay(task);
+  }
+
+  /** In a review, the operator must see the undo first, as it may have happened already. */
+  private boolean mayReplay(StoredTask task) {
+    return !isUnknownToWorkers(task) && !new Pauses(database).isInReview(task.queue());
+  }
+
   private static boolean isUnknownToWorkers(StoredTask task) {
     TaskError error = task.error();
     return task.isHeld() && error != null && error.type().equals(TaskError.NOT_REGISTERED);
@@ -152,11 +162,7 @@ public final class CancelStatements {
       return requested(task, now);
     }
     boolean needsReplay = needsReplay(task);
-    if (needsReplay
-        && !isUnknownToWorkers(task)
-        // The operator must see the undo before the queue resumes, as it may have happened already.
-        && !new Pauses(database).isInReview(task.queue())
-        && !(maySkipReplay && isReplayOverdue(task, now))) {
+    if (needsReplay && mayReplay(task) && !(maySkipReplay && isReplayOverdue(task, now))) {
       boolean waits =
           task.waitsFor() != null || (task.dueAt() != null && task.dueAt().isAfter(now));
       TaskBuilder draft = new TaskBuilder(waits ? relatives.wake(task, now) : task);

@@ -108,8 +108,25 @@ public final class TaskStateMachine {
       draft.steps = steps.next(null).with(steps.run().abandoned(task.state() == TaskState.STARTED));
       return draft.done();
     }
+    TaskError failure = steps.durable().story().failure();
+    if (failure != null) {
+      return failedAfterReplay(task, update, failure, now);
+    }
     StoredTask withItems = PartStateMachine.withFinishedItems(task, update);
     return withoutUnrunAttempt(finished(withItems, update, revoked(update), now), update);
+  }
+
+  /** A person has failed the task, which was cancelled only to be replayed. */
+  private static StoredTask failedAfterReplay(
+      StoredTask task, TaskUpdate update, TaskError failure, Instant now) {
+    TaskBuilder draft = heard(task, update, task.attempts());
+    finish(draft, TaskState.FAILED, now);
+    String replay = update.error() == null ? "" : update.error().message();
+    int fault = replay.indexOf("; its undo replay");
+    draft.error =
+        new TaskError(
+            failure.type(), failure.message() + (fault < 0 ? "" : replay.substring(fault)), null);
+    return draft.done();
   }
 
   private static boolean hasEnded(StoredTask task, int generation) {

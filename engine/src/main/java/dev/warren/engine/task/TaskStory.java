@@ -1,6 +1,7 @@
 package dev.warren.engine.task;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.RepairState;
 import dev.warren.wire.step.StepKeys;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param cancelledAt the time of the first cancel, if that has not ended the task at once
  * @param repairs null if it equals {@link RepairState#NONE}
  * @param keys null unless a retry, or a resume from a step, has left idempotency keys
+ * @param failure with which the task ends after its undo replay; null unless a person has failed it
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TaskStory(
@@ -29,8 +31,9 @@ public record TaskStory(
     List<String> stages,
     @Nullable Instant cancelledAt,
     @Nullable RepairState repairs,
-    @Nullable StepKeys keys) {
-  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), null, null, null);
+    @Nullable StepKeys keys,
+    @Nullable TaskError failure) {
+  static final TaskStory NONE = new TaskStory(null, List.of(), List.of(), null, null, null, null);
 
   // Each read of the task's row includes this record.
   private static final int MOST_STEPS = 20;
@@ -71,6 +74,10 @@ public record TaskStory(
     return cancelledAt == null ? with(draft -> draft.cancelledAt = now) : this;
   }
 
+  public TaskStory failingWith(@Nullable TaskError error) {
+    return with(draft -> draft.failure = TaskStateMachine.brief(error));
+  }
+
   public RepairState repair() {
     return Objects.requireNonNullElse(repairs, RepairState.NONE);
   }
@@ -85,7 +92,7 @@ public record TaskStory(
 
   /** The steps of the next round have the same names. */
   TaskStory continued() {
-    return new TaskStory(firstStartedAt, List.of(), stages, cancelledAt, null, null);
+    return new TaskStory(firstStartedAt, List.of(), stages, cancelledAt, null, null, failure);
   }
 
   private TaskStory with(Consumer<Draft> change) {
@@ -97,7 +104,8 @@ public record TaskStory(
         draft.stages,
         draft.cancelledAt,
         draft.repairs,
-        draft.keys);
+        draft.keys,
+        draft.failure);
   }
 
   /** A mutable copy of the story. */
@@ -108,5 +116,6 @@ public record TaskStory(
     @Nullable Instant cancelledAt = TaskStory.this.cancelledAt;
     @Nullable RepairState repairs = TaskStory.this.repairs;
     @Nullable StepKeys keys = TaskStory.this.keys;
+    @Nullable TaskError failure = TaskStory.this.failure;
   }
 }

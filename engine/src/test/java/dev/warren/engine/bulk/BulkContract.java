@@ -378,12 +378,12 @@ public abstract class BulkContract {
   void anErasureMasksItsSubjectInTheFailedStepsOfOtherTasksButNotInTheirValues() {
     UUID other = add(TaskState.SUCCEEDED, "order", null);
     Instant now = clock.instant();
-    FailedTries tries =
-        FailedTries.one("alice", now, now, new TaskError("Refused", "for alice", null));
+    TaskError refused = new TaskError("Refused", "for alice", null);
+    FailedTries tries = FailedTries.one("alice", now, now, refused);
     jdbc.update(
         "update task set durable_state = ?",
         DurableState.NONE
-            .with(new TaskStory(null, List.of(tries), List.of(), null, null, null))
+            .with(new TaskStory(null, List.of(tries), List.of(), null, null, null, refused))
             .text());
     String thrown =
         "[{'class':'alice','message':'for\\n%s','base':['%<s'],'fields':{'Refused.to':{'value':'%<s'}}}]"
@@ -408,13 +408,11 @@ public abstract class BulkContract {
     assertThat(jdbc.queryForList("select step_value from task_step order by name", String.class))
         .containsExactly(
             new FailedStep(1, null, thrown.formatted("[…]")).text(), value, items.formatted("[…]"));
-    assertThat(
-            DurableState.read(jdbc.queryForObject("select durable_state from task", String.class))
-                .story()
-                .of("alice")
-                .error()
-                .message())
-        .isEqualTo("for […]");
+    TaskStory story =
+        DurableState.read(jdbc.queryForObject("select durable_state from task", String.class))
+            .story();
+    assertThat(story.of("alice").error().message()).isEqualTo("for […]");
+    assertThat(story.failure().message()).isEqualTo("for […]");
   }
 
   @Test

@@ -118,7 +118,7 @@ final class StepJournal {
    * choice if an undo call may have reversed what the step has done under that key.
    */
   synchronized UUID idempotencyKey(List<String> names) {
-    if (keys != null && keys.isInDoubt(names) && undoCalls.hasLeadingCall()) {
+    if (keys != null && keys.isInDoubt(names)) {
       LaterSteps choice = LaterSteps.aboutKeyOf(names.get(0));
       recorder.recordDoubt(choice);
       throw hold(choice.choices());

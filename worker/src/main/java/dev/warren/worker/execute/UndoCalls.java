@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -56,25 +55,6 @@ final class UndoCalls {
     // A rehearsal gets here too, and must not make a codec write.
     boolean isEncoded = String.valueOf(first.value()).contains(Envelope.MARK);
     return !isEncoded && isRepeated(entry.apply(second), name) ? null : second;
-  }
-
-  /**
-   * Returns whether the run has passed a call outside steps that neither follows a step nor
-   * precedes a child. Such a call may be meant for any later step.
-   */
-  boolean hasLeadingCall() {
-    List<String> asked =
-        history.askedSince(0).stream()
-            .filter(name -> !isOf(name, Kind.SLEEP, Kind.SIGNAL))
-            .toList();
-    return IntStream.range(0, asked.size() - 1)
-        .filter(i -> isOf(asked.get(i), Kind.UNDO) && !isOf(asked.get(i + 1), Kind.CHILD))
-        .anyMatch(i -> i == 0 || isOf(asked.get(i - 1), Kind.UNDO));
-  }
-
-  private boolean isOf(String name, Kind... kinds) {
-    StepRecord step = history.get(name);
-    return step != null && List.of(kinds).contains(step.kind());
   }
 
   /**
