@@ -253,11 +253,10 @@ class TaskConfiguration {
       Clock clock,
       ObjectProvider<CallerTrace> trace) {
     return new StoredSubmissions(
-        broker::state,
+        new StoredSubmissions.Route(broker::state, keeps::tasksOf, broker.claimers() == null),
         publisher,
         firstPublish,
         store,
-        keeps::tasksOf,
         wire.mapper(),
         clock,
         trace.getIfAvailable(() -> () -> null));

@@ -77,12 +77,20 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
       QueueBounds bounds,
       ExecutorService blockingExecutor) {}
 
-  private final Supplier<Broker.State> broker;
+  /**
+   * The way from the store to the workers.
+   *
+   * @param isKept whether the tasks of a queue stay in the store for now
+   * @param sendsMessages false if workers claim their tasks from the store
+   */
+  public record Route(
+      Supplier<Broker.State> broker, Predicate<String> isKept, boolean sendsMessages) {}
+
+  private final Route route;
   private final TaskPublisher publisher;
   private final FirstPublish firstPublish;
   private final Store store;
   private final GroupCommit<Arrival, Verdict> adding;
-  private final Predicate<String> isPaused;
   private final JsonMapper json;
   private final Clock clock;
   private final Supplier<@Nullable String> trace;
@@ -92,15 +100,14 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
    * @param trace the trace of the calling thread, see {@link TaskOptions#traceParent}
    */
   public StoredSubmissions(
-      Supplier<Broker.State> broker,
+      Route route,
       TaskPublisher publisher,
       FirstPublish firstPublish,
       Store store,
-      Predicate<String> isPaused,
       JsonMapper json,
       Clock clock,
       Supplier<@Nullable String> trace) {
-    this.broker = broker;
+    this.route = route;
     this.publisher = publisher;
     this.firstPublish = firstPublish;
     this.store = store;
@@ -111,7 +118,6 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
             call -> (long) call.row().args().length() + call.row().kwargs().length(),
             Gathering.FOR_CALLERS,
             calls -> store.acceptor.accept(calls));
-    this.isPaused = isPaused;
     this.json = json;
     this.clock = clock;
     this.trace = trace;
@@ -178,13 +184,13 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
 
   private CompletableFuture<Submitted> begin(NewRow due, Consumer<UUID> created) {
     StoredTask task = due.task();
-    boolean isNow = isForQueue(due) && !isPaused.test(task.queue());
+    boolean isNow = isForQueue(due) && !route.isKept.test(task.queue());
     if (isNow) {
       requireBroker();
     }
     NewRow leased = due.leasedUntil(publisher.leaseEnd(), false);
-    WireMessage message =
-        publisher.message(leased.claim()); // before it is stored: it may be too large
+    // Before the task is stored, because its message may be too large.
+    WireMessage message = route.sendsMessages ? publisher.message(leased.claim()) : null;
     NewRow row = isNow ? leased : due;
     created.accept(task.id());
     return add(row, System.nanoTime() + REPEATED_NANOS)
@@ -193,14 +199,14 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
               if (earlier.isPresent()) {
                 return CompletableFuture.completedFuture(earlier.get().answer(row));
               }
-              return isNow
+              return isNow && message != null
                   ? firstPublish.publish(row.claim(), message)
                   : CompletableFuture.completedFuture(new Submitted(task, false));
             });
   }
 
   private void requireBroker() {
-    switch (broker.get()) {
+    switch (route.broker.get()) {
       case UP -> {}
       case DOWN ->
           throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);

@@ -81,17 +81,20 @@ class StoredSubmissionsTest {
           new FirstDispatch(mock(), mock()),
           clock);
   private final Set<String> paused = ConcurrentHashMap.newKeySet();
-  private final StoredSubmissions submissions =
-      new StoredSubmissions(
-          () -> broker,
-          publisher,
-          new FirstPublish(publisher, marker, store.inserts, missing::add, new TaskCounts(), clock),
-          new StoredSubmissions.Store(
-              acceptor, store.inserts, store, capacity, mock(), ForkJoinPool.commonPool()),
-          paused::contains,
-          wire.mapper(),
-          clock,
-          () -> trace);
+  private final StoredSubmissions submissions = submissions(true);
+
+  private StoredSubmissions submissions(boolean sendsMessages) {
+    return new StoredSubmissions(
+        new StoredSubmissions.Route(
+            () -> broker, queue -> !sendsMessages || paused.contains(queue), sendsMessages),
+        publisher,
+        new FirstPublish(publisher, marker, store.inserts, missing::add, new TaskCounts(), clock),
+        new StoredSubmissions.Store(
+            acceptor, store.inserts, store, capacity, mock(), ForkJoinPool.commonPool()),
+        wire.mapper(),
+        clock,
+        () -> trace);
+  }
 
   @AfterEach
   void stop() {
@@ -233,7 +236,7 @@ class StoredSubmissionsTest {
   }
 
   @Test
-  void aTaskThatIsTooLargeIsNotStored() {
+  void aTaskThatIsTooLargeForItsMessageIsStoredOnlyWhereItNeedsNone() throws Exception {
     NewTask large =
         new NewTask(
             "demo.sleep",
@@ -244,6 +247,11 @@ class StoredSubmissionsTest {
 
     assertThatThrownBy(() -> get(submit(large, null))).hasCauseInstanceOf(EncodingException.class);
     assertThat(all()).isEmpty();
+
+    try (StoredSubmissions withoutBroker = submissions(false)) {
+      get(withoutBroker.submit(large, null, id -> {}));
+    }
+    assertThat(all()).hasSize(1);
   }
 
   @Test
