@@ -10,6 +10,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.connection.Gathering;
 import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.ReplyMessage;
 import java.time.Duration;
@@ -119,21 +120,21 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
   private List<Optional<String>> storePatiently(List<Offer> offers) {
     CompletableFuture<Boolean> over = new CompletableFuture<>();
     try {
-      for (boolean isFirst = true; ; isFirst = false) {
-        try {
-          return requests.helpers().writer().store(offers);
-        } catch (StoreUnavailableException | BrokerUnavailableException | NotAcceptedException e) {
-          if (isFirst) {
-            requests.barrier().include(over);
-          }
-          if (isClosed || !Threads.sleep(RETRY_PAUSE)) {
-            throw e;
-          }
-          if (logLimit.tryAcquire("waiting")) {
-            log.warn("New tasks wait for the store: {}", e.getMessage());
-          }
-        }
-      }
+      return new RetryLoop(RETRY_PAUSE, RETRY_PAUSE)
+          .on(
+              e ->
+                  e instanceof StoreUnavailableException
+                      || e instanceof BrokerUnavailableException
+                      || e instanceof NotAcceptedException)
+          .onFirstRetry(
+              e -> {
+                requests.barrier().include(over);
+                if (logLimit.tryAcquire("waiting")) {
+                  log.warn("New tasks wait for the store: {}", e.getMessage());
+                }
+              })
+          .pausingWith(pause -> !isClosed && Threads.sleep(pause))
+          .call(() -> requests.helpers().writer().store(offers));
     } finally {
       over.complete(true);
     }
