@@ -1,6 +1,7 @@
 package dev.warren.wire.celery;
 
 import dev.warren.wire.TaskFormat;
+import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.codec.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,7 +73,8 @@ public final class CustomHeaders {
           LIFE,
           SNOOZES,
           FROM_JAVA,
-          REPORTS);
+          REPORTS,
+          TraceHeaders.PREVIOUS);
 
   /** Headers by which the broker sends copies of a message to other queues. */
   private static final Set<String> ROUTING = Set.of("CC", "BCC");
