@@ -271,7 +271,9 @@ final class Reasons {
           isSearched ? "searching" : "put-off",
           isSearched
               ? "no queue and no worker has the task; it is published again if it is lost"
-              : "a worker has put the task off, because of a limit or a delay");
+              : has("task-unknown")
+                  ? "a worker has put the task off, until one that knows its name takes it"
+                  : "a worker has put the task off, because of a limit or a delay");
     }
   }
 

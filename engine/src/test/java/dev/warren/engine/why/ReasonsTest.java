@@ -136,6 +136,13 @@ class ReasonsTest {
   }
 
   @Test
+  void noLimitIsBlamedForATaskThatNoWorkerKnows() {
+    Facts facts = facts(task(TaskState.QUEUED, null), PUBLISHED, EMPTY, workers(false, null, 0));
+
+    assertThat(Reasons.of(facts)).last().extracting(Reason::detail).asString().contains("its name");
+  }
+
+  @Test
   void noStartIsExpectedWhileNoWorkerWouldTakeTheTask() {
     StoredTask task = task(TaskState.QUEUED, null);
     BrokerFacts served = broker(Broker.State.UP, queue(3, 4));

@@ -50,8 +50,7 @@ public record UnknownTaskWait(Duration pause, Map<String, Object> headers, boole
     return new UnknownTaskWait(pause(age), headers, isReportDue);
   }
 
-  /** The time that has passed, so that the pauses double. */
-  /** Returns the pause before the next try of a task that has waited so long. */
+  /** Returns the next pause of a task that has waited so long. It is that age, so pauses double. */
   public static Duration pause(Duration age) {
     if (age.compareTo(FIRST_PAUSE) < 0) {
       return FIRST_PAUSE;
