@@ -61,8 +61,8 @@
  *       the tasks of one chord, until its callback has run.
  *   <li>{@code warren.reply.<uuid>}: {@code x-expires} 30 min. Holds: replies to one client;
  *       durable, so they survive a broker restart and a lost connection.
- *   <li>{@code warren.replies.steps.<uuid>}: as above. Holds: the engine's answers to one worker
- *       that runs durable tasks.
+ *   <li>{@code warren.replies.steps.<uuid>}: as above. Holds: the engine's answers to one worker's
+ *       claims and steps.
  *   <li>{@code warren.intake}: the type of the result queue; 1,000,000 messages, 1 GiB, {@code
  *       reject-publish}. Holds: new stored tasks from Java and Celery: one Celery task, or many
  *       lines of JSON, in a message.

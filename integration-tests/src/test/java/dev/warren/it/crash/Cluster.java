@@ -10,6 +10,7 @@ import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.connection.WorkerTopology;
+import dev.warren.wire.step.StepAnswer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,10 +174,17 @@ final class Cluster implements Site, AutoCloseable {
         .map(line -> line.split("\t"))
         .filter(column -> column.length == 3 && !column[1].equals("0"))
         .filter(column -> !keepsMessages(column[0]))
-        // Workers' answers to a producer that was killed stay until their queue expires.
-        .filter(column -> !(column[0].startsWith("warren.reply.") && column[2].equals("0")))
+        .filter(column -> !answersTheDead(column[0], column[2]))
         .map(column -> column[0] + ": " + column[1])
         .toList();
+  }
+
+  /**
+   * Whether a queue has the answers to a caller or a worker that was killed. They expire with it.
+   */
+  static boolean answersTheDead(String queue, String consumers) {
+    return consumers.equals("0")
+        && (queue.startsWith("warren.reply.") || queue.startsWith(StepAnswer.QUEUES));
   }
 
   /** Whether a queue is one of Warren's streams or a worker's probe, which keep what they have. */

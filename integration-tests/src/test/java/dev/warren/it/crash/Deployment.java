@@ -158,11 +158,10 @@ final class Deployment implements Site, AutoCloseable {
     return left;
   }
 
-  /** Replies to callers that were killed expire with their queues; streams keep what they have. */
   private List<String> messages() {
-    return list("name", "messages").stream()
+    return list("name", "messages", "consumers").stream()
         .filter(columns -> !columns[1].equals("0"))
-        .filter(columns -> !columns[0].startsWith("warren.reply."))
+        .filter(columns -> !Cluster.answersTheDead(columns[0], columns[2]))
         .filter(columns -> !Cluster.keepsMessages(columns[0]))
         .map(columns -> columns[0] + ": " + columns[1])
         .toList();

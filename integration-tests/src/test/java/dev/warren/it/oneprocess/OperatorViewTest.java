@@ -171,6 +171,27 @@ class OperatorViewTest {
     }
   }
 
+  @Test
+  void dueRowsThatNoWorkerTakesAndThatWaitForLongAreProblems() {
+    try (Instance one =
+        new Instance(TestPostgres.shared().newDatabase())
+            .set("warren.queues.reports.max-length", 9)
+            .start()) {
+      one.tasks().enqueue(PLAIN.with("unserved").onQueue("reports"));
+      one.jdbc.update("update store.task set publish_at = publish_at - interval '1 h'");
+      one.tasks().enqueue(PLAIN.with("another").onQueue("reports"));
+
+      Deadline.awaitAsserted(
+          "the problems",
+          Deadline.TASK,
+          () ->
+              assertThat(one.ofEngine(ProblemList.class).report().problems())
+                  .filteredOn(problem -> "reports".equals(problem.name()))
+                  .extracting(FoundProblem::cause)
+                  .containsExactly(Cause.NO_WORKER, Cause.LONG_WAIT));
+    }
+  }
+
   private static Instance named(String database, String worker) {
     return new Instance(database)
         .set("warren.worker.name", worker)

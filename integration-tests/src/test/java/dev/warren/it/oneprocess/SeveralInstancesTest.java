@@ -13,6 +13,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStatus.State;
 import dev.warren.Warren;
+import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.queue.QueuePauses;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -294,6 +296,11 @@ class SeveralInstancesTest {
     for (TaskId<String> id : ids) {
       assertThat(a.result(id)).isEqualTo("b");
       assertThat(a.status(id).attempts()).isEqualTo(2);
+      QueriesApi queries = a.ofEngine(QueriesApi.class);
+      assertThat(queries.attempts(queries.find(UUID.fromString(id.toString())).orElseThrow()))
+          .first()
+          .asString()
+          .contains("has ended, or has stood still");
     }
   }
 

@@ -126,6 +126,10 @@ class ThreeInstancesCrashTest {
     judge();
   }
 
+  Map<String, String> brokerSettings() {
+    return Map.of();
+  }
+
   private Path ledger() {
     return folder.resolve("ledger");
   }
@@ -136,6 +140,7 @@ class ThreeInstancesCrashTest {
     settings.put("warren.limits.pair.concurrent", String.valueOf(LIMIT));
     settings.put("warren.worker.concurrency", "4");
     settings.put("warren.worker.drain-timeout", "1s");
+    settings.putAll(brokerSettings());
     ShopProcess instance = ChoresApplication.launch(settings);
     started.add(instance);
     return instance;

@@ -90,6 +90,20 @@ abstract class ConsoleSafeguards extends ConsolePages {
   }
 
   @Test
+  void runNowEndsTheWaitOfATask() {
+    Map<String, ?> later = Map.of("countdown", 3_600);
+    String id =
+        post(
+            "tasks",
+            Map.of("task", "demo.sleep", "args", List.of(0), "queue", QUEUE, "options", later));
+    browser.open("tasks/" + id);
+
+    browser.click("Run now");
+
+    assertThat(get("tasks/" + id + "?wait=30s").path("state").asString()).isEqualTo("SUCCEEDED");
+  }
+
+  @Test
   void aScheduleRunsOnceAfterADoubleClickAndOnceAfterALostAnswer() {
     put("schedules/once", Map.of("task", "demo.sleep", "args", List.of(0), "when", YEARLY));
     browser.open("schedules/once");

@@ -113,6 +113,16 @@ class TenantDrillsTest {
   }
 
   @Test
+  void onlyAResumeWithNowEndsTheWaitOfADelayedTask() throws Exception {
+    TaskId<?> id = tasks.enqueue(MAIL.with("delayed").countdown(Duration.ofHours(1)));
+
+    assertThat(run("task", "resume", id.toString()).exitCode).isNotZero();
+    assertThat(run("task", "resume", "--now", id.toString()).exitCode).isZero();
+
+    assertThat(tasks.result(id).await(Deadline.TASK)).isTrue();
+  }
+
+  @Test
   void theTasksOfOneTenantAreListedCancelledAndRetriedBehindAPausedLimit() {
     String tenant = "a\"c, *_%"; // nothing in a key has a meaning
     String ofTenant = TaskQuery.all().key(tenant).toString();
