@@ -53,7 +53,7 @@ final class Comparison {
   /** What a side is asked to do in a round: see {@link Way}. */
   private record Order(String way, int size, Duration time) {
     RemoteClient.Round run(Side side, Program program) throws Exception {
-      return program.round(side == REST ? way + "+REST" : way, size, time);
+      return program.round(side.isRest() ? way + "+REST" : way, size, time);
     }
   }
 
@@ -109,10 +109,7 @@ final class Comparison {
           speed("three steps", 0.5, calls("+STEPS"), DBOS, ONE, APP, FLOOR, FLOOR_BROKER);
       case "transaction" ->
           speed("in a transaction", 0.25, calls("+TRANSACTION"), DB_SCHEDULER, ONE, APP, JAVA);
-      case "batch" -> {
-        Order batch = new Order("BATCH", BATCH_PER_SECOND * (int) window.toSeconds(), window);
-        speed("`enqueueAll`", 0.1, List.of(batch), DB_SCHEDULER, ONE, APP);
-      }
+      case "batch" -> speed("`enqueueAll`", 0.1, batch(), DB_SCHEDULER, ONE, APP);
       case "busy" -> {
         Order limited = new Order("LIMITED", StoredLoad.LIMITED_MILLIS, window);
         List<Side> warm = warmUp(0.15, List.of(new Order("LIMITED", 0, window)), ONE, APP, JAVA);
@@ -149,9 +146,33 @@ final class Comparison {
                 new Order("WAITING", 1, window.dividedBy(3)));
         speed("one process on H2", 1, orders, Side.H2_BEFORE, Side.H2);
       }
+      case "rabbitmq" -> besideEarlierBuild();
       default ->
-          throw new IllegalArgumentException("no table " + name + "; choose h2, or from " + TABLES);
+          throw new IllegalArgumentException(
+              "no table " + name + "; choose h2, rabbitmq, or from " + TABLES);
     }
+  }
+
+  private void besideEarlierBuild() throws IOException {
+    Objects.requireNonNull(arguments.text("before"), "the table rabbitmq needs --before");
+    running.stopAll();
+    running.freezes(false);
+    speed("`enqueue`, one application", 1, calls(""), Side.APP_BEFORE, APP);
+    speed("three steps", 0.5, calls("+STEPS"), Side.APP_BEFORE, APP);
+    speed("in a transaction, one application", 0.25, calls("+TRANSACTION"), Side.APP_BEFORE, APP);
+    speed("`enqueueAll`", 0.1, batch(), Side.APP_BEFORE, APP);
+    measurePending();
+    running.stopAll();
+    speed("`enqueue`, three JVMs", 1, calls(""), Side.JAVA_BEFORE, JAVA);
+    speed("in a transaction, three JVMs", 0.25, calls("+TRANSACTION"), Side.JAVA_BEFORE, JAVA);
+    speed("over REST", 1, calls(""), Side.REST_BEFORE, REST);
+    measurePending();
+    running.stopAll();
+    running.freezes(true);
+  }
+
+  private List<Order> batch() {
+    return List.of(new Order("BATCH", BATCH_PER_SECOND * (int) window.toSeconds(), window));
   }
 
   /** Returns a round for the rate, and one for the latency. */
@@ -237,7 +258,7 @@ final class Comparison {
       for (Tables.Row row : rows) {
         RunningSides.Turn turn =
             program -> {
-              if (List.of(APP, JAVA, REST).contains(row.side())) {
+              if (running.freezes() && List.of(APP, JAVA, REST).contains(row.side())) {
                 Thread.sleep(AFTER_THAW.toMillis());
               }
               if (program.isStored()) {

@@ -52,7 +52,7 @@ final class Program {
 
   private RemoteClient start(Side side, String like) throws Exception {
     List<String> plain = arguments.build().benchmark(LoadClient.ROLE);
-    Build build = side == Side.H2_BEFORE ? arguments.builds().get(0) : arguments.build();
+    Build build = side.isEarlier() ? arguments.builds().get(0) : arguments.build();
     List<String> whole = build.application(LoadClient.ROLE);
     int slots = arguments.number("slots", 32);
     return switch (side) {
@@ -88,7 +88,7 @@ final class Program {
       }
       case FLOOR, FLOOR_BROKER ->
           oneJvm(plain, "floor", "--like=" + like, "--embedded=" + (side == Side.FLOOR));
-      case ONE, APP ->
+      case ONE, APP, APP_BEFORE ->
           oneJvm(whole, StoredLoad.WARREN, "--slots=" + slots, "--embedded=" + (side == Side.ONE));
       case H2, H2_BEFORE ->
           oneJvm(
@@ -97,8 +97,8 @@ final class Program {
               "--slots=" + slots,
               "--embedded=true",
               "--h2=jdbc:h2:" + RunFolder.resolve(name) + ";WRITE_DELAY=0");
-      case JAVA, REST -> {
-        StoredStack stack = new StoredStack(arguments, name);
+      case JAVA, REST, JAVA_BEFORE, REST_BEFORE -> {
+        StoredStack stack = new StoredStack(arguments, build, name);
         started.add(stack.addWorker(slots).process());
         started.add(stack.addEngine(Map.of("warren.producer.allow-clients", "limits")).process());
         yield stack.addClient(StoredLoad.WARREN);

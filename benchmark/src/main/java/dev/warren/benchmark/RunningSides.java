@@ -29,6 +29,7 @@ final class RunningSides {
   private final JdbcTemplate jdbc;
   private final Map<Side, Program> programs = new EnumMap<>(Side.class);
   private final List<Side> failures = new ArrayList<>();
+  private boolean freezes = true;
 
   /** What a side does in its turn. */
   interface Turn {
@@ -45,7 +46,7 @@ final class RunningSides {
     if (Collections.frequency(failures, side) == MAX_FAILURES) {
       return false;
     }
-    Side owner = side == Side.REST ? Side.JAVA : side;
+    Side owner = side.owner();
     try {
       Program program = program(owner);
       program.processes().signal("CONT");
@@ -74,7 +75,7 @@ final class RunningSides {
 
   /** Freezes between transactions, because an open one would keep the dead rows of all sides. */
   private void freeze(Program program) throws IOException, InterruptedException {
-    if (!program.isStored()) {
+    if (!freezes || !program.isStored()) {
       return;
     }
     OffsetDateTime began =
@@ -90,6 +91,15 @@ final class RunningSides {
     }
     program.processes().signal("STOP");
     System.out.println(program.name() + " is frozen while a transaction is open");
+  }
+
+  /** Sets whether idle sides are frozen. Two builds of Warren idle alike, and need not be. */
+  void freezes(boolean idleSides) {
+    freezes = idleSides;
+  }
+
+  boolean freezes() {
+    return freezes;
   }
 
   List<Side> failures() {

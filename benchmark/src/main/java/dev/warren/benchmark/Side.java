@@ -21,6 +21,10 @@ enum Side {
   DIRECT("Warren", 1),
   THREADS("Warren, threads", 1),
   PROCESSES("Warren, child processes", 1.3),
+  APP_BEFORE("the earlier build", 1),
+  JAVA_BEFORE("the earlier build", 1.3),
+  /** Shares the processes of {@link #JAVA_BEFORE}. */
+  REST_BEFORE("the earlier build", 1.3),
   H2_BEFORE("the earlier build", 1),
   H2("this build", 1);
 
@@ -37,5 +41,18 @@ enum Side {
   /** Returns its name in {@code --sides}. */
   String option() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  boolean isEarlier() {
+    return name().endsWith("_BEFORE");
+  }
+
+  boolean isRest() {
+    return this == REST || this == REST_BEFORE;
+  }
+
+  /** Returns the side whose processes it uses. */
+  Side owner() {
+    return this == REST ? JAVA : this == REST_BEFORE ? JAVA_BEFORE : this;
   }
 }

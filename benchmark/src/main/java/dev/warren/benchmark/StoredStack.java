@@ -29,8 +29,12 @@ final class StoredStack implements AutoCloseable {
 
   /** Starts nothing yet. */
   StoredStack(Arguments arguments, String name) {
+    this(arguments, arguments.build(), name);
+  }
+
+  StoredStack(Arguments arguments, Build build, String name) {
     this.arguments = arguments;
-    this.build = arguments.build();
+    this.build = build;
     this.name = name;
   }
 
