@@ -6,6 +6,7 @@ import dev.warren.cli.api.ApiSettings;
 import dev.warren.cli.exit.CliException;
 import dev.warren.cli.exit.ExitCode;
 import dev.warren.cli.installation.Installation;
+import dev.warren.cli.installation.ShellWord;
 import dev.warren.cli.output.Column;
 import dev.warren.cli.output.Format;
 import dev.warren.cli.output.Output;
@@ -78,6 +79,12 @@ abstract class ApiCommand implements Callable<Integer> {
       api = new Api(settings, timeout, verbose ? spec.commandLine().getErr() : null);
     }
     return api;
+  }
+
+  /** Returns the options that have chosen the producer, each after a space. */
+  final String target() {
+    return (url == null ? "" : " --url=" + ShellWord.of(url))
+        + (profile == null ? "" : " --profile=" + ShellWord.of(profile));
   }
 
   /** Returns the standard output in the chosen format. */

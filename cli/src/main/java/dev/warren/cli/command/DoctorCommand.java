@@ -29,7 +29,7 @@ public final class DoctorCommand extends ApiCommand {
   @Override
   public Integer call() {
     List<Finding> findings = new ArrayList<>();
-    check(findings, () -> Diagnosis.of(api().get("overview").json()));
+    check(findings, () -> Diagnosis.of(api().get("overview").json(), target()));
     String management = System.getenv(BrokerManagement.VARIABLE);
     if (management != null && !management.isBlank()) {
       check(findings, () -> Policies.of(BrokerManagement.queues(management, timeout)));

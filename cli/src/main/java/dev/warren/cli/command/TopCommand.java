@@ -97,7 +97,7 @@ public final class TopCommand extends ApiCommand {
       loads.add(api().get("queues/" + Api.encoded(queue.path("name").asString()) + "/load").json());
     }
     JsonNode workers = api().get("workers").json();
-    List<Finding> findings = Diagnosis.of(api().get("overview").json());
+    List<Finding> findings = Diagnosis.of(api().get("overview").json(), target());
     List<JsonNode> running =
         List.copyOf(api().get("tasks?state=STARTED&limit=1000").json().path("tasks").values());
     return table("QUEUES", loads, QUEUES)

@@ -4,29 +4,21 @@ import dev.warren.cli.installation.Installation;
 import dev.warren.cli.monitor.Finding.Level;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Puts the overview of a producer into words. The engine has judged it. Pure functions. */
 public final class Diagnosis {
 
-  /** For a producer whose problems have no level. */
-  private static final Set<String> FAILURES =
-      Set.of(
-          "broker-unavailable",
-          "database-refuses",
-          "delays-expire",
-          "no-worker",
-          "key-stopped",
-          "tasks-held",
-          "undo-failed");
-
   private Diagnosis() {}
 
-  /** Returns the problems, the worst first, and then what is well. */
-  public static List<Finding> of(JsonNode overview) {
+  /**
+   * Returns the problems, the worst first, and then what is well.
+   *
+   * @param target what follows each advised command, so that it reaches the same producer
+   */
+  public static List<Finding> of(JsonNode overview, String target) {
     List<Finding> findings = new ArrayList<>();
-    overview.path("problems").forEach(problem -> findings.add(finding(problem)));
+    overview.path("problems").forEach(problem -> findings.add(finding(problem, target)));
     List<String> codes = overview.path("problems").findValuesAsString("code");
     boolean mayBeStuck = codes.contains("job-stalled") || codes.contains("worker-silent");
     if (!mayBeStuck && findings.stream().noneMatch(finding -> finding.level() == Level.FAIL)) {
@@ -58,11 +50,8 @@ public final class Diagnosis {
         : "and the waiting tasks are not counted yet; ask again in a few seconds";
   }
 
-  private static Finding finding(JsonNode problem) {
-    boolean isFailure =
-        problem.has("level")
-            ? problem.path("level").asString("").equals("fail")
-            : FAILURES.contains(problem.path("code").asString(""));
+  private static Finding finding(JsonNode problem, String target) {
+    boolean isFailure = problem.path("level").asString("").equals("fail");
     String place =
         problem.hasNonNull("name")
             ? "%s %s: "
@@ -72,7 +61,7 @@ public final class Diagnosis {
             : "";
     String command =
         problem.hasNonNull("command")
-            ? ": " + Installation.command() + " " + problem.path("command").asString("")
+            ? ": " + Installation.command() + " " + problem.path("command").asString("") + target
             : "";
     return new Finding(
         isFailure ? Level.FAIL : Level.WARN,

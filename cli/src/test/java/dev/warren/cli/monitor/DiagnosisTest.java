@@ -13,7 +13,8 @@ class DiagnosisTest {
   private static List<String> lines(String problems) {
     String overview =
         "{'tiles':{'slots':{'busy':1,'all':4},'waiting':3,'deadLetters':7},'problems':[%s]}";
-    return Diagnosis.of(JsonText.parse(overview.formatted(problems).replace('\'', '"'))).stream()
+    return Diagnosis.of(JsonText.parse(overview.formatted(problems).replace('\'', '"')), "")
+        .stream()
         .map(Finding::toString)
         .toList();
   }
@@ -37,14 +38,6 @@ class DiagnosisTest {
   }
 
   @Test
-  void theProblemsOfAnEarlierProducerAreJudgedByTheirCodes() {
-    assertThat(
-            lines(
-                "{'code':'no-worker','kind':'queue','name':'q','detail':'None'},{'code':'queue-full','kind':'queue','name':'q','detail':'Full'}"))
-        .containsExactly("FAIL  queue q: None", "WARN  queue q: Full");
-  }
-
-  @Test
   void aStalledJobIsStuck() {
     assertThat(
             lines(
@@ -64,6 +57,8 @@ class DiagnosisTest {
   void aCountThatTheProducerLacksIsNotZero() {
     JsonNode overview = JsonText.parse("{\"tiles\":{\"waiting\":null,\"deadLetters\":null}}");
 
-    assertThat(Diagnosis.of(overview).toString()).contains("not counted").doesNotContain("0 tasks");
+    assertThat(Diagnosis.of(overview, "").toString())
+        .contains("not counted")
+        .doesNotContain("0 tasks");
   }
 }

@@ -32,7 +32,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -318,6 +317,7 @@ class OnCallTest {
     Result doctor = run("doctor");
     assertThat(doctor.exitCode()).isOne();
     String line = doctor.out().lines().filter(one -> one.contains(words)).findFirst().orElseThrow();
+    assertThat(line).endsWith(" --url=" + producer.address());
     return line.substring(line.indexOf("./warren ") + "./warren ".length());
   }
 
@@ -346,15 +346,14 @@ class OnCallTest {
   }
 
   private static Result run(String line) {
+    String url = " --url=" + producer.address();
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int exitCode =
         Main.commandLine()
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true))
-            .execute(
-                Stream.concat(Stream.of(line.split(" ")), Stream.of("--url=" + producer.address()))
-                    .toArray(String[]::new));
+            .execute((line.contains(url) ? line : line + url).split(" "));
     return new Result(exitCode, out.toString(), err.toString());
   }
 }
