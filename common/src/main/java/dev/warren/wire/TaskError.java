@@ -23,6 +23,9 @@ public record TaskError(
   /** Warren itself holds a durable task, as when its code does not fit its steps. */
   public static final String CODE_DOES_NOT_FIT = "CodeDoesNotFit";
 
+  /** In the message of a cancelled durable task whose replay for undo calls has not succeeded. */
+  public static final String UNDO_REPLAY = "its undo replay";
+
   /** The type if a local Warren has dropped the task while it closed. */
   public static final String WARREN_CLOSED = "WarrenClosed";
 

@@ -305,7 +305,7 @@ public final class StepEnds {
     boolean wasToReplay =
         task.state() == TaskState.REVOKED || task.steps().durable().story().failure() != null;
     boolean isCutShort =
-        wasToReplay ? error.message().contains("its undo replay") : hasCutRunShort(error);
+        wasToReplay ? error.message().contains(TaskError.UNDO_REPLAY) : hasCutRunShort(error);
     if (!isCutShort) {
       return;
     }

@@ -39,10 +39,11 @@ public final class CancelStatements {
 
   /** The error of a task between its cancel and its undo replay. */
   public static final TaskError AWAITS_REPLAY =
-      new TaskError(TaskError.REVOKED, "cancelled; its undo replay waits for a worker", null);
+      new TaskError(
+          TaskError.REVOKED, "cancelled; " + TaskError.UNDO_REPLAY + " waits for a worker", null);
 
   private static final TaskError WITHOUT_REPLAY =
-      new TaskError(TaskError.REVOKED, "cancelled without its undo replay", null);
+      new TaskError(TaskError.REVOKED, "cancelled without " + TaskError.UNDO_REPLAY, null);
 
   private static final String REQUEST =
       "update task set cancel_requested = true, error_type = ?, error_message = ?, durable_state = ? where id = ?";

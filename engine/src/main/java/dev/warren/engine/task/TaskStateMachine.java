@@ -122,7 +122,7 @@ public final class TaskStateMachine {
     TaskBuilder draft = heard(task, update, task.attempts());
     finish(draft, TaskState.FAILED, now);
     String replay = update.error() == null ? "" : update.error().message();
-    int fault = replay.indexOf("; its undo replay");
+    int fault = replay.indexOf("; " + TaskError.UNDO_REPLAY);
     draft.error =
         new TaskError(
             failure.type(), failure.message() + (fault < 0 ? "" : replay.substring(fault)), null);

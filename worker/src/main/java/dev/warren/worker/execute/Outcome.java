@@ -364,7 +364,7 @@ public record Outcome(
 
   /** A cancelled task ends although its undo replay has not reached the next step. */
   public static Outcome undoReplayFailed(String errorType) {
-    String message = "cancelled; its undo replay failed with " + errorType;
+    String message = "cancelled; " + TaskError.UNDO_REPLAY + " failed with " + errorType;
     return of(Kind.REVOKED, TaskError.REVOKED, message);
   }
 
