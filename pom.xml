@@ -66,7 +66,7 @@
   </modules>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <!-- Tests run for seconds: the second compiler costs more than it gives. Tutorials and the compose stack verify the bytecode. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.pages}</argLine>
     <test.pages/>
@@ -81,16 +81,16 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <archunit.version>1.5.1</archunit.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <!-- For .ci/lint; the newest that runs on JDK 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.12.10</nullaway.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <!-- For .ci/lint. -->
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <springdoc.version>3.1.1</springdoc.version>
+    <rabbit-amqp-client.version>5.39.0</rabbit-amqp-client.version><!-- as in bom/pom.xml -->
+    <springdoc.version>3.1.1</springdoc.version><!-- later ones are for Spring Boot 4.2 -->
     <lit-html.version>3.3.2</lit-html.version>
-    <spotless.version>3.11.0</spotless.version>
-    <!-- The newest that runs on JDK 17; newer ones may format otherwise, so others do not check. -->
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <spotless.version>3.12.0</spotless.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>
@@ -246,12 +246,12 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Warren is built with JDK 17 or newer.</message>
+                  <version>[25,)</version>
+                  <message>Warren is built with JDK 25 or newer.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.6.3,)</version>
-                  <message>Warren is built with Maven 3.6.3 or newer; ./mvnw fetches one.</message>
+                  <version>[3.10,)</version>
+                  <message>Warren is built with Maven 3.10 or newer; ./mvnw fetches one.</message>
                 </requireMavenVersion>
                 <dependencyConvergence>
                   <excludedScopes>
@@ -314,7 +314,7 @@
                 <artifactItem>
                   <groupId>org.checkerframework</groupId>
                   <artifactId>dataflow-nullaway</artifactId>
-                  <version>3.49.2</version>
+                  <version>4.3.1</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -493,15 +493,6 @@
       </activation>
       <properties>
         <test.pages>-XX:+UseTransparentHugePages</test.pages>
-      </properties>
-    </profile>
-    <profile>
-      <id>format-is-checked-on-17</id>
-      <activation>
-        <jdk>[18,)</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
   </profiles>

@@ -81,7 +81,7 @@
       <dependency>
         <groupId>com.rabbitmq</groupId>
         <artifactId>amqp-client</artifactId>
-        <version>5.37.1</version>
+        <version>5.39.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -92,7 +92,7 @@
         <!-- Removes the parent: an import would else bring in all versions of Spring Boot. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>bom</flattenMode>
           <pomElements>

@@ -152,7 +152,6 @@
     <dependency>
       <groupId>org.jooq</groupId>
       <artifactId>jooq</artifactId>
-      <version>3.19.29</version><!-- later ones need Java 21 -->
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -186,7 +185,7 @@
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
-      <version>4.11.1</version>
+      <version>4.14.1</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

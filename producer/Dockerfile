@@ -14,13 +14,13 @@ COPY engine/pom.xml engine/
 COPY producer/pom.xml producer/
 COPY examples/demo-worker/pom.xml examples/demo-worker/
 RUN sed -i -E '/<module>/ { />(common|worker|engine|producer|examples\/demo-worker)</ !d }' pom.xml \
- && mvn -q -B package -DskipTests && rm -r */target examples/*/target
+ && mvn -q -B package -DskipTests -Denforcer.skip && rm -r */target examples/*/target
 COPY common/src common/src
 COPY worker/src worker/src
 COPY engine/src engine/src
 COPY producer/src producer/src
 COPY examples/demo-worker/src examples/demo-worker/src
-RUN mvn -q -B package -DskipTests
+RUN mvn -q -B package -DskipTests -Denforcer.skip
 RUN java -Djarmode=tools -jar producer/target/warren-producer-app.jar extract --layers --destination /app
 
 FROM eclipse-temurin:25-jre

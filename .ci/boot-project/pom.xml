@@ -12,6 +12,9 @@
   <artifactId>outside</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
+  <properties>
+    <java.version>25</java.version>
+  </properties>
   <modules>
     <module>client</module>
     <module>worker</module>

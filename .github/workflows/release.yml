@@ -19,19 +19,19 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
           server-id: central
           server-username: CENTRAL_USERNAME
           server-password: CENTRAL_PASSWORD
       - name: Check that the tag is the version
         run: |
-          version=$(mvn -q help:evaluate -Dexpression=project.version -DforceStdout)
+          version=$(./mvnw -q help:evaluate -Dexpression=project.version -DforceStdout)
           [ "v$version" = "$GITHUB_REF_NAME" ] || { echo "pom.xml has $version, the tag is $GITHUB_REF_NAME"; exit 1; }
       - name: Build the archive, and run tasks through it
         run: |
           sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server
-          mvn -B -ntp -pl dist -am package -DskipTests
+          ./mvnw -B -ntp -pl dist -am package -DskipTests
           .ci/archive
       - name: Pack the Helm chart
         run: helm package deploy/helm --destination dist/target
@@ -41,7 +41,7 @@ jobs:
           path: dist/target/warren-*gz
           if-no-files-found: error
       - name: Sign and publish
-        run: mvn -B -ntp -Prelease deploy -DskipTests
+        run: ./mvnw -B -ntp -Prelease deploy -DskipTests
         env:
           CENTRAL_USERNAME: ${{ secrets.CENTRAL_USERNAME }}
           CENTRAL_PASSWORD: ${{ secrets.CENTRAL_PASSWORD }}

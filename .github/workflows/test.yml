@@ -25,8 +25,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
       - run: .ci/lint
       - run: .ci/chart
 
@@ -38,10 +41,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server
-      - run: mvn -B -ntp -pl dist -am package -DskipTests
+      - run: ./mvnw -B -ntp -pl dist -am package -DskipTests
       - run: .ci/archive
 
   test:
@@ -50,13 +53,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        java: [17, 25]
-        rabbitmq: ["4.1"]
-        include:
-          - { java: 17, rabbitmq: "3.13" }
-          - { java: 17, rabbitmq: "4.0" }
-          - { java: 25, rabbitmq: "4.2" }
-          - { java: 25, rabbitmq: "4.3" }
+        rabbitmq: ["3.13", "4.0", "4.1", "4.2", "4.3"]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -64,7 +61,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - name: Install the programs that some tests use
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends python3-celery prometheus pgbouncer
@@ -73,7 +70,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: logs-java${{ matrix.java }}-rabbitmq${{ matrix.rabbitmq }}
+          name: logs-rabbitmq${{ matrix.rabbitmq }}
           path: |
             target/test.log
             **/target/*-reports/*.txt

@@ -1,5 +1,6 @@
 package dev.warren;
 
+import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Locale;
@@ -27,8 +28,8 @@ public final class ProgressBar {
   private Duration printedAt = Duration.ZERO;
   private int length;
 
-  @SuppressWarnings("SystemConsoleNull") // Java 17 has no other way to ask
-  private final boolean isTerminal = System.console() != null;
+  private final boolean isTerminal =
+      System.console() instanceof Console console && console.isTerminal();
 
   private ProgressBar(Progress first) {
     before = first.current();

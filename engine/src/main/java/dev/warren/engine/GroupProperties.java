@@ -13,8 +13,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxGroupUploads how many groups may be posted at a time. Each uses a thread and about
  *     warren.max-message-bytes of heap. Further posts get 503 overloaded. Default: 4
  * @param maxGroupStreams how many streams of group results and group events may be open at a time.
- *     Each uses a connection and, before Java 21, a thread. Further streams get 503
- *     too-many-waiters. Default: 64
+ *     Each uses a connection. Further streams get 503 too-many-waiters. Default: 64
  */
 @ConfigurationProperties("warren.producer")
 public record GroupProperties(

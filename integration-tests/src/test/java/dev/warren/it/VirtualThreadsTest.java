@@ -5,21 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.it.harm.HarmWorker;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
-/** Slots that are virtual threads, which JDKs from 21 on have. */
-@EnabledForJreRange(min = JRE.JAVA_21)
-@Tag(Ci.EACH_VERSION)
+/** Slots that are virtual threads. */
 class VirtualThreadsTest {
 
   @Test

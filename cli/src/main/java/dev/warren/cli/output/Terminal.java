@@ -1,5 +1,6 @@
 package dev.warren.cli.output;
 
+import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ public record Terminal(boolean interactive, int width, boolean colours) {
       Process test = new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO().start();
       return test.onExit().join().exitValue() == 0;
     } catch (IOException e) {
-      return System.console() != null; // Windows
+      return System.console() instanceof Console console && console.isTerminal(); // Windows
     }
   }
 

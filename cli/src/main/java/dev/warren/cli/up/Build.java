@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
 /** Builds the applications with Maven if a source is newer than they are. */
 final class Build {
 
-  /** The command; {@code ./warren} names the wrapper if Maven is not installed. */
+  /** The command; {@code ./warren} names the wrapper if Maven is missing or too old. */
   private static final String MAVEN = System.getProperty("warren.maven", "mvn");
 
   private static final List<String> MODULES =
@@ -30,7 +29,6 @@ final class Build {
           "starters/worker",
           "producer",
           "examples/demo-worker");
-  private static final Pattern VERSION = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)\\.(\\d+)");
 
   private static final Pattern MODULE = Pattern.compile("Building (.+) \\S+ +\\[(\\d+)/(\\d+)]");
   private static final int SHOWN_ERRORS = 20;
@@ -47,7 +45,7 @@ final class Build {
    * Builds what is missing or old. The jars' own times say nothing, because the build is
    * reproducible: a stamp notes when the last build began.
    *
-   * @throws CliException if there is no JDK or Maven, or if the build fails
+   * @throws CliException if there is no JDK, or if the build fails
    */
   void ifStale() throws IOException, InterruptedException {
     if (!code.isCheckout()) {
@@ -57,7 +55,7 @@ final class Build {
     if (haveJars() && Files.exists(stamp) && !hasNewerSource(Files.getLastModifiedTime(stamp))) {
       return;
     }
-    requireMaven();
+    requireJdk();
     log.say("building producer and worker with Maven (the first time it fetches what they need)");
     FileTime began = FileTime.fromMillis(System.currentTimeMillis());
     Path output = code.root().resolve(".warren/log/build.log");
@@ -102,12 +100,10 @@ final class Build {
             .map(MODULE::matcher)
             .filter(Matcher::find)
             .reduce((first, second) -> second)
-            .map(
-                module ->
-                    StatusLine.bar(
-                            Long.parseLong(module.group(2)) - 1, Long.parseLong(module.group(3)))
-                        + "  building "
-                        + module.group(1))
+            .map(module ->
+                StatusLine.bar(Long.parseLong(module.group(2)) - 1, Long.parseLong(module.group(3)))
+                    + "  building "
+                    + module.group(1))
             .orElse("starting Maven")
         + (fetched == 0 ? "" : ", " + fetched + " files fetched");
   }
@@ -157,27 +153,11 @@ final class Build {
     }
   }
 
-  private static void requireMaven() {
+  private static void requireJdk() {
     if (!Files.isExecutable(Path.of(System.getProperty("java.home"), "bin", "javac"))) {
       throw CliException.failure(
           "the build needs a JDK, and this Java has no javac. "
-              + Machine.howToInstall("a JDK", "default-jdk-headless", "openjdk"));
-    }
-    Optional<Matcher> version =
-        Machine.output(MAVEN, "-v").map(VERSION::matcher).filter(Matcher::find);
-    boolean isOld =
-        version
-            .filter(
-                found ->
-                    Integer.parseInt(found.group(1)) * 10_000
-                            + Integer.parseInt(found.group(2)) * 100
-                            + Integer.parseInt(found.group(3))
-                        >= 30_603)
-            .isEmpty();
-    if (isOld) {
-      throw CliException.failure(
-          "the build needs Maven 3.6.3 or newer. "
-              + Machine.howToInstall("Maven", "maven", "maven"));
+              + Machine.howToInstall("JDK 25", "openjdk-25-jdk-headless", "openjdk"));
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.warren.Calls;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -63,7 +64,7 @@ public final class CountWords {
       List<String> texts = pieces.stream().map(Piece::text).toList();
       AsyncResult<List<Integer>> counts =
           warren.pool().mapAsync(WORD_COUNT, texts, 1, Callbacks.none());
-      if (asked || System.console() != null) {
+      if (asked || (System.console() instanceof Console console && console.isTerminal())) {
         drawUntilReady(counts);
       }
       words = counts.get();

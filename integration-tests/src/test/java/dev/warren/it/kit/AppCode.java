@@ -22,8 +22,6 @@ import java.util.Set;
  */
 final class AppCode {
 
-  private static final String WRITE_ARCHIVE =
-      Runtime.version().feature() >= 25 ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
   private static final String TASK = "text.word_count";
   private static final Set<Integer> EXIT_CODES_OF_SIGTERM = Set.of(0, 143);
 
@@ -66,7 +64,7 @@ final class AppCode {
   private static void train(AppJar app, Path archive) throws IOException, InterruptedException {
     String uri = TestBroker.shared().newVirtualHost();
     Path fresh = archive.resolveSibling(TestBroker.uniqueName("classes"));
-    String option = WRITE_ARCHIVE + fresh;
+    String option = "-XX:AOTCacheOutput=" + fresh;
     if (app == AppJar.PRODUCER) {
       trainProducer(uri, option);
     } else {

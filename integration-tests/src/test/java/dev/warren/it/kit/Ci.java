@@ -2,7 +2,7 @@ package dev.warren.it.kit;
 
 /**
  * Tags that say where an integration test runs. A test without one runs in each {@code .ci/run}, on
- * JDK 17 and the newest RabbitMQ.
+ * the newest RabbitMQ.
  */
 public final class Ci {
 
@@ -15,9 +15,7 @@ public final class Ci {
    */
   public static final String IN_PROCESS = "in-process";
 
-  /**
-   * Depends on the JDK or the broker, so one share repeats it on JDK 25 and the oldest RabbitMQ.
-   */
+  /** Depends on the broker, so one share repeats it on the oldest RabbitMQ. */
   public static final String EACH_VERSION = "each-version";
 
   /**

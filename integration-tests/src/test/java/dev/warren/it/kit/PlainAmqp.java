@@ -82,12 +82,11 @@ public final class PlainAmqp implements AutoCloseable {
 
   /** Puts a message on a queue and waits for the broker's confirm. */
   public void put(String queue, BasicProperties properties, byte[] body) {
-    run(
-        () -> {
-          channel.basicPublish("", queue, true, properties, body);
-          awaitConfirms();
-          return true;
-        });
+    run(() -> {
+      channel.basicPublish("", queue, true, properties, body);
+      awaitConfirms();
+      return true;
+    });
   }
 
   /** Publishes a message to an exchange, whether or not anybody gets it; waits for the confirm. */
@@ -97,24 +96,22 @@ public final class PlainAmqp implements AutoCloseable {
 
   /** As above, with a routing key. */
   public void publish(String exchange, String key, BasicProperties properties, byte[] body) {
-    run(
-        () -> {
-          channel.basicPublish(exchange, key, properties, body);
-          awaitConfirms();
-          return true;
-        });
+    run(() -> {
+      channel.basicPublish(exchange, key, properties, body);
+      awaitConfirms();
+      return true;
+    });
   }
 
   /** Puts messages on a queue in one go and waits for the broker's confirms. */
   public void putAll(String queue, BasicProperties properties, List<byte[]> bodies) {
-    run(
-        () -> {
-          for (byte[] body : bodies) {
-            channel.basicPublish("", queue, true, properties, body);
-          }
-          awaitConfirms();
-          return true;
-        });
+    run(() -> {
+      for (byte[] body : bodies) {
+        channel.basicPublish("", queue, true, properties, body);
+      }
+      awaitConfirms();
+      return true;
+    });
   }
 
   private void awaitConfirms() throws IOException, InterruptedException, TimeoutException {
@@ -123,7 +120,6 @@ public final class PlainAmqp implements AutoCloseable {
     }
   }
 
-  /** Removes all messages that wait in a queue. */
   /** Puts a dead letter as earlier releases left it for a stored task that had failed. */
   public void putLetterOfStoredTask(String queue, Object id, String task, String args) {
     put(
@@ -145,23 +141,23 @@ public final class PlainAmqp implements AutoCloseable {
         ("[" + args + ", {}, {}]").getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Removes all messages that wait in a queue. */
   public void purge(String queue) {
     run(() -> channel.queuePurge(queue));
   }
 
   /** Whether there is such a queue. */
   public boolean exists(String queue) {
-    return call(
-        () -> {
-          Channel own = connection.createChannel(); // a queue that is not found closes it
-          try {
-            own.queueDeclarePassive(queue);
-            own.close();
-            return true;
-          } catch (IOException e) {
-            return false;
-          }
-        });
+    return call(() -> {
+      Channel own = connection.createChannel(); // a queue that is not found closes it
+      try {
+        own.queueDeclarePassive(queue);
+        own.close();
+        return true;
+      } catch (IOException e) {
+        return false;
+      }
+    });
   }
 
   /** Messages that wait in a queue. */
@@ -172,17 +168,16 @@ public final class PlainAmqp implements AutoCloseable {
   /** The bodies of a stream from its beginning. The list grows until this client is closed. */
   public List<String> stream(String queue) {
     List<String> bodies = new CopyOnWriteArrayList<>();
-    return call(
-        () -> {
-          channel.basicQos(1000);
-          channel.basicConsume(
-              queue,
-              false,
-              Map.of("x-stream-offset", "first"),
-              (tag, message) -> bodies.add(new String(message.getBody(), UTF_8)),
-              tag -> {});
-          return bodies;
-        });
+    return call(() -> {
+      channel.basicQos(1000);
+      channel.basicConsume(
+          queue,
+          false,
+          Map.of("x-stream-offset", "first"),
+          (tag, message) -> bodies.add(new String(message.getBody(), UTF_8)),
+          tag -> {});
+      return bodies;
+    });
   }
 
   /** Declares a queue that gets a copy of all that a fanout exchange gets; returns its name. */
@@ -209,13 +204,12 @@ public final class PlainAmqp implements AutoCloseable {
 
   /** Takes one message out of a queue, and closes the channel without an acknowledgement. */
   public void look(String queue) {
-    call(
-        () -> {
-          Channel own = connection.createChannel();
-          own.basicGet(queue, false);
-          own.close();
-          return null;
-        });
+    call(() -> {
+      Channel own = connection.createChannel();
+      own.basicGet(queue, false);
+      own.close();
+      return null;
+    });
   }
 
   /** Takes one message out of a queue as soon as there is one. */

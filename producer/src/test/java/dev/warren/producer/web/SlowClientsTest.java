@@ -9,8 +9,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /**
- * Clients that send a byte now and then keep nobody else from an answer. Before Java 21, each
- * request that reads holds a thread, of which Tomcat has 200 unless it is told otherwise.
+ * Clients that send a byte now and then keep nobody else from an answer. Each request that reads
+ * holds a thread, and without virtual threads Tomcat has 200.
  */
 @ApiTest
 @SuppressWarnings("try") // being there is all that some of them do

@@ -54,7 +54,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.env.Environment;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
@@ -167,20 +166,12 @@ public class WorkerAutoConfiguration {
      */
     private static ThreadFactory slotThreads(WorkerProperties properties, Environment environment) {
       boolean isWanted = environment.getProperty(VIRTUAL_THREADS, Boolean.class, false);
-      boolean isVirtual =
-          isWanted
-              && Runtime.version().feature() >= 21
-              && properties.isolation() == Isolation.THREAD;
+      boolean isVirtual = isWanted && properties.isolation() == Isolation.THREAD;
       if (isWanted && !isVirtual) {
-        log.warn(
-            "{} has no effect on tasks: {}",
-            VIRTUAL_THREADS,
-            properties.isolation() == Isolation.THREAD
-                ? "this is Java " + Runtime.version().feature() + ", and they need 21"
-                : "they run in processes");
+        log.warn("{} has no effect on tasks: they run in processes", VIRTUAL_THREADS);
       }
       return isVirtual
-          ? new VirtualThreadTaskExecutor(SLOT).getVirtualThreadFactory()
+          ? Thread.ofVirtual().name(SLOT, 0).factory()
           : new CustomizableThreadFactory(SLOT);
     }
 

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The code of children, in a form from which a JVM starts fast. An executable Spring Boot jar is
  * unpacked once, because a JVM cannot share classes from nested jars. The classes of a child are
- * then kept in an archive: class-data sharing, or an AOT cache (JEP 514) from JDK 25 on.
+ * then kept in an archive: an AOT cache (JEP 514).
  *
  * <p>Both are in a folder that outlives the worker, named after the jar and the JVM. Without such a
  * folder, children start from the same class path as the worker.
@@ -33,13 +33,12 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
   private static final Logger log = LoggerFactory.getLogger(ChildClassPath.class);
   private static final Duration LONGEST = Duration.ofSeconds(60);
   private static final int NAME_BYTES = 12;
-  private static final boolean AOT = Runtime.version().feature() >= 25;
 
   /**
-   * Options that keep the archive at its original address. From JDK 20 on, a JVM relocates the
-   * archive, and writes to nearly all of its pages. Without relocation, children can share 26 of
-   * the 45 MB in each child. An archive is created with the same options. A JVM that does not know
-   * them creates no archive, and its children start without archive and options.
+   * Options that keep the archive at its original address. Otherwise a JVM relocates the archive,
+   * and writes to nearly all of its pages. Without relocation, children can share 26 of the 45 MB
+   * in each child. An archive is created with the same options. A JVM that does not know them
+   * creates no archive, and its children start without archive and options.
    */
   private static final List<String> WHERE_IT_WAS_MADE_FOR =
       List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
@@ -63,7 +62,7 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
       }
       CachedCode.use(folder);
       CachedCode.removeOld(cache);
-      Path archive = folder.resolve("classes-" + Runtime.version() + (AOT ? ".aot" : ".jsa"));
+      Path archive = folder.resolve("classes-" + Runtime.version() + ".aot");
       return new ChildClassPath(folder.resolve(jar.getFileName()).toString(), archive);
     } catch (IOException | InterruptedException e) {
       log.warn(
@@ -115,15 +114,13 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
   /** The JVM options to use the archive; empty while there is none. */
   List<String> sharing() {
     return archive != null && Files.isRegularFile(archive)
-        ? with((AOT ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + archive)
+        ? with("-XX:AOTCache=" + archive)
         : List.of();
   }
 
   /** The JVM options to create an archive at the end, without a log line for each omitted class. */
   static List<String> making(Path fresh) {
-    return with(
-        (AOT ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + fresh,
-        "-Xlog:all=error:stdout");
+    return with("-XX:AOTCacheOutput=" + fresh, "-Xlog:all=error:stdout");
   }
 
   private static List<String> with(String... options) {

@@ -127,7 +127,7 @@ class KotlinTasksTest {
                 "-no-stdlib",
                 "-java-parameters",
                 "-jvm-target",
-                "17",
+                "25",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "-d",
