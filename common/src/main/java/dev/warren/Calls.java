@@ -456,20 +456,19 @@ public final class Calls<T> {
    * Returns an implementation whose methods run on a pool, and block until their result is there.
    */
   T stub(WorkerPool pool) {
-    return proxy(
-        (declared, args) -> {
-          try {
-            return pool.apply(call(declared.task, declared, args, 0));
-          } catch (InterruptedException e) {
-            if (Arrays.stream(declared.method.getExceptionTypes())
-                .anyMatch(type -> type.isInstance(e))) {
-              throw e;
-            }
-            Thread.currentThread().interrupt();
-            throw new WarrenException(
-                "interrupted while waiting for " + declared.task + ", which continues", e);
-          }
-        });
+    return proxy((declared, args) -> {
+      try {
+        return pool.apply(call(declared.task, declared, args, 0));
+      } catch (InterruptedException e) {
+        if (Arrays.stream(declared.method.getExceptionTypes())
+            .anyMatch(type -> type.isInstance(e))) {
+          throw e;
+        }
+        Thread.currentThread().interrupt();
+        throw new WarrenException(
+            "interrupted while waiting for " + declared.task + ", which continues", e);
+      }
+    });
   }
 
   private interface Receiver {

@@ -43,11 +43,10 @@ record StatusPublisher<T>(Function<Consumer<T>, CompletableFuture<T>> watch)
     }
 
     void end(@Nullable Throwable why) {
-      change(
-          () -> {
-            hasEnded = true;
-            failure = failure == null ? why : failure;
-          });
+      change(() -> {
+        hasEnded = true;
+        failure = failure == null ? why : failure;
+      });
     }
 
     @Override

@@ -145,11 +145,10 @@ public final class TaskCall<R> implements Callable<R> {
   }
 
   private TaskCall<R> startingAt(Instant timestamp, @Nullable Duration countdown) {
-    return with(
-        others -> {
-          others.eta = timestamp;
-          others.countdown = countdown;
-        });
+    return with(others -> {
+      others.eta = timestamp;
+      others.countdown = countdown;
+    });
   }
 
   /** Like {@link #notBefore}, with a delay from now. A negative delay counts as none. */
@@ -268,11 +267,10 @@ public final class TaskCall<R> implements Callable<R> {
    * arguments is refused. Only for {@link StoredTasks}.
    */
   public TaskCall<R> idempotencyKey(String key) {
-    return with(
-        others -> {
-          others.idempotencyKey = Objects.requireNonNull(key, "key");
-          others.id = null;
-        });
+    return with(others -> {
+      others.idempotencyKey = Objects.requireNonNull(key, "key");
+      others.id = null;
+    });
   }
 
   /**
@@ -283,11 +281,10 @@ public final class TaskCall<R> implements Callable<R> {
    */
   public TaskCall<R> withId(String id) {
     UUID uuid = TaskId.parse(id);
-    return with(
-        others -> {
-          others.id = uuid;
-          others.idempotencyKey = null;
-        });
+    return with(others -> {
+      others.id = uuid;
+      others.idempotencyKey = null;
+    });
   }
 
   /**

@@ -110,11 +110,10 @@ public record WarrenSettings(
    * settings.
    */
   public WarrenSettings withDefaultQueue(String name) {
-    return with(
-        draft -> {
-          draft.queues.remove(defaultQueue, QueueSettings.AS_IT_IS);
-          draft.defaultQueue = name;
-        });
+    return with(draft -> {
+      draft.queues.remove(defaultQueue, QueueSettings.AS_IT_IS);
+      draft.defaultQueue = name;
+    });
   }
 
   /** Returns these settings with another queue, or with other settings for a known queue. */
@@ -209,14 +208,13 @@ public record WarrenSettings(
     Map<String, QueueSettings> all = new LinkedHashMap<>();
     all.put(defaultQueue, QueueSettings.AS_IT_IS);
     if (given != null) {
-      given.forEach(
-          (name, settings) -> {
-            if (settings.expiry() != null) {
-              throw new IllegalArgumentException(
-                  "warren.queues." + name + ".expiry: a task queue must not expire; remove it");
-            }
-            all.put(queueName("warren.queues." + name, name, name), settings);
-          });
+      given.forEach((name, settings) -> {
+        if (settings.expiry() != null) {
+          throw new IllegalArgumentException(
+              "warren.queues." + name + ".expiry: a task queue must not expire; remove it");
+        }
+        all.put(queueName("warren.queues." + name, name, name), settings);
+      });
     }
     return Collections.unmodifiableMap(all);
   }

@@ -32,12 +32,11 @@ public final class Benchmark {
     }
     if (args.length > 1 && args[0].equals(LoadClient.ROLE)) {
       Thread.currentThread()
-          .setUncaughtExceptionHandler(
-              (thread, failure) -> {
-                failure.printStackTrace();
-                Runtime.getRuntime()
-                    .halt(1); // other threads would keep the JVM, and its parent waiting
-              });
+          .setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            Runtime.getRuntime()
+                .halt(1); // other threads would keep the JVM, and its parent waiting
+          });
       LoadClient.run(args[1], Arguments.of(List.of(args).subList(2, args.length)));
       System.exit(0);
     }

@@ -21,16 +21,15 @@ final class Chart {
 
   void bar(String title, double ratio, boolean isWarren) {
     max = Math.max(max, ratio);
-    lines.add(
-        unit ->
-            "<text x='20'>%s</text><rect x='%d' y='-12' width='%.0f' height='14' fill='%s'/><text x='%.0f'>%.2f</text>"
-                .formatted(
-                    title,
-                    LEFT,
-                    ratio * unit,
-                    isWarren ? "#3b82c4" : "#bbb",
-                    LEFT + Math.max(1, ratio) * unit + 6,
-                    ratio));
+    lines.add(unit ->
+        "<text x='20'>%s</text><rect x='%d' y='-12' width='%.0f' height='14' fill='%s'/><text x='%.0f'>%.2f</text>"
+            .formatted(
+                title,
+                LEFT,
+                ratio * unit,
+                isWarren ? "#3b82c4" : "#bbb",
+                LEFT + Math.max(1, ratio) * unit + 6,
+                ratio));
   }
 
   String svg() {
@@ -42,12 +41,12 @@ final class Chart {
               .formatted((i + 2) * LINE, lines.get(i).apply(unit)));
     }
     return """
-        <svg xmlns='http://www.w3.org/2000/svg' width='800' height='%1$d' viewBox='0 0 800 %1$d' font-family='sans-serif' font-size='13'>
-        <rect width='800' height='%1$d' fill='white'/>
-        %2$s<path d='M%3$.0f 26V%1$d' stroke='black' stroke-dasharray='3'/>
-        <text x='%3$.0f' y='18' text-anchor='middle'>the peer's rate</text>
-        </svg>
-        """
+    <svg xmlns='http://www.w3.org/2000/svg' width='800' height='%1$d' viewBox='0 0 800 %1$d' font-family='sans-serif' font-size='13'>
+    <rect width='800' height='%1$d' fill='white'/>
+    %2$s<path d='M%3$.0f 26V%1$d' stroke='black' stroke-dasharray='3'/>
+    <text x='%3$.0f' y='18' text-anchor='middle'>the peer's rate</text>
+    </svg>
+    """
         .formatted((lines.size() + 2) * LINE, body, LEFT + unit);
   }
 }

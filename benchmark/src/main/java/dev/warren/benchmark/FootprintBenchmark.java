@@ -68,12 +68,11 @@ final class FootprintBenchmark {
     System.out.printf(
         "%nMedian (lowest - highest) of %d rounds, in turns%n%n| | |%n| --- | --- |%n", rounds);
     Report report = new Report("footprint");
-    measured.forEach(
-        (what, values) -> {
-          Report.Figures figures = new Report.Turns().figures(values);
-          System.out.printf("| %s | %s |%n", what, figures.text("%.0f"));
-          report.add("footprint", what, what.contains("MB") ? "MB" : "ms", figures, null);
-        });
+    measured.forEach((what, values) -> {
+      Report.Figures figures = new Report.Turns().figures(values);
+      System.out.printf("| %s | %s |%n", what, figures.text("%.0f"));
+      report.add("footprint", what, what.contains("MB") ? "MB" : "ms", figures, null);
+    });
     report.write(arguments);
   }
 

@@ -36,14 +36,13 @@ public final class LocalRates {
     }
     System.out.println("| load | CPython, a second | children ÷ CPython | threads ÷ CPython |");
     System.out.println("| --- | --- | --- | --- |");
-    byLoad.forEach(
-        (load, rates) ->
-            System.out.printf(
-                "| %s | %s | %s | %s |%n",
-                load,
-                Report.spread("%,.0f", rates[0]),
-                ratio(rates[1], rates[0]),
-                ratio(rates[2], rates[0])));
+    byLoad.forEach((load, rates) ->
+        System.out.printf(
+            "| %s | %s | %s | %s |%n",
+            load,
+            Report.spread("%,.0f", rates[0]),
+            ratio(rates[1], rates[0]),
+            ratio(rates[2], rates[0])));
   }
 
   private static String ratio(double[] own, double[] peer) {

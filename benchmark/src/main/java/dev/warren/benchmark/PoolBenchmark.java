@@ -109,12 +109,11 @@ record PoolBenchmark(Arguments arguments, Warren warren) {
         "10,000 items, one in a message, that share 10 MB: ms",
         () -> millis(() -> lookUp("x")),
         () ->
-            millis(
-                () -> {
-                  try (Shared<String> shared = warren.pool().share(table)) {
-                    return lookUp(shared);
-                  }
-                }));
+            millis(() -> {
+              try (Shared<String> shared = warren.pool().share(table)) {
+                return lookUp(shared);
+              }
+            }));
   }
 
   private Object lookUp(Object table) throws InterruptedException {

@@ -102,20 +102,19 @@ final class ScaleBenchmark {
             + "| workers | tasks/s | of the ideal | times the rate of %d |%n"
             + "| --- | --- | --- | --- |%n",
         millis, slots, rounds, time.toSeconds(), fewest);
-    rates.forEach(
-        (workers, rate) -> {
-          double ideal = workers * slots * 1000.0 / millis;
-          double[] ofIdeal = DoubleStream.of(rate).map(each -> each / ideal).toArray();
-          Report.Figures figures = new Report.Figures(turns, rate);
-          double[] times = figures.of(one);
-          report.add("scale-out", workers + " workers", "tasks/s", figures, times);
-          System.out.printf(
-              "| %d | %s | %s | %s |%n",
-              workers,
-              Report.spread("%.0f", rate),
-              Report.spread("%.3f", ofIdeal),
-              Report.spread("%.2f", times));
-        });
+    rates.forEach((workers, rate) -> {
+      double ideal = workers * slots * 1000.0 / millis;
+      double[] ofIdeal = DoubleStream.of(rate).map(each -> each / ideal).toArray();
+      Report.Figures figures = new Report.Figures(turns, rate);
+      double[] times = figures.of(one);
+      report.add("scale-out", workers + " workers", "tasks/s", figures, times);
+      System.out.printf(
+          "| %d | %s | %s | %s |%n",
+          workers,
+          Report.spread("%.0f", rate),
+          Report.spread("%.3f", ofIdeal),
+          Report.spread("%.2f", times));
+    });
     report.write(arguments);
   }
 }

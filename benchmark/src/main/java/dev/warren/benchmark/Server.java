@@ -64,14 +64,13 @@ final class Server implements AutoCloseable {
     command.add("--warren.producer.trust-localhost=true");
     command.add("--management.server.port=" + freePort());
     ProcessBuilder builder = new ProcessBuilder(command);
-    settings.forEach(
-        (name, value) -> {
-          if (name.equals(BROKER)) { // every user of the machine can read arguments
-            builder.environment().put("SPRING_RABBITMQ_ADDRESSES", value);
-          } else {
-            command.add("--" + name + "=" + value);
-          }
-        });
+    settings.forEach((name, value) -> {
+      if (name.equals(BROKER)) { // every user of the machine can read arguments
+        builder.environment().put("SPRING_RABBITMQ_ADDRESSES", value);
+      } else {
+        command.add("--" + name + "=" + value);
+      }
+    });
     Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     return new Server(process, "http://127.0.0.1:" + port);

@@ -117,17 +117,16 @@ final class SteeringBenchmark {
     CountDownLatch first = new CountDownLatch(ids.size());
     List<? extends CompletableFuture<?>> watches =
         ids.stream()
-            .map(
-                id ->
-                    warren
-                        .stored()
-                        .watch(
-                            id,
-                            status -> {
-                              if (seen.add(id)) {
-                                first.countDown();
-                              }
-                            }))
+            .map(id ->
+                warren
+                    .stored()
+                    .watch(
+                        id,
+                        status -> {
+                          if (seen.add(id)) {
+                            first.countDown();
+                          }
+                        }))
             .toList();
     if (!first.await(1, TimeUnit.MINUTES)) {
       throw new IllegalStateException("not all watchers have a status");

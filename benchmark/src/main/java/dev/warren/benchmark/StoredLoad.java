@@ -196,11 +196,10 @@ final class StoredLoad implements Load {
     if (!way.contains(Way.TRANSACTION)) {
       return jobs.submit(way);
     }
-    return transactions.execute(
-        status -> {
-          jdbc.update("insert into orders (note) values ('one')");
-          return jobs.submit(way);
-        });
+    return transactions.execute(status -> {
+      jdbc.update("insert into orders (note) values ('one')");
+      return jobs.submit(way);
+    });
   }
 
   private synchronized void acquirePermit() throws InterruptedException {

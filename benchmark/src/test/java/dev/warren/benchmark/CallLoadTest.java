@@ -42,12 +42,11 @@ class CallLoadTest {
   /** The first calls have an answer, the others none. */
   private static Caller answering(int calls) {
     int[] left = {calls};
-    return caller(
-        done -> {
-          if (left[0]-- > 0) {
-            done.end(null);
-          }
-        });
+    return caller(done -> {
+      if (left[0]-- > 0) {
+        done.end(null);
+      }
+    });
   }
 
   private static Caller caller(Consumer<Caller.Done> behaviour) {

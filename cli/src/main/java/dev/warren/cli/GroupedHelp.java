@@ -21,13 +21,12 @@ final class GroupedHelp implements IHelpSectionRenderer {
   public String render(Help help) {
     StringBuilder text = new StringBuilder();
     help.subcommands()
-        .forEach(
-            (name, command) -> {
-              if (HEADINGS.containsKey(name)) {
-                text.append(help.createHeading("%n" + HEADINGS.get(name) + "%n"));
-              }
-              text.append("  %-12s %s%n".formatted(name, summary(command)));
-            });
+        .forEach((name, command) -> {
+          if (HEADINGS.containsKey(name)) {
+            text.append(help.createHeading("%n" + HEADINGS.get(name) + "%n"));
+          }
+          text.append("  %-12s %s%n".formatted(name, summary(command)));
+        });
     return text.toString();
   }
 

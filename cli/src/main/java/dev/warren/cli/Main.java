@@ -168,16 +168,15 @@ public final class Main {
     command.getErr().println("warren: " + SafeText.lines(String.valueOf(e.getMessage())));
     if (e instanceof UnmatchedArgumentException unknown && !unknown.getUnmatched().isEmpty()) {
       NearestName.among(wordsOf(command), unknown.getUnmatched().get(0))
-          .ifPresent(
-              near ->
-                  command
-                      .getErr()
-                      .println(
-                          "Did you mean "
-                              + command.getCommandSpec().qualifiedName()
-                              + " "
-                              + near
-                              + "?"));
+          .ifPresent(near ->
+              command
+                  .getErr()
+                  .println(
+                      "Did you mean "
+                          + command.getCommandSpec().qualifiedName()
+                          + " "
+                          + near
+                          + "?"));
     }
     if (e instanceof UnmatchedArgumentException unknown
         && unknown.isUnknownOption()

@@ -95,15 +95,14 @@ final class RabbitSettings {
     factory.setSocketConfigurator(
         factory
             .getSocketConfigurator()
-            .andThen(
-                socket -> {
-                  if (socket instanceof SSLSocket tls && options.getCiphers() != null) {
-                    tls.setEnabledCipherSuites(options.getCiphers());
-                  }
-                  if (socket instanceof SSLSocket tls && options.getEnabledProtocols() != null) {
-                    tls.setEnabledProtocols(options.getEnabledProtocols());
-                  }
-                }));
+            .andThen(socket -> {
+              if (socket instanceof SSLSocket tls && options.getCiphers() != null) {
+                tls.setEnabledCipherSuites(options.getCiphers());
+              }
+              if (socket instanceof SSLSocket tls && options.getEnabledProtocols() != null) {
+                tls.setEnabledProtocols(options.getEnabledProtocols());
+              }
+            }));
   }
 
   private void useStores(RabbitConnectionFactoryBean bean) {

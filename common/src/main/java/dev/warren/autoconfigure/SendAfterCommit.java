@@ -62,9 +62,8 @@ final class SendAfterCommit implements TransactionSynchronization {
   @Override
   public void afterCompletion(int status) {
     if (status == STATUS_UNKNOWN) {
-      entries.forEach(
-          entry ->
-              log.error("Task {} is not sent: the outcome of its commit is unknown", entry.id()));
+      entries.forEach(entry ->
+          log.error("Task {} is not sent: the outcome of its commit is unknown", entry.id()));
     }
     for (int from = 0; status == STATUS_COMMITTED && from < entries.size(); from += AT_A_TIME) {
       CompletableFuture.allOf(
@@ -77,18 +76,16 @@ final class SendAfterCommit implements TransactionSynchronization {
 
   private CompletableFuture<?> send(Intake.Entry entry) {
     return CompletableFuture.completedFuture(entry)
-        .thenCompose(
-            one ->
-                latecomers.test(one) ? CompletableFuture.completedFuture(null) : intake.send(one))
-        .handle(
-            (nothing, failure) -> {
-              if (failure != null) {
-                log.error(
-                    "Task {} may be lost: its transaction has committed, but {}",
-                    entry.id(),
-                    ErrorText.of(failure));
-              }
-              return entry;
-            });
+        .thenCompose(one ->
+            latecomers.test(one) ? CompletableFuture.completedFuture(null) : intake.send(one))
+        .handle((nothing, failure) -> {
+          if (failure != null) {
+            log.error(
+                "Task {} may be lost: its transaction has committed, but {}",
+                entry.id(),
+                ErrorText.of(failure));
+          }
+          return entry;
+        });
   }
 }

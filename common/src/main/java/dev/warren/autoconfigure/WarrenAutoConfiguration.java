@@ -86,14 +86,13 @@ public class WarrenAutoConfiguration {
     AtomicBoolean isAsked = new AtomicBoolean();
     broker
         .ownEngine()
-        .expect(
-            () -> {
-              if (starter.equals(Thread.currentThread())
-                  && !isAsked.getAndSet(true)
-                  && !context.isRunning()) {
-                context.getBeanProvider(EarlyEngine.class).ifAvailable(EarlyEngine::start);
-              }
-            });
+        .expect(() -> {
+          if (starter.equals(Thread.currentThread())
+              && !isAsked.getAndSet(true)
+              && !context.isRunning()) {
+            context.getBeanProvider(EarlyEngine.class).ifAvailable(EarlyEngine::start);
+          }
+        });
   }
 
   @Bean

@@ -66,9 +66,8 @@ public class WarrenTelemetryAutoConfiguration {
     /** Warren measures tasks itself, with and without traces. */
     @Bean
     MeterFilter warrenObservationsHaveNoMeters() {
-      return MeterFilter.deny(
-          id ->
-              id.getName().startsWith("warren.send") || id.getName().startsWith("warren.process"));
+      return MeterFilter.deny(id ->
+          id.getName().startsWith("warren.send") || id.getName().startsWith("warren.process"));
     }
   }
 }

@@ -145,10 +145,9 @@ final class PoolMaps {
     tasks.begin();
     open.add(call);
     var unused =
-        end.whenComplete(
-            (value, failure) -> {
-              open.remove(call);
-              tasks.end();
-            });
+        end.whenComplete((value, failure) -> {
+          open.remove(call);
+          tasks.end();
+        });
   }
 }

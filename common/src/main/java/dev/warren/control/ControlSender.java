@@ -120,12 +120,11 @@ public final class ControlSender implements AutoCloseable {
             Topology.CONTROL_EXCHANGE, "", () -> wire.writeControl(revocation(filled(batch))));
     var unused =
         CompletableFuture.allOf(kept, told)
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null) {
-                    again(filled(batch), attempt, Objects.requireNonNull(failure.getCause()));
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              if (failure != null) {
+                again(filled(batch), attempt, Objects.requireNonNull(failure.getCause()));
+              }
+            });
   }
 
   /** Writes ids to the stream. Fails only if another attempt may succeed. */
@@ -142,14 +141,13 @@ public final class ControlSender implements AutoCloseable {
               declareRevocations();
               return wire.writeControl(revocation(filled(batch)));
             })
-        .exceptionally(
-            failure -> {
-              if (!(failure instanceof Exception e && ChannelErrors.isRefused(e))) {
-                throw new CompletionException(failure);
-              }
-              log.debug("This user may not write to the stream of revocations", failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          if (!(failure instanceof Exception e && ChannelErrors.isRefused(e))) {
+            throw new CompletionException(failure);
+          }
+          log.debug("This user may not write to the stream of revocations", failure);
+          return null;
+        });
   }
 
   /** Publishes the ids again after a pause, because the broker may be unavailable for a while. */
@@ -160,11 +158,10 @@ public final class ControlSender implements AutoCloseable {
     }
     awaitingRetry.addAndGet(batch.size());
     CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(
-            () -> {
-              awaitingRetry.addAndGet(-batch.size());
-              publishRevoked(batch, attempt + 1);
-            });
+        .execute(() -> {
+          awaitingRetry.addAndGet(-batch.size());
+          publishRevoked(batch, attempt + 1);
+        });
   }
 
   /**

@@ -192,12 +192,11 @@ final class LostTaskRounds {
     TaskMessage probe = ProbeMessage.of(id).replyingTo(replyQueue);
     sender
         .send(queue, probe)
-        .whenComplete(
-            (outcome, failure) -> {
-              if (outcome != PublishOutcome.ACCEPTED && outcome != PublishOutcome.UNKNOWN) {
-                search.probeFailed(id); // for instance because the queue is full
-              }
-            });
+        .whenComplete((outcome, failure) -> {
+          if (outcome != PublishOutcome.ACCEPTED && outcome != PublishOutcome.UNKNOWN) {
+            search.probeFailed(id); // for instance because the queue is full
+          }
+        });
   }
 
   private CompletableFuture<Void> ask(WorkerInspection call, ReplyTo replyTo) {
@@ -205,11 +204,10 @@ final class LostTaskRounds {
         .queryQueues(replyTo)
         .thenCompose(done -> control.queryTasks(call.ids(), replyTo))
         .thenRun(call::heard)
-        .exceptionally(
-            failure -> {
-              log.debug("Failed to ask the workers for their tasks: {}", failure.toString());
-              return null;
-            });
+        .exceptionally(failure -> {
+          log.debug("Failed to ask the workers for their tasks: {}", failure.toString());
+          return null;
+        });
   }
 
   private static void await(List<CompletableFuture<Void>> all) throws InterruptedException {

@@ -140,11 +140,10 @@ final class LostTaskSearch {
 
   private Stream<Silent> asked(long now) {
     return silent.stream()
-        .filter(
-            task -> {
-              Trace trace = traces.get(task.id());
-              return trace == null || trace.heldAt == null || now - trace.heldAt >= held.toNanos();
-            });
+        .filter(task -> {
+          Trace trace = traces.get(task.id());
+          return trace == null || trace.heldAt == null || now - trace.heldAt >= held.toNanos();
+        });
   }
 
   private boolean isMissed(Silent task) {

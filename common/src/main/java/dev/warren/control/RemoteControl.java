@@ -96,13 +96,12 @@ public final class RemoteControl implements AutoCloseable {
   public CompletableFuture<JsonNode> ask(
       String worker, String command, Map<String, ?> arguments, Duration timeout) {
     return send(List.of(worker), command, arguments, 1, timeout)
-        .thenCompose(
-            answers ->
-                answers.containsKey(worker)
-                    ? CompletableFuture.completedFuture(answers.get(worker))
-                    : CompletableFuture.failedFuture(
-                        new TimeoutException(
-                            "worker %s did not answer within %s".formatted(worker, timeout))));
+        .thenCompose(answers ->
+            answers.containsKey(worker)
+                ? CompletableFuture.completedFuture(answers.get(worker))
+                : CompletableFuture.failedFuture(
+                    new TimeoutException(
+                        "worker %s did not answer within %s".formatted(worker, timeout))));
   }
 
   /**
@@ -145,17 +144,15 @@ public final class RemoteControl implements AutoCloseable {
         answering == 0
             ? CompletableFuture.completedFuture(Map.of())
             : publish(near, command, arguments, answering, timeout);
-    return asked.thenApply(
-        answers -> {
-          Map<String, JsonNode> all = new TreeMap<>(answers);
-          others.forEach(
-              (name, stored) -> {
-                if (stored.containsKey(command) && (workers.isEmpty() || workers.contains(name))) {
-                  all.put(name, stored.get(command));
-                }
-              });
-          return all;
-        });
+    return asked.thenApply(answers -> {
+      Map<String, JsonNode> all = new TreeMap<>(answers);
+      others.forEach((name, stored) -> {
+        if (stored.containsKey(command) && (workers.isEmpty() || workers.contains(name))) {
+          all.put(name, stored.get(command));
+        }
+      });
+      return all;
+    });
   }
 
   private CompletableFuture<Map<String, JsonNode>> publish(
@@ -183,12 +180,11 @@ public final class RemoteControl implements AutoCloseable {
             0);
     control
         .send(request)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                question.answered().completeExceptionally(notSent(failure));
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            question.answered().completeExceptionally(notSent(failure));
+          }
+        });
     return question
         .answered()
         .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)

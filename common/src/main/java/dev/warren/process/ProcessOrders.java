@@ -62,12 +62,11 @@ public record ProcessOrders(
    * port that can be used only once.
    */
   public void setSystemProperties() {
-    systemProperties.forEach(
-        (name, value) -> {
-          if (!isOwnOption(name)) {
-            System.setProperty(name, value);
-          }
-        });
+    systemProperties.forEach((name, value) -> {
+      if (!isOwnOption(name)) {
+        System.setProperty(name, value);
+      }
+    });
     System.setProperty("spring.devtools.restart.enabled", "false");
     System.setProperty("spring.devtools.livereload.enabled", "false");
     // The JVM has read these properties already, and does not read them again.

@@ -157,18 +157,17 @@ public final class WorkerProcessPool implements OwnProcesses {
 
   private void end(Consumer<WorkerProcess> how) {
     ending = true;
-    onSupervisor(
-        () -> {
-          if (processes.isEmpty()) {
-            goneIfEmpty(); // after an earlier end, nothing can be scheduled any more
-            return;
-          }
-          processes.forEach(how);
-          supervisor.schedule(
-              () -> processes.forEach(WorkerProcess::kill),
-              STOP_TIMEOUT.toMillis(),
-              TimeUnit.MILLISECONDS);
-        });
+    onSupervisor(() -> {
+      if (processes.isEmpty()) {
+        goneIfEmpty(); // after an earlier end, nothing can be scheduled any more
+        return;
+      }
+      processes.forEach(how);
+      supervisor.schedule(
+          () -> processes.forEach(WorkerProcess::kill),
+          STOP_TIMEOUT.toMillis(),
+          TimeUnit.MILLISECONDS);
+    });
   }
 
   private void onSupervisor(Runnable action) {

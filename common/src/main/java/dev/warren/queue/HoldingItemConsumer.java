@@ -194,12 +194,11 @@ final class HoldingItemConsumer<T> extends ItemConsumer<T> {
     unmarking = null;
     if (current != null && unsettled.isEmpty()) {
       channel()
-          .attempt(
-              () -> {
-                current.getChannel().basicCancel(current.tag);
-                marker = null;
-                return true;
-              });
+          .attempt(() -> {
+            current.getChannel().basicCancel(current.tag);
+            marker = null;
+            return true;
+          });
     }
   }
 
@@ -207,15 +206,14 @@ final class HoldingItemConsumer<T> extends ItemConsumer<T> {
     if (gone == marker) {
       marker = null;
       channel()
-          .attempt(
-              () -> {
-                Channel open = channel().channel();
-                declare(open.getConnection());
-                if (!unsettled.isEmpty()) {
-                  mark(open);
-                }
-                return true;
-              });
+          .attempt(() -> {
+            Channel open = channel().channel();
+            declare(open.getConnection());
+            if (!unsettled.isEmpty()) {
+              mark(open);
+            }
+            return true;
+          });
     }
   }
 

@@ -69,22 +69,20 @@ abstract class ItemConsumer<T> implements QueueChannel.Owner, AutoCloseable {
   /** Lets a call wait; it must {@link #leave}. */
   final void admit(PendingTake<T> taker) {
     channel.register(taker);
-    channel.post(
-        () -> {
-          waiting.addLast(taker);
-          serve();
-        });
+    channel.post(() -> {
+      waiting.addLast(taker);
+      serve();
+    });
   }
 
   /** Removes a call that has ended. */
   final void leave(PendingTake<T> taker) {
     channel.unregister(taker);
-    channel.post(
-        () -> {
-          if (waiting.remove(taker)) {
-            serve();
-          }
-        });
+    channel.post(() -> {
+      if (waiting.remove(taker)) {
+        serve();
+      }
+    });
   }
 
   @Override
@@ -138,17 +136,16 @@ abstract class ItemConsumer<T> implements QueueChannel.Owner, AutoCloseable {
 
   /** Serves the waiting calls; rests if there are none. */
   final void serve() {
-    channel.attempt(
-        () -> {
-          Channel open = channel.openChannel();
-          if (someoneWaits()) {
-            serve(channel.channel());
-            backoff.reset();
-          } else if (open != null) {
-            rest(open);
-          }
-          return true;
-        });
+    channel.attempt(() -> {
+      Channel open = channel.openChannel();
+      if (someoneWaits()) {
+        serve(channel.channel());
+        backoff.reset();
+      } else if (open != null) {
+        rest(open);
+      }
+      return true;
+    });
   }
 
   /** Serves the waiting calls after a pause. A second request meanwhile does nothing. */

@@ -80,14 +80,13 @@ final class PushItemConsumer<T> extends ItemConsumer<T> {
       return; // its channel has closed, and the broker has requeued the item
     }
     channel()
-        .attempt(
-            () -> {
-              if (countWaiting() <= 1) {
-                rest(channel().channel());
-              }
-              hand(delivery, properties, body);
-              return true;
-            });
+        .attempt(() -> {
+          if (countWaiting() <= 1) {
+            rest(channel().channel());
+          }
+          hand(delivery, properties, body);
+          return true;
+        });
   }
 
   private void stopped(Deliveries gone) {

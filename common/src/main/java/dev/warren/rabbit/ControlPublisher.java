@@ -65,15 +65,14 @@ public final class ControlPublisher implements AutoCloseable {
     underWay.incrementAndGet();
     var unused = taken.whenComplete((done, failure) -> underWay.decrementAndGet());
     try {
-      thread.execute(
-          () -> {
-            try {
-              publishNow(exchange, routingKey, message.get());
-              taken.complete(null);
-            } catch (Throwable e) {
-              taken.completeExceptionally(e);
-            }
-          });
+      thread.execute(() -> {
+        try {
+          publishNow(exchange, routingKey, message.get());
+          taken.complete(null);
+        } catch (Throwable e) {
+          taken.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException e) {
       taken.completeExceptionally(
           new BrokerUnavailableException(MOST_WAITING + " commands wait for the broker", e));

@@ -105,11 +105,10 @@ final class DeclaredQueues {
       return underWay;
     }
     link.openOnce(declaring(queue))
-        .whenComplete(
-            (done, failure) -> {
-              redeclaring.remove(queue);
-              tried.complete(null);
-            });
+        .whenComplete((done, failure) -> {
+          redeclaring.remove(queue);
+          tried.complete(null);
+        });
     return tried;
   }
 }

@@ -163,13 +163,12 @@ public record CronFields(
         .datesUntil(today.plusYears(COMPARED_YEARS))
         .filter(day -> here.matches(day) != there.matches(day))
         .findFirst()
-        .ifPresent(
-            day -> {
-              throw new IllegalArgumentException(
-                  "is ambiguous: only %s runs it on %s. Set its dialect to spring or %s"
-                      .formatted(
-                          (here.matches(day) ? dialect : rival).title(), DAY.format(day), rival));
-            });
+        .ifPresent(day -> {
+          throw new IllegalArgumentException(
+              "is ambiguous: only %s runs it on %s. Set its dialect to spring or %s"
+                  .formatted(
+                      (here.matches(day) ? dialect : rival).title(), DAY.format(day), rival));
+        });
   }
 
   /**

@@ -109,11 +109,10 @@ public final class ObservationTelemetry implements WarrenTelemetry {
       observed.end(e);
       throw e;
     }
-    published.whenComplete(
-        (outcome, failure) -> {
-          context.ended(errorType(outcome, failure));
-          observed.end(failure);
-        });
+    published.whenComplete((outcome, failure) -> {
+      context.ended(errorType(outcome, failure));
+      observed.end(failure);
+    });
     return published;
   }
 

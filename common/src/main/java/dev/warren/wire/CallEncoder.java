@@ -110,14 +110,13 @@ public final class CallEncoder {
       String task, Map<String, ? extends @Nullable Object> kwargs) {
     boolean isBuiltIn = task.startsWith("celery.") || ChordMessage.isOne(task);
     Map<String, @Nullable Object> encoded = new LinkedHashMap<>();
-    kwargs.forEach(
-        (name, value) -> {
-          if (ChunkMessage.is(task) && name.equals("it")) {
-            encoded.put(name, items(task, value));
-          } else {
-            encoded.put(name, isBuiltIn ? signaturesIn(value) : payloads.encode(value, owner));
-          }
-        });
+    kwargs.forEach((name, value) -> {
+      if (ChunkMessage.is(task) && name.equals("it")) {
+        encoded.put(name, items(task, value));
+      } else {
+        encoded.put(name, isBuiltIn ? signaturesIn(value) : payloads.encode(value, owner));
+      }
+    });
     return encoded;
   }
 

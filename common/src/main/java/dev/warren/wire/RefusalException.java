@@ -89,10 +89,8 @@ public final class RefusalException extends WarrenException {
   public String inWords() {
     return POINTER
         .matcher(String.valueOf(getMessage()))
-        .replaceAll(
-            found ->
-                (found.group(1) == null ? "its " : "the option ")
-                    + found.group(2).replace('/', '.'));
+        .replaceAll(found ->
+            (found.group(1) == null ? "its " : "the option ") + found.group(2).replace('/', '.'));
   }
 
   public Refusal refusal() {

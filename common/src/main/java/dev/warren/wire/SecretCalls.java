@@ -81,13 +81,10 @@ public record SecretCalls(Map<String, SecretPlaces> byTask) {
     // The result of the task before it will be its first argument.
     ObjectNode shifted = places.set(KWARGS, own.path(KWARGS)).putObject(ARGS);
     own.path(ARGS)
-        .forEachEntry(
-            (index, place) ->
-                shifted.set(
-                    index.matches("[0-9]{1,9}")
-                        ? String.valueOf(Integer.parseInt(index) - 1)
-                        : index,
-                    place));
+        .forEachEntry((index, place) ->
+            shifted.set(
+                index.matches("[0-9]{1,9}") ? String.valueOf(Integer.parseInt(index) - 1) : index,
+                place));
     return places;
   }
 

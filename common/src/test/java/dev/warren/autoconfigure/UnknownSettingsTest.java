@@ -72,17 +72,15 @@ class UnknownSettingsTest {
     Map<String, Object> variables =
         Map.of("WARREN_DB_PASSWORD", "x", "WARREN_PAYLOAD_KEYS_K1", "secret");
     application
-        .withInitializer(
-            context ->
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables)))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContaining("warren.payload.keys.k1")
-                    .hasMessageNotContainingAny("password", "secret"));
+        .withInitializer(context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables)))
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContaining("warren.payload.keys.k1")
+                .hasMessageNotContainingAny("password", "secret"));
   }
 }

@@ -83,11 +83,10 @@ class PendingPutTest {
   void aCallThatWaitsForRoomEndsWhenTheQueueIsClosed() {
     PendingPut put = put("FULL ACCEPTED", LONG, LONG);
     when(publisher.publish(anyString(), any(), any()))
-        .thenAnswer(
-            call -> {
-              closed.countDown();
-              return Answers.of("FULL");
-            });
+        .thenAnswer(call -> {
+          closed.countDown();
+          return Answers.of("FULL");
+        });
 
     assertThatThrownBy(put::run).isInstanceOf(QueueClosedException.class);
   }

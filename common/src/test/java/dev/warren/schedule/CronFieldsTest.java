@@ -33,27 +33,27 @@ class CronFieldsTest {
       delimiter = '|',
       textBlock =
           """
-    0 9 28W * *             |         | 2038-02-01 | 02-26T09:00 03-29T09:00
-    0 9 30W * *             |         | 2040-09-01 | 09-28T09:00 10-30T09:00
-    0 9 31W * *             |         | 2041-03-01 | 03-29T09:00 05-31T09:00
-    0 9 1W * *              |         | 2040-09-02 | 09-03T09:00 10-01T09:00
-    0 9 l * *               |         | 2040-02-01 | 02-29T09:00 03-31T09:00
-    0 9 L-1W * *            |         | 2040-07-01 | 07-30T09:00 08-30T09:00
-    0 9 * * */2             |         | 2040-01-02 | 01-02T09:00 01-04T09:00
-    0 9 * * */2             | CRONTAB | 2040-01-02 | 01-03T09:00 01-05T09:00
-    0 6 1 * MON             |         | 2040-01-01 | 10-01T06:00 04-01T06:00
-    0 6 1 * MON             | CRONTAB | 2040-01-01 | 01-01T06:00 01-02T06:00
-    0 6 */2 * MON           | CRONTAB | 2040-01-01 | 01-09T06:00 01-23T06:00
-    0 0 9 ? * 2             |         | 2040-01-01 | 01-03T09:00 01-10T09:00
-    0 0 9 ? * 2             | QUARTZ  | 2040-01-01 | 01-02T09:00 01-09T09:00
-    0 0 9 ? * 6L 2041       |         | 2040-01-01 | 01-25T09:00 02-22T09:00
-    0 22-1 * * *            |         | 2040-01-01 | 01-01T01:00 01-01T22:00
-    0 9 * * FRI-MON         |         | 2040-01-02 | 01-02T09:00 01-06T09:00
-    0 9 * February Friday   |         | 2040-01-01 | 02-03T09:00 02-10T09:00
-    0 9 * * tues,THURS      |         | 2040-01-01 | 01-03T09:00 01-05T09:00
-    @WEEKLY                 | QUARTZ  | 2040-01-01 | 01-08T00:00 01-15T00:00
-    CRON_TZ=UTC 0 9 * * *   |         | 2040-01-01 | 01-01T09:00 01-02T09:00
-    """)
+          0 9 28W * *             |         | 2038-02-01 | 02-26T09:00 03-29T09:00
+          0 9 30W * *             |         | 2040-09-01 | 09-28T09:00 10-30T09:00
+          0 9 31W * *             |         | 2041-03-01 | 03-29T09:00 05-31T09:00
+          0 9 1W * *              |         | 2040-09-02 | 09-03T09:00 10-01T09:00
+          0 9 l * *               |         | 2040-02-01 | 02-29T09:00 03-31T09:00
+          0 9 L-1W * *            |         | 2040-07-01 | 07-30T09:00 08-30T09:00
+          0 9 * * */2             |         | 2040-01-02 | 01-02T09:00 01-04T09:00
+          0 9 * * */2             | CRONTAB | 2040-01-02 | 01-03T09:00 01-05T09:00
+          0 6 1 * MON             |         | 2040-01-01 | 10-01T06:00 04-01T06:00
+          0 6 1 * MON             | CRONTAB | 2040-01-01 | 01-01T06:00 01-02T06:00
+          0 6 */2 * MON           | CRONTAB | 2040-01-01 | 01-09T06:00 01-23T06:00
+          0 0 9 ? * 2             |         | 2040-01-01 | 01-03T09:00 01-10T09:00
+          0 0 9 ? * 2             | QUARTZ  | 2040-01-01 | 01-02T09:00 01-09T09:00
+          0 0 9 ? * 6L 2041       |         | 2040-01-01 | 01-25T09:00 02-22T09:00
+          0 22-1 * * *            |         | 2040-01-01 | 01-01T01:00 01-01T22:00
+          0 9 * * FRI-MON         |         | 2040-01-02 | 01-02T09:00 01-06T09:00
+          0 9 * February Friday   |         | 2040-01-01 | 02-03T09:00 02-10T09:00
+          0 9 * * tues,THURS      |         | 2040-01-01 | 01-03T09:00 01-05T09:00
+          @WEEKLY                 | QUARTZ  | 2040-01-01 | 01-08T00:00 01-15T00:00
+          CRON_TZ=UTC 0 9 * * *   |         | 2040-01-01 | 01-01T09:00 01-02T09:00
+          """)
   void anExpressionMatchesWhatItsAuthorMeant(
       String text, @Nullable CronDialect dialect, LocalDate from, String expected) {
     CronTimes times = CronFields.read(text, "any", dialect).expression();
@@ -70,20 +70,20 @@ class CronFieldsTest {
       delimiter = '|',
       textBlock =
           """
-    */7 * * * *    |         | does not run every 7 minutes: .* 0, 7 … 56.*
-    */90 * * * *   |         | does not run every 90 minutes: .* minute 0,.*
-    0 0 */2 * *    | CRONTAB | does not run every 2 days.*
-    * 2 * * *      |         | runs every minute of its hours.*
-    * */5 * * * *  |         | runs every second of its minutes.*
-    0 0 31 * *     |         | has no run in months that lack its day.*
-    0 0 * * FRI#5  |         | has no run in months with four.*
-    0 6 1 * MON    | SPRING  |
-    0 0 9 ? * MON  |         |
-    0 0 9 * * 1-5  |         |
-    0 9 * * 1-5    |         |
-    */15 9-17 * * *|         |
-    0 0 31 12 *    |         |
-    """)
+          */7 * * * *    |         | does not run every 7 minutes: .* 0, 7 … 56.*
+          */90 * * * *   |         | does not run every 90 minutes: .* minute 0,.*
+          0 0 */2 * *    | CRONTAB | does not run every 2 days.*
+          * 2 * * *      |         | runs every minute of its hours.*
+          * */5 * * * *  |         | runs every second of its minutes.*
+          0 0 31 * *     |         | has no run in months that lack its day.*
+          0 0 * * FRI#5  |         | has no run in months with four.*
+          0 6 1 * MON    | SPRING  |
+          0 0 9 ? * MON  |         |
+          0 0 9 * * 1-5  |         |
+          0 9 * * 1-5    |         |
+          */15 9-17 * * *|         |
+          0 0 31 12 *    |         |
+          """)
   void aSurpriseHasAWarning(String text, @Nullable CronDialect dialect, @Nullable String warning) {
     List<String> warnings =
         CronWarnings.of(CronFields.read(text, "any", dialect), LocalDate.of(2040, 1, 1));

@@ -76,11 +76,10 @@ class ObservationTelemetryTest {
   private WireMessage sent(Map<String, Object> headers, PublishOutcome answer) {
     return telemetry
         .send("q", message(headers), traced -> CompletableFuture.completedFuture(traced))
-        .thenApply(
-            traced -> {
-              telemetry.send("q", traced, again -> CompletableFuture.completedFuture(answer));
-              return traced;
-            })
+        .thenApply(traced -> {
+          telemetry.send("q", traced, again -> CompletableFuture.completedFuture(answer));
+          return traced;
+        })
         .join();
   }
 
@@ -158,10 +157,9 @@ class ObservationTelemetryTest {
   void aTaskDoesNotFailBecauseItIsObserved() {
     registry
         .observationConfig()
-        .observationFilter(
-            context -> {
-              throw new IllegalStateException("a broken filter");
-            });
+        .observationFilter(context -> {
+          throw new IllegalStateException("a broken filter");
+        });
 
     assertThat(sent(Map.of(), PublishOutcome.ACCEPTED).headers()).containsKey(TraceHeaders.PARENT);
     attempt(message(Map.of(TraceHeaders.PARENT, SAMPLED)));

@@ -100,14 +100,11 @@ public final class MapTaskStore implements QueryStore {
             .filter(task -> query.states().isEmpty() || query.states().contains(task.state()))
             .filter(task -> query.task() == null || query.task().equals(task.task()))
             .filter(task -> query.queue() == null || query.queue().equals(task.queue()))
-            .filter(
-                task ->
-                    query.group() == null
-                        || task.part() != null && query.group().equals(task.part().group()))
-            .filter(
-                task ->
-                    query.before() == null
-                        || Place.ORDER.compare(Place.of(task), query.before()) < 0)
+            .filter(task ->
+                query.group() == null
+                    || task.part() != null && query.group().equals(task.part().group()))
+            .filter(task ->
+                query.before() == null || Place.ORDER.compare(Place.of(task), query.before()) < 0)
             .limit(query.limit())
             .map(task -> Tasks.with(task, task.state(), null, null, task.progress()))
             .toList(),

@@ -91,7 +91,8 @@ class ParserFuzzTest {
     String encrypted =
         """
         {"__warren_codecs__":[{"name":"aes-gcm","headers":{"key":"k1","fingerprint":"k1:Qqgipgqk7CUp8aIR1gDPOQ"}}],
-         "data":"3zrOhWVyX0zmDZwYz4hVreZHZOopJZtnwIDKZt2SAQqqihmzXbx7cgHN5R3tMR80WcVQ"}""";
+         "data":"3zrOhWVyX0zmDZwYz4hVreZHZOopJZtnwIDKZt2SAQqqihmzXbx7cgHN5R3tMR80WcVQ"}\
+        """;
     List<String> valid =
         List.of(
             encrypted,

@@ -302,13 +302,8 @@ class ArchitectureTest {
         all.stream()
             .filter(type -> type.getPackageName().startsWith("dev.warren.producer"))
             .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-            .map(
-                dependency ->
-                    dependency
-                        .getTargetClass()
-                        .getBaseComponentType()
-                        .getName()
-                        .split("\\$", -1)[0])
+            .map(dependency ->
+                dependency.getTargetClass().getBaseComponentType().getName().split("\\$", -1)[0])
             .filter(name -> name.startsWith("dev.warren.engine."))
             .collect(Collectors.toSet());
 

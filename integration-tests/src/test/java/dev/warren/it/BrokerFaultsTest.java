@@ -101,11 +101,10 @@ class BrokerFaultsTest {
     warren.pool(QUEUE);
     broker.restart(); // or the broker may not yet have written down that there is a reply queue
     allIsWell();
-    allComeBackAfter(
-        () -> {
-          broker.kill9();
-          broker.start();
-        });
+    allComeBackAfter(() -> {
+      broker.kill9();
+      broker.start();
+    });
   }
 
   @Test
@@ -212,17 +211,15 @@ class BrokerFaultsTest {
           workerOf(held, toClosed.before(uri).replaceFirst("//(.*@)?", "//" + name + ":secret@"))) {
         Deadline.await("its last attempt runs", Deadline.TASK, () -> held.starts.get() == 2);
         try (Worker next = workerOf(held, uri)) {
-          toClosed.toBroker(
-              (frame, onward) -> {
-                if (frame.text().contains("PLAIN")) { // it logs in again
-                  Deadline.await("the next has it", Deadline.TASK, () -> has(log, "has lost 2"));
-                }
-                onward.send(
-                    frame.is(
-                            AmqpProxy.Method.BASIC_CONSUME) // so that it does not get the task back
-                        ? frame.with(frame.text().replace("\11tasks.due", "\5tasks"))
-                        : frame);
-              });
+          toClosed.toBroker((frame, onward) -> {
+            if (frame.text().contains("PLAIN")) { // it logs in again
+              Deadline.await("the next has it", Deadline.TASK, () -> has(log, "has lost 2"));
+            }
+            onward.send(
+                frame.is(AmqpProxy.Method.BASIC_CONSUME) // so that it does not get the task back
+                    ? frame.with(frame.text().replace("\11tasks.due", "\5tasks"))
+                    : frame);
+          });
 
           broker.ctl("close_all_user_connections", name, "maintenance");
 
@@ -255,13 +252,12 @@ class BrokerFaultsTest {
       Deadline.await("it declares", Deadline.TASK, () -> queues.stream().allMatch(amqp::exists));
       Deadline.await("it consumes", Deadline.TASK, () -> consumed.getAsInt() == queues.size());
 
-      proxy.toBroker(
-          (frame, onward) -> {
-            if (frame.is(Method.BASIC_PUBLISH) || frame.text().contains("warren-worker.publish")) {
-              throw new IOException("too many connections");
-            }
-            onward.send(frame);
-          });
+      proxy.toBroker((frame, onward) -> {
+        if (frame.is(Method.BASIC_PUBLISH) || frame.text().contains("warren-worker.publish")) {
+          throw new IOException("too many connections");
+        }
+        onward.send(frame);
+      });
 
       Deadline.await("its consumers are gone", Deadline.HEALED, () -> consumed.getAsInt() == 0);
       Deadline.await(
@@ -286,13 +282,12 @@ class BrokerFaultsTest {
       BooleanSupplier isListed =
           () -> engine.rest().get("/api/v1/overview").json().toString().contains("max-connections");
 
-      proxy.toBroker(
-          (frame, onward) -> {
-            if (frame.text().contains("warren-worker.consume")) {
-              throw new IOException("too many connections");
-            }
-            onward.send(frame);
-          });
+      proxy.toBroker((frame, onward) -> {
+        if (frame.text().contains("warren-worker.consume")) {
+          throw new IOException("too many connections");
+        }
+        onward.send(frame);
+      });
       proxy.disconnect();
 
       Deadline.await("it is listed", Deadline.HEALED, isListed::getAsBoolean);
@@ -372,12 +367,11 @@ class BrokerFaultsTest {
     for (var handle : handles.entrySet()) {
       assertThat(handle.getValue().get(Deadline.HEALED)).isEqualTo(handle.getKey());
     }
-    posted.forEach(
-        (id, key) -> {
-          JsonNode done = tasks.awaitDone(id, Deadline.HEALED);
-          assertThat(done.path("state").asString()).isEqualTo("SUCCEEDED");
-          assertThat(done.path("result").asString()).isEqualTo(key);
-        });
+    posted.forEach((id, key) -> {
+      JsonNode done = tasks.awaitDone(id, Deadline.HEALED);
+      assertThat(done.path("state").asString()).isEqualTo("SUCCEEDED");
+      assertThat(done.path("result").asString()).isEqualTo(key);
+    });
     allIsWell();
   }
 

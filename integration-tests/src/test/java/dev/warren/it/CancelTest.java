@@ -198,7 +198,8 @@ class CancelTest {
           {"method": "revoke",
            "arguments": {"task_id": "%s", "terminate": true, "signal": "SIGTERM"},
            "destination": ["%s"], "pattern": null, "matcher": null, "ticket": "t-1",
-           "reply_to": {"exchange": "", "routing_key": "%s"}}"""
+           "reply_to": {"exchange": "", "routing_key": "%s"}}\
+          """
               .formatted(unwanted.id(), worker.name(), replies);
 
       amqp.publish(

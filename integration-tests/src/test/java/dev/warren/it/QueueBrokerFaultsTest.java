@@ -136,17 +136,16 @@ class QueueBrokerFaultsTest {
   void putsAndTakesGoOnOverCutConnectionsAndLoseNothing() throws Exception {
     BoundedQueue<Integer> queue = warren.queue(name, 20, Integer.class);
     CompletableFuture<Void> producer =
-        CompletableFuture.runAsync(
-            () -> {
-              try {
-                for (int i = 0; i < 2_000; i++) {
-                  queue.put(i);
-                }
-                queue.put(null);
-              } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          try {
+            for (int i = 0; i < 2_000; i++) {
+              queue.put(i);
+            }
+            queue.put(null);
+          } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
 
     List<Integer> taken = new ArrayList<>();
     for (Integer item = queue.take(); item != null; item = queue.take()) {

@@ -228,15 +228,14 @@ class QueueTest {
     int pairs = 400;
     BoundedQueue<Integer> queue = queue(0);
     CompletableFuture<Void> producer =
-        async(
-            () -> {
-              try (PlainAmqp burst = PlainAmqp.to(TestBroker.shared().uri())) {
-                for (int i = 0; i < pairs; i++) {
-                  LockSupport.parkNanos(i * 10_000L); // so that the queue is empty in between
-                  burst.putAll(name, JSON, List.of(json(2 * i), json(2 * i + 1)));
-                }
-              }
-            });
+        async(() -> {
+          try (PlainAmqp burst = PlainAmqp.to(TestBroker.shared().uri())) {
+            for (int i = 0; i < pairs; i++) {
+              LockSupport.parkNanos(i * 10_000L); // so that the queue is empty in between
+              burst.putAll(name, JSON, List.of(json(2 * i), json(2 * i + 1)));
+            }
+          }
+        });
 
     List<Integer> taken = new ArrayList<>();
     Deadline.await(
@@ -527,15 +526,14 @@ class QueueTest {
     AtomicReference<Throwable> end = new AtomicReference<>();
     CountDownLatch ended = new CountDownLatch(1);
     Thread taker =
-        new Thread(
-            () -> {
-              try {
-                queue.take();
-              } catch (Throwable e) {
-                end.set(e);
-              }
-              ended.countDown();
-            });
+        new Thread(() -> {
+          try {
+            queue.take();
+          } catch (Throwable e) {
+            end.set(e);
+          }
+          ended.countDown();
+        });
     taker.start();
     consumed();
 
@@ -552,14 +550,13 @@ class QueueTest {
     BoundedQueue<Integer> queue = full(1);
     AtomicReference<Throwable> end = new AtomicReference<>();
     Thread putter =
-        new Thread(
-            () -> {
-              try {
-                queue.put(2);
-              } catch (Throwable e) {
-                end.set(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            queue.put(2);
+          } catch (Throwable e) {
+            end.set(e);
+          }
+        });
     putter.start();
     Deadline.await(
         "it waits", Deadline.TASK, () -> putter.getState() == Thread.State.TIMED_WAITING);

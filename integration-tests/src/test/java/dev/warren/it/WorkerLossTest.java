@@ -45,12 +45,11 @@ class WorkerLossTest {
       }
 
       try (EmbeddedWorker survivor = killAWorkerInTheMiddle(journal)) {
-        keys.forEach(
-            (id, key) -> {
-              JsonNode done = tasks.awaitDone(id, Deadline.HEALED);
-              assertThat(done.path("state").asString()).isEqualTo("SUCCEEDED");
-              assertThat(done.path("result").asString()).isEqualTo(key);
-            });
+        keys.forEach((id, key) -> {
+          JsonNode done = tasks.awaitDone(id, Deadline.HEALED);
+          assertThat(done.path("state").asString()).isEqualTo("SUCCEEDED");
+          assertThat(done.path("result").asString()).isEqualTo(key);
+        });
         assertThat(survivor.isAlive()).isTrue();
       }
       assertThat(journal.ended()).containsAll(keys.values());

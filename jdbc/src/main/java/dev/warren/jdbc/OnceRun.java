@@ -149,11 +149,10 @@ final class OnceRun {
     TransactionStatus transaction = manager.getTransaction(definition);
     byte[] result;
     try {
-      transactions.use(
-          connection -> {
-            OnceMarkers.insert(connection, marker, expiry());
-            return marker;
-          });
+      transactions.use(connection -> {
+        OnceMarkers.insert(connection, marker, expiry());
+        return marker;
+      });
       stage = Stage.RUNNING;
       byte[] value = method.call();
       stage = Stage.COMMITTING;

@@ -230,11 +230,10 @@ final class OutboxSender implements AutoCloseable {
   private boolean sendOrdered() throws SQLException {
     List<UUID> free =
         orders.entrySet().stream()
-            .filter(
-                one ->
-                    one.getValue() == null
-                        || !(underWay.containsKey(one.getValue())
-                            || confirmed.contains(one.getValue())))
+            .filter(one ->
+                one.getValue() == null
+                    || !(underWay.containsKey(one.getValue())
+                        || confirmed.contains(one.getValue())))
             .limit(batch())
             .map(Map.Entry::getKey)
             .toList();
@@ -364,15 +363,14 @@ final class OutboxSender implements AutoCloseable {
   }
 
   private void send(Map<RowKey, byte[]> rows) {
-    rows.forEach(
-        (row, message) -> {
-          UUID order = row.order();
-          if (order == null) {
-            send(row, message);
-          } else {
-            orders.putIfAbsent(order, null);
-          }
-        });
+    rows.forEach((row, message) -> {
+      UUID order = row.order();
+      if (order == null) {
+        send(row, message);
+      } else {
+        orders.putIfAbsent(order, null);
+      }
+    });
   }
 
   private void send(RowKey row, byte[] message) {
@@ -381,11 +379,10 @@ final class OutboxSender implements AutoCloseable {
       var unused =
           CompletableFuture.completedFuture(new Intake.Entry(row.task(), message))
               .thenCompose(intake)
-              .whenComplete(
-                  (nothing, failure) -> {
-                    answers.add(new Answer(row, failure));
-                    LockSupport.unpark(thread);
-                  });
+              .whenComplete((nothing, failure) -> {
+                answers.add(new Answer(row, failure));
+                LockSupport.unpark(thread);
+              });
     }
   }
 

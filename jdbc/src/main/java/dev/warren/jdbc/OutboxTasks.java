@@ -88,17 +88,16 @@ final class OutboxTasks extends ForwardingTasks {
       ids.add(TaskId.of(entry.id().toString(), call.task()));
     }
     try {
-      transaction.write(
-          dueIn ->
-              connection ->
-                  outbox
-                      .recent()
-                      .add(
-                          OutboxRows.insert(
-                              connection,
-                              entries,
-                              outbox.series(),
-                              System.currentTimeMillis() + dueIn.toMillis())));
+      transaction.write(dueIn ->
+          connection ->
+              outbox
+                  .recent()
+                  .add(
+                      OutboxRows.insert(
+                          connection,
+                          entries,
+                          outbox.series(),
+                          System.currentTimeMillis() + dueIn.toMillis())));
     } catch (SQLException e) {
       throw new WarrenException(
           "the task cannot be written to warren_outbox: %s; roll the transaction back"
@@ -113,10 +112,9 @@ final class OutboxTasks extends ForwardingTasks {
   public <R> Optional<TaskStatus<R>> find(TaskId<R> id) {
     Optional<TaskStatus<R>> waiting =
         message(id)
-            .map(
-                message ->
-                    new ReportedStatus<>(
-                        id, status(id, message), JsonMapper.shared(), result -> result));
+            .map(message ->
+                new ReportedStatus<>(
+                    id, status(id, message), JsonMapper.shared(), result -> result));
     try {
       return super.find(id).or(() -> waiting);
     } catch (EngineUnavailableException | BrokerUnavailableException e) {

@@ -140,13 +140,12 @@ final class OutboxWatch {
     return new OutboxBacklog(
         rows,
         oldest.entrySet().stream()
-            .map(
-                row ->
-                    new OutboxBacklog.Row(
-                        row.getKey().task(),
-                        row.getValue().task,
-                        Duration.between(row.getValue().since, now),
-                        errors.getOrDefault(row.getKey(), lastError)))
+            .map(row ->
+                new OutboxBacklog.Row(
+                    row.getKey().task(),
+                    row.getValue().task,
+                    Duration.between(row.getValue().since, now),
+                    errors.getOrDefault(row.getKey(), lastError)))
             .toList(),
         oldest.values().stream().anyMatch(row -> row.since.isBefore(stuck))
             || (unreadSince != null && unreadSince.isBefore(stuck)),

@@ -101,13 +101,12 @@ record ThreadTransaction(SpringTransactions transactions, Outbox outbox, Duratio
     /** The rows were written in a callback after the commit, so no other commit follows them. */
     private void commitLate() {
       try {
-        transactions.use(
-            connection -> {
-              if (!connection.getAutoCommit()) {
-                connection.commit();
-              }
-              return rows;
-            });
+        transactions.use(connection -> {
+          if (!connection.getAutoCommit()) {
+            connection.commit();
+          }
+          return rows;
+        });
       } catch (SQLException e) {
         log.error(
             "Tasks {} may be lost: they were enqueued after their transaction's commit, and {}",

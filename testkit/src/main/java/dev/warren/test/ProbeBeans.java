@@ -145,13 +145,12 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
                 beans.getBean(Rig.class),
                 () -> {}));
     beans.getBeanFactory().addBeanPostProcessor(new WorkerOfTheRig(beans));
-    beans.addApplicationListener(
-        event -> {
-          if (event instanceof ContextRefreshedEvent started
-              && started.getApplicationContext().equals(beans)) {
-            beans.getBean(Rig.class).begin();
-          }
-        });
+    beans.addApplicationListener(event -> {
+      if (event instanceof ContextRefreshedEvent started
+          && started.getApplicationContext().equals(beans)) {
+        beans.getBean(Rig.class).begin();
+      }
+    });
     beans.addApplicationListener(new EmptyBeforeDrain(beans));
   }
 

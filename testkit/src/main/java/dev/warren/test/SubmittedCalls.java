@@ -79,13 +79,12 @@ final class SubmittedCalls {
     all().stream()
         .filter(call -> unwanted == null || distance(unwanted, call) == 0)
         .findFirst()
-        .ifPresent(
-            call -> {
-              throw failure(
-                  unwanted == null ? "there are calls" : "a call is " + text(facts(unwanted)),
-                  call,
-                  "this one");
-            });
+        .ifPresent(call -> {
+          throw failure(
+              unwanted == null ? "there are calls" : "a call is " + text(facts(unwanted)),
+              call,
+              "this one");
+        });
   }
 
   private AssertionError failure(String what, @Nullable TaskCall<?> marked, String mark) {
@@ -140,9 +139,8 @@ final class SubmittedCalls {
     call.headers().forEach((name, value) -> facts.put("header " + name, value));
     call.storedOptions().forEach((name, value) -> facts.put(name, plain(value)));
     Map<String, String> texts = new LinkedHashMap<>();
-    facts.forEach(
-        (name, value) ->
-            Optional.ofNullable(value).ifPresent(given -> texts.put(name, given.toString())));
+    facts.forEach((name, value) ->
+        Optional.ofNullable(value).ifPresent(given -> texts.put(name, given.toString())));
     return texts;
   }
 

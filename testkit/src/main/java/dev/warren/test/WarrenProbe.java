@@ -81,13 +81,12 @@ public final class WarrenProbe implements AutoCloseable {
 
   static WarrenProbe onBroker(
       Warren warren, SubmittedCalls calls, RealBroker worker, List<String> queues, Runnable end) {
-    warren.intercept(
-        call -> {
-          // An interceptor has seen the follow-up just before, but that is not submitted yet.
-          Optional.ofNullable(call.followUp()).ifPresent(calls::remove);
-          calls.add(call, true);
-          return call;
-        });
+    warren.intercept(call -> {
+      // An interceptor has seen the follow-up just before, but that is not submitted yet.
+      Optional.ofNullable(call.followUp()).ifPresent(calls::remove);
+      calls.add(call, true);
+      return call;
+    });
     return new WarrenProbe(
         warren,
         calls,
@@ -373,13 +372,11 @@ public final class WarrenProbe implements AutoCloseable {
       declared.stream()
           .filter(DeclaredTask::isOnce)
           .findFirst()
-          .ifPresent(
-              task -> {
-                throw new ConfigurationException(
-                    "task %s has once, which needs a database; use @WarrenTest"
-                        .formatted(task.name()),
-                    null);
-              });
+          .ifPresent(task -> {
+            throw new ConfigurationException(
+                "task %s has once, which needs a database; use @WarrenTest".formatted(task.name()),
+                null);
+          });
       List<String> named = DeclaredTask.queues(declared, settings.defaultQueue());
       List<String> queues = named.isEmpty() ? List.of(settings.defaultQueue()) : named;
       SubmittedCalls calls = new SubmittedCalls(wire.mapper());

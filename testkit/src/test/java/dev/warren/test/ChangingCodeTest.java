@@ -180,10 +180,9 @@ class ChangingCodeTest {
         }
         case THREADS ->
             Stream.of("a", "b")
-                .map(
-                    side ->
-                        CompletableFuture.runAsync(
-                            () -> c.step(name + side, () -> note(effect + side))))
+                .map(side ->
+                    CompletableFuture.runAsync(
+                        () -> c.step(name + side, () -> note(effect + side))))
                 .toList()
                 .forEach(CompletableFuture::join);
         case CHILD -> c.apply(name, NOTE.with(effect));
@@ -260,16 +259,14 @@ class ChangingCodeTest {
     return IntStream.range(0, program.lines.size())
         .filter(i -> i != program.place || program.change != Change.DROP)
         .boxed()
-        .flatMap(
-            i ->
-                (switch (program.lines.get(i)) {
-                      case TIME, WAIT -> Stream.<String>empty();
-                      case THREADS -> Stream.of("a", "b");
-                      case UNDO ->
-                          program.endsWithNo ? Stream.of(" undone") : Stream.<String>empty();
-                      default -> Stream.of("");
-                    })
-                    .map(rest -> id + " " + i + rest))
+        .flatMap(i ->
+            (switch (program.lines.get(i)) {
+                  case TIME, WAIT -> Stream.<String>empty();
+                  case THREADS -> Stream.of("a", "b");
+                  case UNDO -> program.endsWithNo ? Stream.of(" undone") : Stream.<String>empty();
+                  default -> Stream.of("");
+                })
+                .map(rest -> id + " " + i + rest))
         .toList();
   }
 

@@ -28,16 +28,15 @@ class ChildNamesTest extends UndoFixture {
   void aRetryFromSuchAChildRepeatsNoEarlierOne(String caught, int from, String repeated) {
     broken = List.of(caught);
     TaskId<Object> id =
-        start(
-            c -> {
-              for (int i = 1; i <= 3; i++) {
-                try {
-                  poll(c, i).get();
-                } catch (TaskFailedException e) {
-                  c.sleep("pause " + i, Duration.ZERO);
-                }
-              }
-            });
+        start(c -> {
+          for (int i = 1; i <= 3; i++) {
+            try {
+              poll(c, i).get();
+            } catch (TaskFailedException e) {
+              c.sleep("pause " + i, Duration.ZERO);
+            }
+          }
+        });
     broken = List.of();
     ledger.clear();
 
@@ -70,11 +69,10 @@ class ChildNamesTest extends UndoFixture {
   @Test
   void aStepThatIsNamedAsATryKeepsItsKeyAndItsNameForARetry() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.apply("poll", BOOK.with("1"));
-              c.step("poll (try 3)", () -> ledger.add(c.idempotencyKey()));
-            });
+        start(c -> {
+          c.apply("poll", BOOK.with("1"));
+          c.step("poll (try 3)", () -> ledger.add(c.idempotencyKey()));
+        });
     UUID key = Hash.uuid(stored(id).id(), "step\npoll (try 3)");
     assertThat(ledger).containsExactly("1", key.toString());
 
@@ -87,12 +85,10 @@ class ChildNamesTest extends UndoFixture {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void awaitAnyReturnsTheOneThatHasEnded(int first) {
-    start(
-        c -> {
-          Subtask<Object> slow =
-              c.start(name(first), BOOK.with("slow").countdown(Duration.ofDays(1)));
-          ledger.add(c.awaitAny("either", List.of(slow, poll(c, first + 1))).name());
-        });
+    start(c -> {
+      Subtask<Object> slow = c.start(name(first), BOOK.with("slow").countdown(Duration.ofDays(1)));
+      ledger.add(c.awaitAny("either", List.of(slow, poll(c, first + 1))).name());
+    });
 
     assertThat(ledger).containsExactly(String.valueOf(first + 1), name(first + 1));
   }
@@ -105,16 +101,15 @@ class ChildNamesTest extends UndoFixture {
           throw new DoNotRetry("declined");
         };
 
-    start(
-        c -> {
-          for (int i = 1; i <= 3; i++) {
-            try {
-              c.apply(name(i), INNER.with());
-            } catch (TaskFailedException e) {
-              c.sleep("pause " + i, Duration.ZERO);
-            }
-          }
-        });
+    start(c -> {
+      for (int i = 1; i <= 3; i++) {
+        try {
+          c.apply(name(i), INNER.with());
+        } catch (TaskFailedException e) {
+          c.sleep("pause " + i, Duration.ZERO);
+        }
+      }
+    });
 
     assertThat(ledger).containsExactly("booked", "booked", "booked");
   }
@@ -122,11 +117,10 @@ class ChildNamesTest extends UndoFixture {
   @Test
   void aFailedStepIsNotListedAsAWaitingChild() {
     TaskId<Object> id =
-        start(
-            c -> {
-              poll(c, 2).get();
-              fails(c, name(3));
-            });
+        start(c -> {
+          poll(c, 2).get();
+          fails(c, name(3));
+        });
 
     assertThat(tasks.steps(id)).map(step -> step.kind()).containsExactly("child", "step");
   }
@@ -134,11 +128,10 @@ class ChildNamesTest extends UndoFixture {
   @Test
   void aRetryFromAFailedStepDoesNotRepeatAChildThatIsNumberedAlike() {
     TaskId<Object> id =
-        start(
-            c -> {
-              poll(c, 2).get();
-              fails(c, name(3));
-            });
+        start(c -> {
+          poll(c, 2).get();
+          fails(c, name(3));
+        });
     tasks.fail(id, false);
 
     acceptRetryFrom(stored(id), name(3));
@@ -150,12 +143,11 @@ class ChildNamesTest extends UndoFixture {
   @Test
   void aResumeGivesAStepBehindSuchChildrenItsTriesOnce() {
     TaskId<Object> id =
-        start(
-            c -> {
-              poll(c, 1).get();
-              poll(c, 2).get();
-              fails(c, name(3));
-            });
+        start(c -> {
+          poll(c, 1).get();
+          poll(c, 2).get();
+          fails(c, name(3));
+        });
     ledger.clear();
 
     tasks.resume(id);
@@ -170,16 +162,15 @@ class ChildNamesTest extends UndoFixture {
   void aFallbackThatIsNamedAsTheNextTryOfItsChildIsNoTryOfIt(boolean failsFirst) {
     broken = failsFirst ? List.of("1", "2") : List.of("1");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("poll", BOOK.with("1"));
-              } catch (TaskFailedException e) {
-                poll(c, 2).get();
-                c.undoWith("reverse", BOOK.with("reversed"));
-              }
-              fails(c, "end");
-            });
+        start(c -> {
+          try {
+            c.apply("poll", BOOK.with("1"));
+          } catch (TaskFailedException e) {
+            poll(c, 2).get();
+            c.undoWith("reverse", BOOK.with("reversed"));
+          }
+          fails(c, "end");
+        });
     if (failsFirst) {
       broken = List.of();
       tasks.resume(id);
@@ -196,11 +187,10 @@ class ChildNamesTest extends UndoFixture {
   @Test
   void aFailedStepThatIsNamedAsTheNextTryOfAChildDoesNotRepeatIt() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.apply("poll", BOOK.with("1"));
-              fails(c, name(2));
-            });
+        start(c -> {
+          c.apply("poll", BOOK.with("1"));
+          fails(c, name(2));
+        });
 
     tasks.resume(id);
     probe.advance(Duration.ofSeconds(1));
@@ -212,11 +202,10 @@ class ChildNamesTest extends UndoFixture {
   void aChildThatIsNamedAsAFailedTryOfAnotherDoesNotGetItsFailure() {
     broken = List.of("1");
     TaskId<Object> id =
-        start(
-            c -> {
-              c.apply("poll", BOOK.with("1"));
-              poll(c, 2).get();
-            });
+        start(c -> {
+          c.apply("poll", BOOK.with("1"));
+          poll(c, 2).get();
+        });
     for (List<String> faults : List.of(broken, List.<String>of())) {
       broken = faults;
       tasks.resume(id);
@@ -231,15 +220,14 @@ class ChildNamesTest extends UndoFixture {
   void aChildBehindAStepWithTheNameOfItsNextTryIsResumed(boolean isChild) {
     broken = List.of("1");
     TaskId<Object> id =
-        start(
-            c -> {
-              if (isChild) {
-                poll(c, 2).get();
-              } else {
-                c.step(name(2), () -> ledger.add("2"));
-              }
-              c.apply("poll", BOOK.with("1"));
-            });
+        start(c -> {
+          if (isChild) {
+            poll(c, 2).get();
+          } else {
+            c.step(name(2), () -> ledger.add("2"));
+          }
+          c.apply("poll", BOOK.with("1"));
+        });
     broken = List.of();
 
     tasks.resume(id);
@@ -253,11 +241,10 @@ class ChildNamesTest extends UndoFixture {
   void noNameCollidesWithALaterTry() {
     broken = List.of("1");
     TaskId<Object> id =
-        start(
-            c -> {
-              c.apply("poll", BOOK.with("1"));
-              poll(c, 2).get();
-            });
+        start(c -> {
+          c.apply("poll", BOOK.with("1"));
+          poll(c, 2).get();
+        });
     broken = List.of();
 
     tasks.resume(id);
@@ -271,11 +258,10 @@ class ChildNamesTest extends UndoFixture {
   void aRetryListsOnlyTheTryOfAChildThatHasSucceeded() {
     broken = List.of("card");
     TaskId<Object> id =
-        start(
-            c -> {
-              c.apply("card", BOOK.with("card"));
-              fails(c, "end");
-            });
+        start(c -> {
+          c.apply("card", BOOK.with("card"));
+          fails(c, "end");
+        });
     broken = List.of();
     tasks.resume(id);
     probe.drain();

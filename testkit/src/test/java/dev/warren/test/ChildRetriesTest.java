@@ -133,14 +133,13 @@ class ChildRetriesTest {
     probe.resumeHeld();
     Retries.Request once = new Retries.Request(null, null, null, null, true);
 
-    assertThatThrownBy(
-            () ->
-                probe
-                    .lookUps()
-                    .rig()
-                    .ask(
-                        Retries.class,
-                        retries -> retries.store(retries.store().find(first).orElseThrow(), once)))
+    assertThatThrownBy(() ->
+            probe
+                .lookUps()
+                .rig()
+                .ask(
+                    Retries.class,
+                    retries -> retries.store(retries.store().find(first).orElseThrow(), once)))
         .hasMessageContaining("which is SUCCEEDED");
   }
 

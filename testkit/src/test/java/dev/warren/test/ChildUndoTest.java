@@ -37,21 +37,20 @@ class ChildUndoTest extends UndoFixture {
   @ValueSource(strings = {"get", "awaitAny", "awaitFirst"})
   void aChildIsUndoneIfTheCancelledRunReachesItsWait(String wait) {
     TaskId<Object> id =
-        start(
-            c -> {
-              List<Subtask<Object>> children = startChildren(c);
-              cancelAfterCharge(c);
-              switch (wait) {
-                case "awaitAny" -> c.awaitAny("first", children);
-                case "awaitFirst" ->
-                    c.awaitFirst("first", Race.of(children.get(0)).or(children.get(1)));
-                default -> {}
-              }
-              children.get(0).get();
-              c.undoWith("refund", BOOK.with("refund"));
-              c.awaitAll(children);
-              ledger.add("passed a wait that only the cancel has ended");
-            });
+        start(c -> {
+          List<Subtask<Object>> children = startChildren(c);
+          cancelAfterCharge(c);
+          switch (wait) {
+            case "awaitAny" -> c.awaitAny("first", children);
+            case "awaitFirst" ->
+                c.awaitFirst("first", Race.of(children.get(0)).or(children.get(1)));
+            default -> {}
+          }
+          children.get(0).get();
+          c.undoWith("refund", BOOK.with("refund"));
+          c.awaitAll(children);
+          ledger.add("passed a wait that only the cancel has ended");
+        });
     probe.advance(Duration.ofDays(2));
 
     assertThat(ledger).containsExactly("charge", "refund", "release");
@@ -61,14 +60,13 @@ class ChildUndoTest extends UndoFixture {
   @Test
   void aReplayThatFailsBetweenTwoUndoCallsWarns() {
     TaskId<Object> id =
-        start(
-            c -> {
-              Subtask<Object> charge = startChildren(c).get(0);
-              cancelAfterCharge(c);
-              charge.get();
-              c.undoWith("refund", BOOK.with("refund"));
-              throw new IllegalStateException("before the next undoWith");
-            });
+        start(c -> {
+          Subtask<Object> charge = startChildren(c).get(0);
+          cancelAfterCharge(c);
+          charge.get();
+          c.undoWith("refund", BOOK.with("refund"));
+          throw new IllegalStateException("before the next undoWith");
+        });
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(warnings(id))
@@ -80,11 +78,10 @@ class ChildUndoTest extends UndoFixture {
   @Test
   void aChildThatTheTaskHasGoneOnFromCausesNoWarning() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.apply("charge", BOOK.with("charge").countdown(Duration.ofSeconds(1)));
-              c.sleep("delivery", Duration.ofDays(1));
-            });
+        start(c -> {
+          c.apply("charge", BOOK.with("charge").countdown(Duration.ofSeconds(1)));
+          c.sleep("delivery", Duration.ofDays(1));
+        });
     probe.advance(Duration.ofMinutes(1));
 
     tasks.cancel(id);

@@ -61,13 +61,12 @@ class DurableModelTest extends UndoFixture {
     log.add(program.toString());
     chooseFaults();
     TaskId<Object> id =
-        start(
-            c -> {
-              run(c, program);
-              if (broken.contains(DurableModel.BUG)) {
-                throw new IllegalArgumentException("its own bug");
-              }
-            });
+        start(c -> {
+          run(c, program);
+          if (broken.contains(DurableModel.BUG)) {
+            throw new IllegalArgumentException("its own bug");
+          }
+        });
     End end = compare(id, model.run(program, false));
     for (int round = 0; round < ROUNDS && end != End.SUCCEEDED; round++) {
       if (end != End.CANCELLED && random.nextInt(6) == 0) {

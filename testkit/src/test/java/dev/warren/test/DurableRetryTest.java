@@ -51,22 +51,21 @@ class DurableRetryTest extends UndoFixture {
   @EnumSource
   void aStepThatTheCancelHasCutOffRunsAgain(Handler handler) {
     TaskId<Object> id =
-        start(
-            c -> {
-              book(c, "charge");
-              try {
-                c.step("ship", () -> ship(c));
-              } catch (Exception e) {
-                if (handler != Handler.CATCH) {
-                  throw e;
-                }
-                book(c, "refund");
-              } finally {
-                if (handler == Handler.FINALLY) {
-                  book(c, "unlock");
-                }
-              }
-            });
+        start(c -> {
+          book(c, "charge");
+          try {
+            c.step("ship", () -> ship(c));
+          } catch (Exception e) {
+            if (handler != Handler.CATCH) {
+              throw e;
+            }
+            book(c, "refund");
+          } finally {
+            if (handler == Handler.FINALLY) {
+              book(c, "unlock");
+            }
+          }
+        });
     assertThat(stored(id).state()).isEqualTo(TaskState.REVOKED);
 
     assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
@@ -80,15 +79,14 @@ class DurableRetryTest extends UndoFixture {
   @Test
   void aFailureThatTheCodeHasHandledBeforeTheCancelStays() {
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                work(c, Work.DECLINED_STEP);
-              } catch (DoNotRetry e) {
-                book(c, "fallback");
-              }
-              c.step("ship", () -> ship(c));
-            });
+        start(c -> {
+          try {
+            work(c, Work.DECLINED_STEP);
+          } catch (DoNotRetry e) {
+            book(c, "fallback");
+          }
+          c.step("ship", () -> ship(c));
+        });
 
     assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
 
@@ -144,14 +142,13 @@ class DurableRetryTest extends UndoFixture {
         };
     broken = List.of("card");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                c.apply("fallback", INNER.with());
-              }
-            });
+        start(c -> {
+          try {
+            c.apply("card", BOOK.with("card"));
+          } catch (TaskFailedException e) {
+            c.apply("fallback", INNER.with());
+          }
+        });
     giveUp(id);
     isMended = true;
 
@@ -165,15 +162,14 @@ class DurableRetryTest extends UndoFixture {
   void aRetryThatOnlyGetsToAnExceptionWithoutItsCauseIsHeldAndNamesTheStep() {
     broken = List.of("card");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                book(c, "fallback");
-              }
-              work(c, Work.CAUGHT_CHILD);
-            });
+        start(c -> {
+          try {
+            c.apply("card", BOOK.with("card"));
+          } catch (TaskFailedException e) {
+            book(c, "fallback");
+          }
+          work(c, Work.CAUGHT_CHILD);
+        });
 
     isMended = true;
     broken = List.of();
@@ -189,14 +185,13 @@ class DurableRetryTest extends UndoFixture {
   void aRetryIsResumedTwiceFromTheChildThatItHasInherited() {
     broken = List.of("card");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                throw new IllegalStateException("declined");
-              }
-            });
+        start(c -> {
+          try {
+            c.apply("card", BOOK.with("card"));
+          } catch (TaskFailedException e) {
+            throw new IllegalStateException("declined");
+          }
+        });
     giveUp(id);
     TaskId<Object> again = retry(id);
 
@@ -211,14 +206,13 @@ class DurableRetryTest extends UndoFixture {
   @Test
   void aFailedStepLastsFromItsFirstTryToItsLast() {
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                work(c, Work.BROKEN_STEP);
-              } finally {
-                c.sleep("pause", Duration.ofHours(1));
-              }
-            });
+        start(c -> {
+          try {
+            work(c, Work.BROKEN_STEP);
+          } finally {
+            c.sleep("pause", Duration.ofHours(1));
+          }
+        });
     probe.advance(Duration.ofHours(2));
 
     StepStatus failed = probe.steps(id).get(0);
@@ -229,21 +223,20 @@ class DurableRetryTest extends UndoFixture {
   @Test
   void aRetryFromAStepKeepsTheUndoOfAnEarlierFallbackThatItDoesNotReach() {
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                work(c, Work.DECLINED_STEP);
-              } catch (DoNotRetry e) {
-                book(c, "fallback");
-                c.undoWith("refund", BOOK.with("refund"));
-                book(c, "ship");
-                throw new IllegalStateException(e);
-              }
-              book(c, "ship");
-              if (!broken.isEmpty()) {
-                throw new DoNotRetry("declined");
-              }
-            });
+        start(c -> {
+          try {
+            work(c, Work.DECLINED_STEP);
+          } catch (DoNotRetry e) {
+            book(c, "fallback");
+            c.undoWith("refund", BOOK.with("refund"));
+            book(c, "ship");
+            throw new IllegalStateException(e);
+          }
+          book(c, "ship");
+          if (!broken.isEmpty()) {
+            throw new DoNotRetry("declined");
+          }
+        });
     resume(id);
     ledger.clear();
     broken = List.of("the order");
@@ -258,16 +251,15 @@ class DurableRetryTest extends UndoFixture {
   void theUndoOfANeedlessFallbackRunsOnceDespiteRetriesFromAStep(int retries) {
     broken = List.of("ship");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                worksOrFallsBack(c);
-              } catch (IllegalStateException e) {
-                c.undoWith("refund", BOOK.with("refund"));
-                throw e;
-              }
-              c.apply("ship", BOOK.with("ship"));
-            });
+        start(c -> {
+          try {
+            worksOrFallsBack(c);
+          } catch (IllegalStateException e) {
+            c.undoWith("refund", BOOK.with("refund"));
+            throw e;
+          }
+          c.apply("ship", BOOK.with("ship"));
+        });
     resume(id);
     for (int i = 0; i < retries; i++) {
       tasks.fail(id, false);
@@ -286,17 +278,16 @@ class DurableRetryTest extends UndoFixture {
   void theInnerUndoOfAFailedStepStaysInARetryUntilTheStepCallsItAgain(
       boolean callsAgain, String refund) {
     TaskId<Object> id =
-        start(
-            c ->
-                c.step(
-                    "charge",
-                    Retry.times(1),
-                    () -> {
-                      if (callsAgain || !isMended) {
-                        c.undoWith("refund", BOOK.with("refund " + runs.get()));
-                      }
-                      throw new IllegalStateException("a bug");
-                    }));
+        start(c ->
+            c.step(
+                "charge",
+                Retry.times(1),
+                () -> {
+                  if (callsAgain || !isMended) {
+                    c.undoWith("refund", BOOK.with("refund " + runs.get()));
+                  }
+                  throw new IllegalStateException("a bug");
+                }));
     tasks.fail(id, false);
 
     giveUp(retry(id));
@@ -307,16 +298,15 @@ class DurableRetryTest extends UndoFixture {
   @Test
   void aRetryFromAStepThatHasSucceededDoesNotUndoTheEarlierEffect() {
     TaskId<Object> id =
-        start(
-            c ->
-                c.step(
-                    "charge",
-                    () -> {
-                      if (!broken.isEmpty()) {
-                        throw new DoNotRetry("declined");
-                      }
-                      c.undoWith("refund", BOOK.with("refund"));
-                    }));
+        start(c ->
+            c.step(
+                "charge",
+                () -> {
+                  if (!broken.isEmpty()) {
+                    throw new DoNotRetry("declined");
+                  }
+                  c.undoWith("refund", BOOK.with("refund"));
+                }));
     broken = List.of("the card");
 
     assertThat(stored(retryFrom(stored(id), "charge")).state()).isEqualTo(TaskState.FAILED);
@@ -327,17 +317,16 @@ class DurableRetryTest extends UndoFixture {
   @Test
   void aRenamedInnerUndoRunsOnce() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.renamed("refund", "pay back");
-              c.step(
-                  "charge",
-                  Retry.times(1),
-                  () -> {
-                    c.undoWith(isMended ? "pay back" : "refund", BOOK.with("refund"));
-                    throw new IllegalStateException("a bug");
-                  });
-            });
+        start(c -> {
+          c.renamed("refund", "pay back");
+          c.step(
+              "charge",
+              Retry.times(1),
+              () -> {
+                c.undoWith(isMended ? "pay back" : "refund", BOOK.with("refund"));
+                throw new IllegalStateException("a bug");
+              });
+        });
     resume(id);
 
     giveUp(id);
@@ -348,30 +337,29 @@ class DurableRetryTest extends UndoFixture {
   @Test
   void aParallelStepThatRunsAgainWhileAnotherIsRecordedBindsNoLaterRun() {
     TaskId<Object> id =
-        start(
-            c -> {
-              if (ledger.isEmpty()) {
-                CompletableFuture<Void> begun = new CompletableFuture<>();
-                CompletableFuture<Void> booked = new CompletableFuture<>();
-                Runnable work =
-                    () -> {
-                      begun.complete(null);
-                      booked.orTimeout(30, TimeUnit.SECONDS).join();
-                      workOrThrow(new IllegalStateException("a bug"));
-                    };
-                CompletableFuture<Void> job =
-                    CompletableFuture.runAsync(() -> c.step("work", Retry.times(1), work::run));
-                begun.get(30, TimeUnit.SECONDS);
-                if (isMended) {
-                  book(c, "meanwhile");
-                }
-                booked.complete(null);
-                job.join();
-              } else {
-                book(c, "meanwhile");
-              }
-              c.sleep("pause", Duration.ofSeconds(1));
-            });
+        start(c -> {
+          if (ledger.isEmpty()) {
+            CompletableFuture<Void> begun = new CompletableFuture<>();
+            CompletableFuture<Void> booked = new CompletableFuture<>();
+            Runnable work =
+                () -> {
+                  begun.complete(null);
+                  booked.orTimeout(30, TimeUnit.SECONDS).join();
+                  workOrThrow(new IllegalStateException("a bug"));
+                };
+            CompletableFuture<Void> job =
+                CompletableFuture.runAsync(() -> c.step("work", Retry.times(1), work::run));
+            begun.get(30, TimeUnit.SECONDS);
+            if (isMended) {
+              book(c, "meanwhile");
+            }
+            booked.complete(null);
+            job.join();
+          } else {
+            book(c, "meanwhile");
+          }
+          c.sleep("pause", Duration.ofSeconds(1));
+        });
 
     resume(id);
 
@@ -381,13 +369,12 @@ class DurableRetryTest extends UndoFixture {
   @Test
   void theUndoIsNoStepThatARetryBeginsAtOrWarnsOf() {
     TaskId<Object> id =
-        start(
-            c -> {
-              book(c, "charge");
-              c.undoWith("refund", BOOK.with("refund"));
-              book(c, "ship");
-              throw new DoNotRetry("declined");
-            });
+        start(c -> {
+          book(c, "charge");
+          c.undoWith("refund", BOOK.with("refund"));
+          book(c, "ship");
+          throw new DoNotRetry("declined");
+        });
 
     assertThatThrownBy(() -> retryFrom(stored(id), "warren.undo"))
         .hasMessageContaining("it has [charge, refund, ship]");
@@ -412,24 +399,23 @@ class DurableRetryTest extends UndoFixture {
   @Test
   void aStepThatARepairHasRunKeepsItsInnerUndoInARetryFromALaterStep() {
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.step(
-                    "work",
-                    () -> {
-                      workOrThrow(new IllegalStateException("a bug"));
-                      c.undoWith("refund", BOOK.with("refund"));
-                    });
-              } catch (IllegalStateException e) {
-                book(c, "ship");
-                throw e;
-              }
-              book(c, "ship");
-              if (!broken.isEmpty()) {
-                throw new DoNotRetry("declined");
-              }
-            });
+        start(c -> {
+          try {
+            c.step(
+                "work",
+                () -> {
+                  workOrThrow(new IllegalStateException("a bug"));
+                  c.undoWith("refund", BOOK.with("refund"));
+                });
+          } catch (IllegalStateException e) {
+            book(c, "ship");
+            throw e;
+          }
+          book(c, "ship");
+          if (!broken.isEmpty()) {
+            throw new DoNotRetry("declined");
+          }
+        });
     probe.advance(Duration.ofDays(1));
     resume(id);
     ledger.clear();
@@ -444,16 +430,15 @@ class DurableRetryTest extends UndoFixture {
   @CsvSource({"charge, refund 2", "ship, refund 1"})
   void aRetryFromAStepUndoesWhatThatStepHasDoneLast(String step, String refund) {
     TaskId<Object> id =
-        start(
-            c -> {
-              book(c, "reserve");
-              c.undoWith("release", BOOK.with("release"));
-              c.step("charge", () -> c.undoWith("refund", BOOK.with("refund " + runs.get())));
-              book(c, "ship");
-              if (isMended) {
-                throw new DoNotRetry("declined");
-              }
-            });
+        start(c -> {
+          book(c, "reserve");
+          c.undoWith("release", BOOK.with("release"));
+          c.step("charge", () -> c.undoWith("refund", BOOK.with("refund " + runs.get())));
+          book(c, "ship");
+          if (isMended) {
+            throw new DoNotRetry("declined");
+          }
+        });
     isMended = true;
     ledger.clear();
 
@@ -468,15 +453,14 @@ class DurableRetryTest extends UndoFixture {
   void allFailedMembersOfAGroupStayBehindItsFallbackAfterACancel() {
     broken = List.of("a", "b");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("all", Group.of(List.of(BOOK.with("a"), BOOK.with("b"))));
-              } catch (TaskFailedException e) {
-                c.apply("fallback", BOOK.with("fallback"));
-              }
-              c.step("ship", () -> ship(c));
-            });
+        start(c -> {
+          try {
+            c.apply("all", Group.of(List.of(BOOK.with("a"), BOOK.with("b"))));
+          } catch (TaskFailedException e) {
+            c.apply("fallback", BOOK.with("fallback"));
+          }
+          c.step("ship", () -> ship(c));
+        });
 
     assertThat(stored(retry(id)).state()).isEqualTo(TaskState.SUCCEEDED);
 
@@ -505,15 +489,14 @@ class DurableRetryTest extends UndoFixture {
   @EnumSource(names = "CAUGHT_CHILD", mode = EnumSource.Mode.EXCLUDE)
   void failedWorkRunsAgainBehindACatchBlockThatIsKept(Work work) {
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                work(c, work);
-              } catch (RuntimeException e) {
-                book(c, "alert");
-                throw e;
-              }
-            });
+        start(c -> {
+          try {
+            work(c, work);
+          } catch (RuntimeException e) {
+            book(c, "alert");
+            throw e;
+          }
+        });
     giveUp(id);
 
     TaskId<Object> again = retry(id);

@@ -23,11 +23,10 @@ class InterruptedDurableRunTest extends UndoFixture {
       probe.loseWorker();
     }
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge", () -> {});
-              afterCharge.accept(c, runs.get());
-            });
+        start(c -> {
+          c.step("charge", () -> {});
+          afterCharge.accept(c, runs.get());
+        });
     probe.advance(Duration.ofMinutes(1));
     return id;
   }
@@ -80,16 +79,15 @@ class InterruptedDurableRunTest extends UndoFixture {
   @Test
   void aCancelBetweenTwoUndoCallsOfOneStepRunsBoth() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge", () -> {});
-              c.undoWith("refund", BOOK.with("refund"));
-              if (runs.get() == 1) {
-                awaitCancel(c);
-              }
-              c.undoWith("apologize", BOOK.with("apologize"));
-              c.step("ship", Boolean.class, () -> ledger.add("ship"));
-            });
+        start(c -> {
+          c.step("charge", () -> {});
+          c.undoWith("refund", BOOK.with("refund"));
+          if (runs.get() == 1) {
+            awaitCancel(c);
+          }
+          c.undoWith("apologize", BOOK.with("apologize"));
+          c.step("ship", Boolean.class, () -> ledger.add("ship"));
+        });
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(ledger).containsExactly("apologize", "refund");
@@ -99,18 +97,17 @@ class InterruptedDurableRunTest extends UndoFixture {
   @Test
   void aReplayDoesNotUndoAJoinedStepThatHasNotRun() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge", () -> {});
-              c.now("then");
-              if (runs.get() == 1) {
-                awaitCancel(c);
-              }
-              CompletableFuture.runAsync(() -> c.step("pack", () -> {}))
-                  .exceptionally(e -> null)
-                  .join();
-              c.undoWith("unpack", BOOK.with("unpack"));
-            });
+        start(c -> {
+          c.step("charge", () -> {});
+          c.now("then");
+          if (runs.get() == 1) {
+            awaitCancel(c);
+          }
+          CompletableFuture.runAsync(() -> c.step("pack", () -> {}))
+              .exceptionally(e -> null)
+              .join();
+          c.undoWith("unpack", BOOK.with("unpack"));
+        });
 
     assertThat(ledger).isEmpty();
     assertEnded(id, 0);
@@ -120,20 +117,19 @@ class InterruptedDurableRunTest extends UndoFixture {
   @CsvSource({"interrupted", "held", "backing off"})
   void aTaskThatIsCancelledInAStepIsReplayedOnceWithoutAWarning(String step) {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge", () -> {});
-              c.undoWith("refund", BOOK.with("refund"));
-              c.step(
-                  "ship",
-                  Retry.times(step.equals("held") ? 1 : 2).backoff("1m"),
-                  () -> {
-                    if (step.equals("interrupted")) {
-                      awaitCancel(c);
-                    }
-                    throw new IllegalStateException("no van");
-                  });
-            });
+        start(c -> {
+          c.step("charge", () -> {});
+          c.undoWith("refund", BOOK.with("refund"));
+          c.step(
+              "ship",
+              Retry.times(step.equals("held") ? 1 : 2).backoff("1m"),
+              () -> {
+                if (step.equals("interrupted")) {
+                  awaitCancel(c);
+                }
+                throw new IllegalStateException("no van");
+              });
+        });
     tasks.cancel(id);
 
     assertEnded(id, 0);

@@ -121,16 +121,14 @@ class MoneyTest {
   @Test
   void theMetersCountHeldTasksByNameAndFailedUndosUntilTheirRepair() {
     refundsFail = true;
-    start(
-        c -> {
-          c.undoWith("refund", REFUND.with());
-          throw new DoNotRetry("no");
-        });
+    start(c -> {
+      c.undoWith("refund", REFUND.with());
+      throw new DoNotRetry("no");
+    });
     for (int i = 0; i < 2; i++) {
-      start(
-          c -> {
-            throw new NoSuchMethodError("a bug");
-          });
+      start(c -> {
+        throw new NoSuchMethodError("a bug");
+      });
     }
     assertThat(gauge("warren.tasks.held", "task", "run")).isEqualTo(2);
     assertThat(gauge("warren.tasks.held", "task", "warren.undo")).isEqualTo(1);
@@ -148,11 +146,10 @@ class MoneyTest {
   @Test
   void anUndoThatWaitsForTenMinutesIsAProblemAndGoesOnWaiting() {
     tasks.cancel(
-        start(
-            c -> {
-              c.undoWith("refund", REFUND.with());
-              c.apply("part", PART.with());
-            }));
+        start(c -> {
+          c.undoWith("refund", REFUND.with());
+          c.apply("part", PART.with());
+        }));
 
     probe.advance(Duration.ofMinutes(9));
     assertThat(gauge("warren.undo.stuck")).isZero();
@@ -180,15 +177,14 @@ class MoneyTest {
   @Test
   void aStepInsideATransactionHoldsItsTaskBeforeItRuns() {
     TaskId<Object> id =
-        start(
-            c -> {
-              TransactionSynchronizationManager.setActualTransactionActive(true);
-              try {
-                c.step("charge", () -> ledger.add("charge"));
-              } finally {
-                TransactionSynchronizationManager.clear();
-              }
-            });
+        start(c -> {
+          TransactionSynchronizationManager.setActualTransactionActive(true);
+          try {
+            c.step("charge", () -> ledger.add("charge"));
+          } finally {
+            TransactionSynchronizationManager.clear();
+          }
+        });
 
     assertHeld(id, "step 'charge' is inside a transaction");
     assertThat(ledger).isEmpty();
@@ -198,12 +194,11 @@ class MoneyTest {
   void aTaskRunsAgainOnlyAfterItsUndoHasSucceeded() {
     refundsFail = true;
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge", () -> ledger.add("charge"));
-              c.undoWith("refund", REFUND.with());
-              throw new DoNotRetry("no");
-            });
+        start(c -> {
+          c.step("charge", () -> ledger.add("charge"));
+          c.undoWith("refund", REFUND.with());
+          throw new DoNotRetry("no");
+        });
 
     assertThatThrownBy(() -> tasks.retry(id)).hasMessageContaining("is HELD");
     refundsFail = false;
@@ -333,13 +328,12 @@ class MoneyTest {
     StoredMap<Object> foreign = refundsInAnHour("foreign");
     List<StoredMap<Object>> own = new CopyOnWriteArrayList<>();
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("store", () -> own.add(refundsInAnHour(c.idempotencyKey())));
-              c.undoWith("refund", REFUND.with());
-              c.start("foreign", StoredMap.end(c.step("find", String.class, foreign::id)));
-              c.apply("own", StoredMap.end(own.get(0).id()));
-            });
+        start(c -> {
+          c.step("store", () -> own.add(refundsInAnHour(c.idempotencyKey())));
+          c.undoWith("refund", REFUND.with());
+          c.start("foreign", StoredMap.end(c.step("find", String.class, foreign::id)));
+          c.apply("own", StoredMap.end(own.get(0).id()));
+        });
 
     tasks.cancel(id);
     probe.advance(Duration.ofSeconds(2));
@@ -353,12 +347,11 @@ class MoneyTest {
   void aCancelledTaskCancelsAMapThatItDoesNotAwaitYet() {
     List<StoredMap<Object>> maps = new CopyOnWriteArrayList<>();
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("store", () -> maps.add(refundsInAnHour(c.idempotencyKey())));
-              c.step("detach", () -> maps.add(refundsInAnHour("foreign")));
-              c.sleep("first", Duration.ofMinutes(1));
-            });
+        start(c -> {
+          c.step("store", () -> maps.add(refundsInAnHour(c.idempotencyKey())));
+          c.step("detach", () -> maps.add(refundsInAnHour("foreign")));
+          c.sleep("first", Duration.ofMinutes(1));
+        });
 
     tasks.cancel(id);
     probe.advance(Duration.ofSeconds(2));
@@ -371,18 +364,17 @@ class MoneyTest {
     AtomicBoolean isFirstRun = new AtomicBoolean(true);
     probe.loseWorker();
     TaskId<Object> id =
-        start(
-            c -> {
-              c.now("begin");
-              c.step("charge", () -> ledger.add("charge"));
-              if (isFirstRun.getAndSet(false)) {
-                awaitCancel(c);
-                throw new IllegalStateException("the worker is lost here");
-              }
-              c.undoWith("refund", REFUND.with());
-              c.step("ship", () -> ledger.add("ship"));
-              c.undoWith("recall", RECALL.with());
-            });
+        start(c -> {
+          c.now("begin");
+          c.step("charge", () -> ledger.add("charge"));
+          if (isFirstRun.getAndSet(false)) {
+            awaitCancel(c);
+            throw new IllegalStateException("the worker is lost here");
+          }
+          c.undoWith("refund", REFUND.with());
+          c.step("ship", () -> ledger.add("ship"));
+          c.undoWith("recall", RECALL.with());
+        });
 
     probe.advance(Duration.ofHours(2));
 
@@ -394,20 +386,19 @@ class MoneyTest {
   void aStepIsUndoneIfItsWorkerIsLostAfterItHasLearnedOfTheCancel() {
     AtomicBoolean isFirstRun = new AtomicBoolean(true);
     probe.loseWorker();
-    start(
-        c -> {
-          c.step(
-              "charge",
-              () -> {
-                awaitCancel(c);
-                ledger.add("charge");
-              });
-          if (isFirstRun.getAndSet(false)) {
-            throw new IllegalStateException("the worker is lost here");
-          }
-          c.undoWith("refund", REFUND.with());
-          c.step("ship", () -> ledger.add("ship"));
-        });
+    start(c -> {
+      c.step(
+          "charge",
+          () -> {
+            awaitCancel(c);
+            ledger.add("charge");
+          });
+      if (isFirstRun.getAndSet(false)) {
+        throw new IllegalStateException("the worker is lost here");
+      }
+      c.undoWith("refund", REFUND.with());
+      c.step("ship", () -> ledger.add("ship"));
+    });
 
     assertThat(ledger).containsExactly("charge", "refund");
   }
@@ -417,16 +408,15 @@ class MoneyTest {
   void aStepIsUndoneIfTheCancelInterruptsTheCodeBeforeUndoWith(boolean keepsCause) {
     AtomicBoolean isFirstRun = new AtomicBoolean(true);
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge", () -> ledger.add("charge"));
-              if (isFirstRun.getAndSet(false)) {
-                awaitCancel(c);
-                throw new IllegalStateException(keepsCause ? new InterruptedException() : null);
-              }
-              c.undoWith("refund", REFUND.with());
-              c.step("ship", () -> ledger.add("ship"));
-            });
+        start(c -> {
+          c.step("charge", () -> ledger.add("charge"));
+          if (isFirstRun.getAndSet(false)) {
+            awaitCancel(c);
+            throw new IllegalStateException(keepsCause ? new InterruptedException() : null);
+          }
+          c.undoWith("refund", REFUND.with());
+          c.step("ship", () -> ledger.add("ship"));
+        });
 
     assertThat(ledger).containsExactly("charge", "refund");
     assertThat(probe.tasks("state:revoked")).map(TaskStatus::id).containsExactly(id);
@@ -441,11 +431,10 @@ class MoneyTest {
   void aRehearsalFindsAStepThatIsGoneBeforeAnAwaitedChild() {
     Consumer<TaskContext> rest = c -> c.apply("recall", RECALL.with());
     TaskId<Object> id =
-        start(
-            c -> {
-              c.now("begin");
-              rest.accept(c);
-            });
+        start(c -> {
+          c.now("begin");
+          rest.accept(c);
+        });
     assertThat(probe.rehearse().findings()).isEmpty();
     code = rest;
 

@@ -298,9 +298,8 @@ class OutputProbeTest {
             "more than 16777216 bytes",
                 c -> IntStream.range(0, 141).forEach(i -> c.append(LOG, large)));
 
-    cases.forEach(
-        (reason, code) ->
-            assertThat(status(run(call(PLAIN, code))).failure()).hasMessageContaining(reason));
+    cases.forEach((reason, code) ->
+        assertThat(status(run(call(PLAIN, code))).failure()).hasMessageContaining(reason));
   }
 
   @Test

@@ -30,35 +30,33 @@ class ParallelUndoTest extends UndoFixture {
   /** The step ends once the task's thread waits for it in the journal. */
   private Future<?> chargeBeside(TaskContext c) {
     Thread own = Thread.currentThread();
-    return pool.submit(
-        () -> {
-          c.step(
-              "charge",
-              () -> {
-                charging.complete(own);
-                while (!List.of(own.getStackTrace()).toString().contains("awaitRunningSteps")) {
-                  Thread.sleep(5);
-                }
-                ledger.add("charge");
-                c.undoWith("refund", BOOK.with("refund"));
-              });
-          return null;
-        });
+    return pool.submit(() -> {
+      c.step(
+          "charge",
+          () -> {
+            charging.complete(own);
+            while (!List.of(own.getStackTrace()).toString().contains("awaitRunningSteps")) {
+              Thread.sleep(5);
+            }
+            ledger.add("charge");
+            c.undoWith("refund", BOOK.with("refund"));
+          });
+      return null;
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aRunningStepIsUndoneIfItsTaskFailsOrIsCancelledInAWait(boolean fails) {
     TaskId<Object> id =
-        start(
-            c -> {
-              var unused = chargeBeside(c);
-              charging.get(30, TimeUnit.SECONDS);
-              if (fails) {
-                throw new DoNotRetry("sold out");
-              }
-              c.sleep("delivery", Duration.ofDays(1));
-            });
+        start(c -> {
+          var unused = chargeBeside(c);
+          charging.get(30, TimeUnit.SECONDS);
+          if (fails) {
+            throw new DoNotRetry("sold out");
+          }
+          c.sleep("delivery", Duration.ofDays(1));
+        });
     tasks.cancel(id);
     probe.drain();
 
@@ -68,20 +66,19 @@ class ParallelUndoTest extends UndoFixture {
   @Test
   void jobsThatEachAwaitAChildDoNotWarnOfEachOther() {
     TaskId<Object> id =
-        start(
-            c -> {
-              Phaser started = new Phaser(2);
-              Consumer<String> job =
-                  name -> {
-                    var child = c.start(name, BOOK.with(name));
-                    started.arriveAndAwaitAdvance();
-                    child.get();
-                  };
-              CompletableFuture.allOf(
-                      CompletableFuture.runAsync(() -> job.accept("hotel"), pool),
-                      CompletableFuture.runAsync(() -> job.accept("flight")))
-                  .get(30, TimeUnit.SECONDS);
-            });
+        start(c -> {
+          Phaser started = new Phaser(2);
+          Consumer<String> job =
+              name -> {
+                var child = c.start(name, BOOK.with(name));
+                started.arriveAndAwaitAdvance();
+                child.get();
+              };
+          CompletableFuture.allOf(
+                  CompletableFuture.runAsync(() -> job.accept("hotel"), pool),
+                  CompletableFuture.runAsync(() -> job.accept("flight")))
+              .get(30, TimeUnit.SECONDS);
+        });
 
     assertThat(ledger).containsExactlyInAnyOrder("hotel", "flight");
     assertThat(warnings(id)).isEmpty();
@@ -89,18 +86,17 @@ class ParallelUndoTest extends UndoFixture {
 
   @Test
   void anUndoReplayReachesAStepOfTheTasksThreadAfterAJobHasUnwound() {
-    start(
-        c -> {
-          if (runs.get() > 1) {
-            var unused = pool.submit(() -> c.step("ship", () -> ledger.add("ship")));
-            pool.submit(() -> {}).get();
-          }
-          c.step("charge", () -> ledger.add("charge"));
-          if (runs.get() == 1) {
-            awaitCancel(c);
-          }
-          c.undoWith("refund", BOOK.with("refund"));
-        });
+    start(c -> {
+      if (runs.get() > 1) {
+        var unused = pool.submit(() -> c.step("ship", () -> ledger.add("ship")));
+        pool.submit(() -> {}).get();
+      }
+      c.step("charge", () -> ledger.add("charge"));
+      if (runs.get() == 1) {
+        awaitCancel(c);
+      }
+      c.undoWith("refund", BOOK.with("refund"));
+    });
 
     assertThat(ledger).containsExactly("charge", "refund");
   }
@@ -108,29 +104,27 @@ class ParallelUndoTest extends UndoFixture {
   @Test
   void anUndoReplayThatEndsBeforeARecordedStepCountsAsFailed() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge of build " + runs, () -> {});
-              awaitCancel(c);
-            });
+        start(c -> {
+          c.step("charge of build " + runs, () -> {});
+          awaitCancel(c);
+        });
 
     assertThat(tasks.find(id).orElseThrow().failure()).hasMessageContaining("replay failed");
   }
 
   @Test
   void aCancelledRunWaitsForAStepInAnotherThreadAlthoughItIsInterrupted() {
-    start(
-        c -> {
-          var unused = chargeBeside(c);
-          charging.get(30, TimeUnit.SECONDS);
-          c.step(
-              "ship",
-              () -> {
-                assertThatThrownBy(() -> awaitCancel(c)).isInstanceOf(InterruptedException.class);
-                Thread.currentThread().interrupt();
-              });
-          c.step("mail", () -> {});
-        });
+    start(c -> {
+      var unused = chargeBeside(c);
+      charging.get(30, TimeUnit.SECONDS);
+      c.step(
+          "ship",
+          () -> {
+            assertThatThrownBy(() -> awaitCancel(c)).isInstanceOf(InterruptedException.class);
+            Thread.currentThread().interrupt();
+          });
+      c.step("mail", () -> {});
+    });
 
     assertThat(ledger).containsExactly("charge", "refund");
   }
@@ -138,18 +132,17 @@ class ParallelUndoTest extends UndoFixture {
   @Test
   void aHandlerOfAnUnwoundStepRecordsNoUndoCallBehindAnotherJobsStep() {
     TaskId<Object> id =
-        start(
-            c -> {
-              pool.submit(() -> c.step("charge", () -> ledger.add("charge"))).get();
-              if (runs.get() == 1) {
-                awaitCancel(c);
-              }
-              try {
-                c.step("ship", () -> ledger.add("ship"));
-              } finally {
-                pool.submit(() -> c.undoWith("recall", BOOK.with("recall"))).get();
-              }
-            });
+        start(c -> {
+          pool.submit(() -> c.step("charge", () -> ledger.add("charge"))).get();
+          if (runs.get() == 1) {
+            awaitCancel(c);
+          }
+          try {
+            c.step("ship", () -> ledger.add("ship"));
+          } finally {
+            pool.submit(() -> c.undoWith("recall", BOOK.with("recall"))).get();
+          }
+        });
 
     assertThat(ledger).containsExactly("charge");
     assertThat(runs).hasValue(2);
@@ -159,14 +152,13 @@ class ParallelUndoTest extends UndoFixture {
   @Test
   void anUndoBehindAStepInAnotherThreadHoldsTheTaskButIsNotLost() {
     TaskId<Object> id =
-        start(
-            c ->
-                pool.submit(
-                        () -> {
-                          c.step("charge", () -> {});
-                          c.undoWith("refund", BOOK.with("refund"));
-                        })
-                    .get());
+        start(c ->
+            pool.submit(
+                    () -> {
+                      c.step("charge", () -> {});
+                      c.undoWith("refund", BOOK.with("refund"));
+                    })
+                .get());
     assertThat(stored(id).error().message()).contains("c.step(name, () -> { …; c.undoWith(");
 
     tasks.fail(id, true);
@@ -178,16 +170,15 @@ class ParallelUndoTest extends UndoFixture {
   @Test
   void aTaskIsReplayedIfAnotherThreadHasBegunItsWaitBeforeAnUndoWith() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("charge", () -> {});
-              Future<?> nap = pool.submit(() -> c.sleep("nap", Duration.ofDays(1)));
-              if (runs.get() == 1) {
-                nap.get();
-              }
-              c.undoWith("refund", BOOK.with("refund"));
-              nap.get();
-            });
+        start(c -> {
+          c.step("charge", () -> {});
+          Future<?> nap = pool.submit(() -> c.sleep("nap", Duration.ofDays(1)));
+          if (runs.get() == 1) {
+            nap.get();
+          }
+          c.undoWith("refund", BOOK.with("refund"));
+          nap.get();
+        });
 
     tasks.cancel(id);
     probe.drain();

@@ -57,12 +57,11 @@ class StepKeysTest extends UndoFixture {
   @Test
   void aStepThatWasCutOffKeepsItsKeyInEachRetryAndAnUndoneOneGetsANewOne() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("reserve", () -> note("reserve", c));
-              c.undoWith("release", BOOK.with("release"));
-              c.step("charge", () -> cutOff("charge", c));
-            });
+        start(c -> {
+          c.step("reserve", () -> note("reserve", c));
+          c.undoWith("release", BOOK.with("release"));
+          c.step("charge", () -> cutOff("charge", c));
+        });
 
     for (int retries = 0; retries < 2; retries++) {
       id = retried(id);
@@ -77,14 +76,13 @@ class StepKeysTest extends UndoFixture {
   @Test
   void aStepWhoseOwnUndoHasRunGetsANewKey() {
     retried(
-        start(
-            c ->
-                c.step(
-                    "charge",
-                    () -> {
-                      c.undoWith("refund", BOOK.with("refund"));
-                      cutOff("charge", c);
-                    })));
+        start(c ->
+            c.step(
+                "charge",
+                () -> {
+                  c.undoWith("refund", BOOK.with("refund"));
+                  cutOff("charge", c);
+                })));
 
     assertThat(ledger).contains("refund");
     assertThat(distinct("charge", 2)).isEqualTo(2);
@@ -95,12 +93,11 @@ class StepKeysTest extends UndoFixture {
   void aPersonChoosesTheKeyOfAStepWhoseUndoMayHaveStoodBeforeIt(boolean wasReversed) {
     TaskId<Object> id =
         retried(
-            start(
-                c -> {
-                  c.step("reserve", () -> note("reserve", c));
-                  c.undoWith("refund", BOOK.with("refund"));
-                  c.step("charge", () -> cutOff("charge", c));
-                }));
+            start(c -> {
+              c.step("reserve", () -> note("reserve", c));
+              c.undoWith("refund", BOOK.with("refund"));
+              c.step("charge", () -> cutOff("charge", c));
+            }));
     assertThatThrownBy(() -> tasks.resume(id)).hasMessageContaining("since 'charge' was tried");
 
     tasks.resume(id, wasReversed ? RepairChoice.from("charge") : RepairChoice.keepLaterSteps());
@@ -113,16 +110,15 @@ class StepKeysTest extends UndoFixture {
   void keepingAKeyIsNoConsentToRepeatAStepBehindItsCleanUp() {
     broken = List.of("unlock");
     TaskId<Object> first =
-        start(
-            c -> {
-              c.step("lock", () -> {});
-              c.undoWith("release", BOOK.with("release"));
-              try {
-                noteOrFail("work", c);
-              } finally {
-                noteOrFail("unlock", c);
-              }
-            });
+        start(c -> {
+          c.step("lock", () -> {});
+          c.undoWith("release", BOOK.with("release"));
+          try {
+            noteOrFail("work", c);
+          } finally {
+            noteOrFail("unlock", c);
+          }
+        });
     tasks.fail(first, true);
     probe.drain();
     broken = List.of("work");
@@ -140,11 +136,10 @@ class StepKeysTest extends UndoFixture {
   @Test
   void aStepThatIsRepeatedOnRequestGetsANewKey() {
     TaskId<Object> id =
-        start(
-            c -> {
-              c.step("mail", () -> note("mail", c));
-              c.step("charge", () -> cutOff("charge", c));
-            });
+        start(c -> {
+          c.step("mail", () -> note("mail", c));
+          c.step("charge", () -> cutOff("charge", c));
+        });
 
     var unused = acceptRetryFrom(stored(retried(id)), "mail");
     probe.drain();

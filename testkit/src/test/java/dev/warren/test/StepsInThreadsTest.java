@@ -76,11 +76,10 @@ class StepsInThreadsTest {
   @Test
   void anotherBuildRunsTheUnrecordedLoserOfARace() {
     TaskId<Object> id =
-        start(
-            c -> {
-              inThread(c, "fast").join();
-              c.sleep("between", NAP);
-            });
+        start(c -> {
+          inThread(c, "fast").join();
+          c.sleep("between", NAP);
+        });
 
     deploy(
         "2",
@@ -115,10 +114,9 @@ class StepsInThreadsTest {
         };
     TaskId<Object> id =
         start(
-            pay.andThen(
-                c -> {
-                  throw new NullPointerException("a bug");
-                }));
+            pay.andThen(c -> {
+              throw new NullPointerException("a bug");
+            }));
 
     deploy("2", pay);
     probe.resumeHeld().advance(NAP);

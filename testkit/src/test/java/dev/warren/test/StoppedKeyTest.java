@@ -59,14 +59,13 @@ class StoppedKeyTest extends UndoFixture {
   void aParentThatStillAwaitsTheSiblingsTakesTheRetryInPlaceOfTheFailure() {
     broken = List.of("a");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("all", Group.of(List.of(strict("a"), strict("b"))));
-              } catch (RuntimeException e) {
-                c.apply("fallback", BOOK.with("fallback"));
-              }
-            });
+        start(c -> {
+          try {
+            c.apply("all", Group.of(List.of(strict("a"), strict("b"))));
+          } catch (RuntimeException e) {
+            c.apply("fallback", BOOK.with("fallback"));
+          }
+        });
     broken = List.of();
 
     tasks.retry(failedChild());
@@ -79,14 +78,13 @@ class StoppedKeyTest extends UndoFixture {
   @Test
   void theRetryOfAChildIsRefusedIfItsWaitingParentMayHaveHandledTheFailure() {
     broken = List.of("a");
-    start(
-        c -> {
-          try {
-            c.apply("a", strict("a"));
-          } catch (RuntimeException e) {
-            c.apply("fallback", strict("fallback"));
-          }
-        });
+    start(c -> {
+      try {
+        c.apply("a", strict("a"));
+      } catch (RuntimeException e) {
+        c.apply("fallback", strict("fallback"));
+      }
+    });
 
     assertThatThrownBy(() -> tasks.retry(failedChild())).hasMessageContaining("Skip this task");
   }
@@ -114,11 +112,10 @@ class StoppedKeyTest extends UndoFixture {
   @Test
   void theKeyStaysStoppedIfTheRetryDoesNotRepeatTheCall() {
     TaskId<Object> id =
-        stopAtC(
-            c -> {
-              String name = c.step("name", String.class, () -> broken.isEmpty() ? "other" : "c");
-              c.apply(name, strict(name));
-            });
+        stopAtC(c -> {
+          String name = c.step("name", String.class, () -> broken.isEmpty() ? "other" : "c");
+          c.apply(name, strict(name));
+        });
 
     retry(id);
 
@@ -128,11 +125,10 @@ class StoppedKeyTest extends UndoFixture {
   @Test
   void anUndoCallRunsWhileTheKeyStaysStopped() {
     TaskId<Object> id =
-        stopAtC(
-            c -> {
-              c.undoWith("refund", strict("refund"));
-              c.apply("c", strict("c"));
-            });
+        stopAtC(c -> {
+          c.undoWith("refund", strict("refund"));
+          c.apply("c", strict("c"));
+        });
 
     undo(id);
 
@@ -149,11 +145,10 @@ class StoppedKeyTest extends UndoFixture {
           c.sleep("wait", HOUR.multipliedBy(9));
         };
     TaskId<Object> id =
-        stopAtC(
-            c -> {
-              c.start("sibling", INNER.with());
-              c.apply("c", strict("c"));
-            });
+        stopAtC(c -> {
+          c.start("sibling", INNER.with());
+          c.apply("c", strict("c"));
+        });
 
     undo(id);
 
@@ -165,11 +160,10 @@ class StoppedKeyTest extends UndoFixture {
   @Test
   void anUndoCallThatAnEarlierReleaseHasLeftWaitingRunsAfterTheMigration() throws IOException {
     TaskId<Object> id =
-        stopAtC(
-            c -> {
-              c.undoWith("refund", strict("refund"));
-              c.apply("c", strict("c"));
-            });
+        stopAtC(c -> {
+          c.undoWith("refund", strict("refund"));
+          c.apply("c", strict("c"));
+        });
     setParentOfC(UUID.randomUUID()); // such an engine sees no relation
     undo(id);
     setParentOfC(stored(id).id());
@@ -207,12 +201,11 @@ class StoppedKeyTest extends UndoFixture {
   @Test
   void aFailedUndoCallStopsTheUndoCallsBehindIt() {
     TaskId<Object> id =
-        stopAtC(
-            c -> {
-              c.undoWith("second", strict("second"));
-              c.undoWith("first", strict("first"));
-              c.apply("c", strict("c"));
-            });
+        stopAtC(c -> {
+          c.undoWith("second", strict("second"));
+          c.undoWith("first", strict("first"));
+          c.apply("c", strict("c"));
+        });
     broken = List.of("first");
 
     undo(id);
@@ -223,11 +216,10 @@ class StoppedKeyTest extends UndoFixture {
   @Test
   void theExpiryOfAFailedTaskThatHasYieldedDoesNotFreeItsKey() {
     TaskId<Object> id =
-        stopAtC(
-            c -> {
-              c.apply("a", strict("a"));
-              c.apply("c", strict("c").expiresAt(c.now("now").plus(HOUR.multipliedBy(5))));
-            });
+        stopAtC(c -> {
+          c.apply("a", strict("a"));
+          c.apply("c", strict("c").expiresAt(c.now("now").plus(HOUR.multipliedBy(5))));
+        });
     TaskId<Object> second = retry(id, "a");
     probe.advance(HOUR.multipliedBy(5));
 
@@ -240,15 +232,14 @@ class StoppedKeyTest extends UndoFixture {
   void aLaterCallDoesNotPassTheFailureBelowAChildThatTheRetryKeeps() {
     broken = List.of("c");
     TaskId<Object> id =
-        start(
-            c -> {
-              if (c.name().equals("failing")) {
-                c.awaitAll(List.of(c.start("c", strict("c"))));
-              } else {
-                c.apply("tolerant", FAILING.with());
-                c.apply("later", strict("later"));
-              }
-            });
+        start(c -> {
+          if (c.name().equals("failing")) {
+            c.awaitAll(List.of(c.start("c", strict("c"))));
+          } else {
+            c.apply("tolerant", FAILING.with());
+            c.apply("later", strict("later"));
+          }
+        });
 
     retry(id);
 
@@ -299,11 +290,10 @@ class StoppedKeyTest extends UndoFixture {
   private TaskId<Object> stopAtC(ThrowingConsumer<TaskContext> code) {
     broken = List.of("c");
     TaskId<Object> id =
-        start(
-            c -> {
-              c.undoWith("so that a retry begins anew", COUNT.with(List.of()));
-              code.accept(c);
-            });
+        start(c -> {
+          c.undoWith("so that a retry begins anew", COUNT.with(List.of()));
+          code.accept(c);
+        });
     tasks.enqueue(strict("next"));
     probe.drain();
     return id;

@@ -54,15 +54,13 @@ class UndoMatrixTest extends UndoFixture {
 
   static List<Arguments> cases() {
     return Stream.of(Call.values())
-        .flatMap(
-            call ->
-                Stream.of(End.values())
-                    // A bug right behind a failure lets that step run again, so the replay ends
-                    // there.
-                    .filter(
-                        end ->
-                            end != End.HELD_AND_CANCELLED || !call.name().endsWith("FAILED_STEP"))
-                    .map(end -> arguments(call, end)))
+        .flatMap(call ->
+            Stream.of(End.values())
+                // A bug right behind a failure lets that step run again, so the replay ends
+                // there.
+                .filter(
+                    end -> end != End.HELD_AND_CANCELLED || !call.name().endsWith("FAILED_STEP"))
+                .map(end -> arguments(call, end)))
         .toList();
   }
 

@@ -31,23 +31,21 @@ class UndoNamesTest extends UndoFixture {
       String repairs, String call, String undone) {
     broken = List.of("card");
     TaskId<Object> id =
-        start(
-            c -> {
-              TaskFailedException declined = null;
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                declined = e;
-                c.step("invoice", () -> {});
-              }
-              c.undoWith(
-                  "refund", BOOK.with(call.formatted(declined == null ? "card" : "invoice")));
-              if (declined != null) {
-                throw declined;
-              }
-              c.sleep("pause", Duration.ofSeconds(1));
-              hold(c);
-            });
+        start(c -> {
+          TaskFailedException declined = null;
+          try {
+            c.apply("card", BOOK.with("card"));
+          } catch (TaskFailedException e) {
+            declined = e;
+            c.step("invoice", () -> {});
+          }
+          c.undoWith("refund", BOOK.with(call.formatted(declined == null ? "card" : "invoice")));
+          if (declined != null) {
+            throw declined;
+          }
+          c.sleep("pause", Duration.ofSeconds(1));
+          hold(c);
+        });
     probe.advance(Duration.ofDays(1)); // the task uses up its retries
     broken = List.of();
     for (String repair : repairs.split(" ", -1)) {
@@ -68,18 +66,17 @@ class UndoNamesTest extends UndoFixture {
   void anUndoBehindAKeptStepStaysTheOnlyOneWhateverItsArguments() {
     broken = List.of("card");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                c.step("invoice", () -> {});
-                ships(c);
-                throw e;
-              }
-              ships(c);
-              hold(c);
-            });
+        start(c -> {
+          try {
+            c.apply("card", BOOK.with("card"));
+          } catch (TaskFailedException e) {
+            c.step("invoice", () -> {});
+            ships(c);
+            throw e;
+          }
+          ships(c);
+          hold(c);
+        });
     broken = List.of();
     tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.advance(Duration.ofMinutes(1));
@@ -90,15 +87,14 @@ class UndoNamesTest extends UndoFixture {
   @Test
   void aTaskThatWarrenHasHeldIsReplayedForItsUndoCallsBeforeItFails() {
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.step("charge", () -> {});
-                c.step("charge", () -> {});
-              } finally {
-                c.undoWith("refund", BOOK.with("refund"));
-              }
-            });
+        start(c -> {
+          try {
+            c.step("charge", () -> {});
+            c.step("charge", () -> {});
+          } finally {
+            c.undoWith("refund", BOOK.with("refund"));
+          }
+        });
     String held = stored(id).error().message();
 
     assertThat(tasks.fail(id, true)).isTrue();
@@ -123,14 +119,13 @@ class UndoNamesTest extends UndoFixture {
   })
   void eachStepKeepsItsInnerUndoUnlessTheCallsAreEqual(String call, int length, String undone) {
     TaskId<Object> id =
-        start(
-            c -> {
-              for (int i = 1; i <= 3; i++) {
-                books(c, "b".repeat(length) + i, call.formatted(i));
-                c.sleep("pause " + i, i == 2 ? Duration.ofSeconds(1) : Duration.ZERO);
-              }
-              hold(c);
-            });
+        start(c -> {
+          for (int i = 1; i <= 3; i++) {
+            books(c, "b".repeat(length) + i, call.formatted(i));
+            c.sleep("pause " + i, i == 2 ? Duration.ofSeconds(1) : Duration.ZERO);
+          }
+          hold(c);
+        });
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(String.join("; ", undo(id))).isEqualTo(undone);
@@ -140,18 +135,17 @@ class UndoNamesTest extends UndoFixture {
   @ValueSource(booleans = {true, false})
   void aCallThatEqualsAnyOfItsNameRunsOnce(boolean isInner) {
     TaskId<Object> id =
-        start(
-            c -> {
-              books(c, "a", "free a");
-              books(c, "b", "free b");
-              if (isInner) {
-                books(c, "c", "free b");
-              } else {
-                c.undoWith("free", BOOK.with("free b"));
-              }
-              c.sleep("pause", Duration.ofSeconds(1));
-              hold(c);
-            });
+        start(c -> {
+          books(c, "a", "free a");
+          books(c, "b", "free b");
+          if (isInner) {
+            books(c, "c", "free b");
+          } else {
+            c.undoWith("free", BOOK.with("free b"));
+          }
+          c.sleep("pause", Duration.ofSeconds(1));
+          hold(c);
+        });
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(runs).as("it has got past the pause").hasValue(2);
@@ -162,12 +156,11 @@ class UndoNamesTest extends UndoFixture {
   @ValueSource(strings = {"a", "b", "end"})
   void aRetryFromAStepHasOneInnerUndoForEachStep(String from) {
     TaskId<Object> id =
-        start(
-            c -> {
-              books(c, "a", "free a");
-              books(c, "b", "free b");
-              hold(c);
-            });
+        start(c -> {
+          books(c, "a", "free a");
+          books(c, "b", "free b");
+          hold(c);
+        });
     tasks.fail(id, false);
     id = acceptRetryFrom(stored(id), from);
     probe.drain();
@@ -178,14 +171,13 @@ class UndoNamesTest extends UndoFixture {
   @Test
   void parallelStepsKeepTheirInnerUndos() {
     TaskId<Object> id =
-        start(
-            c -> {
-              Stream.of("a", "b", "c")
-                  .map(name -> CompletableFuture.runAsync(() -> books(c, name, "free " + name)))
-                  .toList()
-                  .forEach(CompletableFuture::join);
-              hold(c);
-            });
+        start(c -> {
+          Stream.of("a", "b", "c")
+              .map(name -> CompletableFuture.runAsync(() -> books(c, name, "free " + name)))
+              .toList()
+              .forEach(CompletableFuture::join);
+          hold(c);
+        });
 
     assertThat(undo(id)).containsExactlyInAnyOrder("free a", "free b", "free c");
   }
@@ -194,15 +186,14 @@ class UndoNamesTest extends UndoFixture {
   @CsvSource({"0, free b, free b; free a", "1, free b, free b; free a", "1, free a, free a"})
   void anUndoBehindAStepIsNotTheOneInsideAnother(int seconds, String call, String undone) {
     TaskId<Object> id =
-        start(
-            c -> {
-              books(c, "a", "free a");
-              c.sleep("pause", Duration.ofSeconds(seconds));
-              c.step("b", () -> {});
-              c.undoWith("free", BOOK.with(call));
-              c.sleep("rest", Duration.ofSeconds(1));
-              hold(c);
-            });
+        start(c -> {
+          books(c, "a", "free a");
+          c.sleep("pause", Duration.ofSeconds(seconds));
+          c.step("b", () -> {});
+          c.undoWith("free", BOOK.with(call));
+          c.sleep("rest", Duration.ofSeconds(1));
+          hold(c);
+        });
     probe.advance(Duration.ofMinutes(1));
 
     assertThat(String.join("; ", undo(id))).isEqualTo(undone);
@@ -211,20 +202,19 @@ class UndoNamesTest extends UndoFixture {
   @Test
   void aStepThatAnEarlierReleaseHasTriedDoesNotTakeTheUndoOfThePreviousOne() {
     TaskId<Object> id =
-        start(
-            c -> {
-              books(c, "a", "free a");
-              c.step(
-                  "b",
-                  Retry.times(1),
-                  () -> {
-                    if (runs.get() == 1) {
-                      throw new IllegalStateException("a bug");
-                    }
-                    c.undoWith("free", BOOK.with("free b"));
-                  });
-              hold(c);
-            });
+        start(c -> {
+          books(c, "a", "free a");
+          c.step(
+              "b",
+              Retry.times(1),
+              () -> {
+                if (runs.get() == 1) {
+                  throw new IllegalStateException("a bug");
+                }
+                c.undoWith("free", BOOK.with("free b"));
+              });
+          hold(c);
+        });
     removeOwners();
     tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.drain();
@@ -235,13 +225,12 @@ class UndoNamesTest extends UndoFixture {
   @Test
   void anInnerCallThatEqualsAnOuterOneRunsOnce() {
     TaskId<Object> id =
-        start(
-            c -> {
-              books(c, "a", "free a");
-              c.undoWith("free", BOOK.with("free b"));
-              books(c, "b", "free b");
-              hold(c);
-            });
+        start(c -> {
+          books(c, "a", "free a");
+          c.undoWith("free", BOOK.with("free b"));
+          books(c, "b", "free b");
+          hold(c);
+        });
 
     assertThat(undo(id)).containsExactly("free b", "free a");
   }
@@ -250,12 +239,11 @@ class UndoNamesTest extends UndoFixture {
   @ValueSource(strings = {"free a", "free b"})
   void aSecondOuterCallOfANameHoldsTheTaskAtOnce(String first) {
     TaskId<Object> id =
-        start(
-            c -> {
-              books(c, "a", "free a");
-              c.undoWith("free", BOOK.with(first));
-              c.undoWith("free", BOOK.with("free c"));
-            });
+        start(c -> {
+          books(c, "a", "free a");
+          c.undoWith("free", BOOK.with(first));
+          c.undoWith("free", BOOK.with("free c"));
+        });
 
     assertThat(stored(id).toString()).contains("two steps are named 'free';");
   }
@@ -269,14 +257,13 @@ class UndoNamesTest extends UndoFixture {
   @Test
   void theUndoOfAChildIsNotTheOneInsideAStepThatRanMeanwhile() {
     TaskId<Object> id =
-        start(
-            c -> {
-              Subtask<Object> child = c.start("b", BOOK.with("b"));
-              books(c, "a", "free a");
-              child.get();
-              c.undoWith("free", BOOK.with("free b"));
-              hold(c);
-            });
+        start(c -> {
+          Subtask<Object> child = c.start("b", BOOK.with("b"));
+          books(c, "a", "free a");
+          child.get();
+          c.undoWith("free", BOOK.with("free b"));
+          hold(c);
+        });
 
     assertThat(undo(id)).containsExactly("free b", "free a");
   }
@@ -285,18 +272,17 @@ class UndoNamesTest extends UndoFixture {
   void aParallelStepDoesNotReplaceTheUndoOfABypassedFallback() {
     broken = List.of("card");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                c.apply("card", BOOK.with("card"));
-              } catch (TaskFailedException e) {
-                c.step("invoice", () -> {});
-                c.undoWith("free", BOOK.with("free invoice"));
-                throw e;
-              }
-              CompletableFuture.runAsync(() -> books(c, "a", "free a")).join();
-              hold(c);
-            });
+        start(c -> {
+          try {
+            c.apply("card", BOOK.with("card"));
+          } catch (TaskFailedException e) {
+            c.step("invoice", () -> {});
+            c.undoWith("free", BOOK.with("free invoice"));
+            throw e;
+          }
+          CompletableFuture.runAsync(() -> books(c, "a", "free a")).join();
+          hold(c);
+        });
     broken = List.of();
     tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.advance(Duration.ofMinutes(1));
@@ -309,17 +295,16 @@ class UndoNamesTest extends UndoFixture {
   void aStepAndItsFallbackAreUndoneIfOnlyOneHasItsCallInside(String inner) {
     broken = List.of("card");
     TaskId<Object> id =
-        start(
-            c -> {
-              try {
-                pays(c, "card", inner);
-              } catch (IllegalStateException e) {
-                pays(c, "invoice", inner);
-                throw e;
-              }
-              c.sleep("pause", Duration.ofSeconds(1));
-              hold(c);
-            });
+        start(c -> {
+          try {
+            pays(c, "card", inner);
+          } catch (IllegalStateException e) {
+            pays(c, "invoice", inner);
+            throw e;
+          }
+          c.sleep("pause", Duration.ofSeconds(1));
+          hold(c);
+        });
     broken = List.of();
     tasks.resume(id, RepairChoice.keepLaterSteps());
     probe.advance(Duration.ofMinutes(1));

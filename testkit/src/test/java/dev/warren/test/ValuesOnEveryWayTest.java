@@ -159,10 +159,9 @@ class ValuesOnEveryWayTest {
             "declare an Instant", Timestamp.valueOf("2030-01-01 00:00:00.000001"),
             "as in a record", Map.of("id", new UUID(1, 2), "count", 1),
             "rename a key", List.of(Map.of("__type__", "date", "__value__", "2030-01-01")))
-        .forEach(
-            (remedy, value) ->
-                assertThatThrownBy(() -> tasks.enqueue(GREET.with(value)), remedy)
-                    .hasMessageContaining(remedy));
+        .forEach((remedy, value) ->
+            assertThatThrownBy(() -> tasks.enqueue(GREET.with(value)), remedy)
+                .hasMessageContaining(remedy));
 
     tasks.enqueue(
         GREET.with(

@@ -152,10 +152,8 @@ public record ApiSettings(URI url, @Nullable String token) {
     try {
       if (view != null
           && view.readAttributes().permissions().stream()
-              .anyMatch(
-                  p ->
-                      p == PosixFilePermission.OTHERS_READ
-                          || p == PosixFilePermission.GROUP_READ)) {
+              .anyMatch(p ->
+                  p == PosixFilePermission.OTHERS_READ || p == PosixFilePermission.GROUP_READ)) {
         throw CliException.usage("others can read " + file + "; run: chmod 600 '" + file + "'");
       }
     } catch (IOException e) {

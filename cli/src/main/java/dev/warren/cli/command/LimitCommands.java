@@ -176,10 +176,9 @@ public final class LimitCommands {
       note(
           "There was no limit %s, so this one is new.".formatted(name)
               + NearestName.among(others, name)
-                  .map(
-                      near ->
-                          " If you meant %s, which is unchanged, run: warren limit delete %s"
-                              .formatted(near, name))
+                  .map(near ->
+                      " If you meant %s, which is unchanged, run: warren limit delete %s"
+                          .formatted(near, name))
                   .orElse(""));
     }
 

@@ -187,19 +187,18 @@ final class LineSubmission {
 
   private static String merged(String path, String object, Map<String, String> added) {
     Map<String, String> fields = JsonText.fields(object);
-    added.forEach(
-        (name, value) -> {
-          String own = fields.getOrDefault(name, "null");
-          if (own.equals("null")) {
-            fields.put(name, value);
-          } else if (MERGED.contains(path + name)) {
-            fields.put(name, merged(path + name + ".", own, JsonText.fields(value)));
-          } else if (!isSame(JsonText.parse(own), JsonText.parse(value))) {
-            throw CliException.usage(
-                "%s is %s, but an option makes it %s. Leave out one of the two"
-                    .formatted(path + name, own, value));
-          }
-        });
+    added.forEach((name, value) -> {
+      String own = fields.getOrDefault(name, "null");
+      if (own.equals("null")) {
+        fields.put(name, value);
+      } else if (MERGED.contains(path + name)) {
+        fields.put(name, merged(path + name + ".", own, JsonText.fields(value)));
+      } else if (!isSame(JsonText.parse(own), JsonText.parse(value))) {
+        throw CliException.usage(
+            "%s is %s, but an option makes it %s. Leave out one of the two"
+                .formatted(path + name, own, value));
+      }
+    });
     return JsonText.object(fields);
   }
 

@@ -37,11 +37,10 @@ final class TaskWait extends ApiCommand {
     try (Output.Series tasks = output().series()) {
       for (String id : all) {
         pending.put(
-            finished.submit(
-                () -> {
-                  String whole = ShortId.resolve(api(), id);
-                  return all.size() == 1 ? awaiter.forTask(whole) : awaiter.silentlyForTask(whole);
-                }),
+            finished.submit(() -> {
+              String whole = ShortId.resolve(api(), id);
+              return all.size() == 1 ? awaiter.forTask(whole) : awaiter.silentlyForTask(whole);
+            }),
             id);
       }
       while (!pending.isEmpty()) {

@@ -38,14 +38,13 @@ public final class Policies {
       }
     }
     List<Finding> findings = new ArrayList<>();
-    harmed.forEach(
-        (cause, some) ->
-            findings.add(
-                new Finding(
-                    Level.FAIL,
-                    "%s on %d of Warren's own queues, such as %s, and so deletes tasks or results"
-                        .formatted(cause, some.size(), some.get(0)),
-                    "Let its pattern spare warren.* and the queues beside a task queue")));
+    harmed.forEach((cause, some) ->
+        findings.add(
+            new Finding(
+                Level.FAIL,
+                "%s on %d of Warren's own queues, such as %s, and so deletes tasks or results"
+                    .formatted(cause, some.size(), some.get(0)),
+                "Let its pattern spare warren.* and the queues beside a task queue")));
     return findings.isEmpty()
         ? List.of(new Finding(Level.OK, "no policy harms Warren's own queues", ""))
         : findings;

@@ -39,10 +39,9 @@ final class Checkout implements AutoCloseable {
   /** Returns the installation that this program lies in. */
   static Installation installation() {
     return Installation.find()
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    "this command needs the producer's jar: start it as bin/warren of the archive, or as ./warren of a checkout"));
+        .orElseThrow(() ->
+            CliException.usage(
+                "this command needs the producer's jar: start it as bin/warren of the archive, or as ./warren of a checkout"));
   }
 
   /** Returns that installation with its data. */

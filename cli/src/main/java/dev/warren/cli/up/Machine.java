@@ -88,10 +88,9 @@ final class Machine {
     Optional<String> ss = output("ss", "-Hltnp", "sport = :" + port);
     Optional<String> found =
         ss.flatMap(line -> match(line, "users:\\(\\(\"([^\"]*)\",pid=(\\d+)"))
-            .or(
-                () ->
-                    output("lsof", "-nP", "-iTCP:" + port, "-sTCP:LISTEN")
-                        .flatMap(lines -> match(lines, "\\n(\\S+)\\s+(\\d+)\\s")));
+            .or(() ->
+                output("lsof", "-nP", "-iTCP:" + port, "-sTCP:LISTEN")
+                    .flatMap(lines -> match(lines, "\\n(\\S+)\\s+(\\d+)\\s")));
     return found.orElse("another process, of another user");
   }
 

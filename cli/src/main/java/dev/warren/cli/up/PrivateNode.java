@@ -96,15 +96,15 @@ final class PrivateNode extends OwnBroker {
    */
   private String configuration() {
     return """
-        listeners.tcp.1 = 127.0.0.1:%d
-        default_user = %s
-        default_pass = %s
-        max_message_size = 16777216
-        log.console = true
-        log.console.level = info
-        log.console.use_colors = off
-        log.file = false
-        """
+    listeners.tcp.1 = 127.0.0.1:%d
+    default_user = %s
+    default_pass = %s
+    max_message_size = 16777216
+    log.console = true
+    log.console.level = info
+    log.console.use_colors = off
+    log.file = false
+    """
         .formatted(port, user, password);
   }
 

@@ -119,10 +119,9 @@ public final class ProducerCommand implements Callable<Integer> {
         Stream.of(broker, System.getenv("WARREN_BROKER"), variables.get(BROKER))
             .filter(given -> given != null && !given.isBlank())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    CliException.usage(
-                        "name the broker: --broker amqp://user:password@host:5672, or WARREN_BROKER"));
+            .orElseThrow(() ->
+                CliException.usage(
+                    "name the broker: --broker amqp://user:password@host:5672, or WARREN_BROKER"));
     variables.put(BROKER, GivenBroker.normalized(uri.strip()));
     if (database != null && !database.startsWith("jdbc:")) {
       throw CliException.usage("--database must be a URL such as jdbc:postgresql://host:5432/name");

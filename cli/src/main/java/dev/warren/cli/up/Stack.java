@@ -195,10 +195,11 @@ final class Stack {
       return refusal;
     }
     return """
-        %s
-        The broker has kept the queue from an earlier run. Give the same --max-length and --queue-type as then
-        (0 if it was unbounded), or take the queue as it is: --max-length as-is. To begin with an empty broker:
-        %s  (THIS DELETES THE TASKS THAT WAIT THERE)"""
+    %s
+    The broker has kept the queue from an earlier run. Give the same --max-length and --queue-type as then
+    (0 if it was unbounded), or take the queue as it is: --max-length as-is. To begin with an empty broker:
+    %s  (THIS DELETES THE TASKS THAT WAIT THERE)\
+    """
         .formatted(refusal, howToEmpty);
   }
 
@@ -251,17 +252,19 @@ final class Stack {
     if (isEmbedded()) {
       return """
 
-          All runs in one JVM (slots for tasks: %d), which no other worker or client can join.
-          For those, start without --embedded, and with RabbitMQ.
-          %s"""
+      All runs in one JVM (slots for tasks: %d), which no other worker or client can join.
+      For those, start without --embedded, and with RabbitMQ.
+      %s\
+      """
           .formatted(options.embeddedSlots(), EmbeddedBroker.howToGetRabbit());
     }
     Installation code = checkout.code();
     Path worker = code.isCheckout() ? code.root().relativize(code.worker()) : code.worker();
     return """
-        Another worker:       SPRING_RABBITMQ_ADDRESSES=$(cat %1$s) java -jar %2$s
+    Another worker:       SPRING_RABBITMQ_ADDRESSES=$(cat %1$s) java -jar %2$s
 
-        Clients connect with the URI in %1$s, which holds the password."""
+    Clients connect with the URI in %1$s, which holds the password.\
+    """
         .formatted(
             ShellWord.of(checkout.shown(StackBroker.URI_FILE)), ShellWord.of(worker.toString()));
   }

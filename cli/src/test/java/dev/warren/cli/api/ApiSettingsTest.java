@@ -98,20 +98,16 @@ class ApiSettingsTest {
   void aTokenThatOthersCanReadIsRefused() throws IOException {
     protect(profiles.resolveSibling("prod.token"), "rw-r--r--");
 
-    assertThatThrownBy(
-            () ->
-                ApiSettings.find(
-                    null, "prod", null, Map.of("HOME", home.toString()), warnings::add))
+    assertThatThrownBy(() ->
+            ApiSettings.find(null, "prod", null, Map.of("HOME", home.toString()), warnings::add))
         .isInstanceOf(CliException.class)
         .hasMessageContaining("chmod 600");
   }
 
   @Test
   void anUnknownProfileIsAnError() {
-    assertThatThrownBy(
-            () ->
-                ApiSettings.find(
-                    null, "test", null, Map.of("HOME", home.toString()), warnings::add))
+    assertThatThrownBy(() ->
+            ApiSettings.find(null, "test", null, Map.of("HOME", home.toString()), warnings::add))
         .hasMessageContaining("no profile 'test'");
   }
 

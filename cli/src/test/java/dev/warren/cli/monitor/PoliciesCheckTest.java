@@ -16,19 +16,19 @@ class PoliciesCheckTest {
       quoteCharacter = '`',
       textBlock =
           """
-      warren.delay.16s     | "message-ttl": 5000                             | message-ttl
-      warren.delay.16s     | "max-length": 10                                | max-length
-      warren.delay.16s     | "max-length": 10, "overflow": "reject-publish"  |
-      warren.delay.16s     | "delivery-limit": 5                             |
-      warren.results.a     | "delivery-limit": 5                             | delivery-limit
-      warren.results.a     | "delivery-limit": -1                            |
-      warren.reply.a       | "expires": 1000                                 | expires
-      warren.delay.probe.a | "message-ttl": 5000                             |
-      warren.control.a     | "message-ttl": 5000                             |
-      tasks.dead           | "message-ttl": 5000                             | message-ttl
-      tasks                | "message-ttl": 5000                             |
-      others.dead          | "message-ttl": 5000                             |
-      """)
+          warren.delay.16s     | "message-ttl": 5000                             | message-ttl
+          warren.delay.16s     | "max-length": 10                                | max-length
+          warren.delay.16s     | "max-length": 10, "overflow": "reject-publish"  |
+          warren.delay.16s     | "delivery-limit": 5                             |
+          warren.results.a     | "delivery-limit": 5                             | delivery-limit
+          warren.results.a     | "delivery-limit": -1                            |
+          warren.reply.a       | "expires": 1000                                 | expires
+          warren.delay.probe.a | "message-ttl": 5000                             |
+          warren.control.a     | "message-ttl": 5000                             |
+          tasks.dead           | "message-ttl": 5000                             | message-ttl
+          tasks                | "message-ttl": 5000                             |
+          others.dead          | "message-ttl": 5000                             |
+          """)
   void aPolicyIsNamedIfItDeletesFromAQueueOfWarrensOwn(String queue, String policy, String key) {
     String queues =
         """

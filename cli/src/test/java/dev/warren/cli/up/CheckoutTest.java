@@ -51,11 +51,10 @@ class CheckoutTest {
   void aFolderWithOtherFilesIsNotTakenForTheData(@TempDir Path folder) throws IOException {
     Files.createDirectory(folder.resolve("run"));
 
-    assertThatThrownBy(
-            () ->
-                Checkout.at(
-                    new Installation(Path.of("/opt/warren"), false),
-                    Map.of(Installation.DATA, folder.toString())))
+    assertThatThrownBy(() ->
+            Checkout.at(
+                new Installation(Path.of("/opt/warren"), false),
+                Map.of(Installation.DATA, folder.toString())))
         .hasMessageContaining("holds other files");
   }
 }

@@ -94,16 +94,15 @@ public final class CallbackRunner implements AutoCloseable {
   void runStages(Runnable completion) {
     open.incrementAndGet();
     try {
-      stages.execute(
-          () -> {
-            inStage.add(Thread.currentThread());
-            try {
-              completion.run();
-            } finally {
-              inStage.remove(Thread.currentThread());
-              open.decrementAndGet();
-            }
-          });
+      stages.execute(() -> {
+        inStage.add(Thread.currentThread());
+        try {
+          completion.run();
+        } finally {
+          inStage.remove(Thread.currentThread());
+          open.decrementAndGet();
+        }
+      });
     } catch (RejectedExecutionException closed) {
       open.decrementAndGet();
       completion.run();

@@ -66,11 +66,10 @@ public final class PendingResults implements ReplyListener.Handler, LostTaskDete
     byId.put(handle.id(), handle);
     handle
         .future()
-        .whenComplete(
-            (value, failure) -> {
-              byId.remove(handle.id());
-              room.release();
-            });
+        .whenComplete((value, failure) -> {
+          byId.remove(handle.id());
+          room.release();
+        });
   }
 
   /** Keeps tasks out of the search for lost ones while their replies may wait in these queues. */
@@ -136,18 +135,17 @@ public final class PendingResults implements ReplyListener.Handler, LostTaskDete
 
   @Override
   public void onRepliesLost(String queue, String why) {
-    byId.forEach(
-        (id, handle) -> {
-          if (queue.equals(handle.replyQueue())) {
-            handle.fail(
-                new ResultLostException(
-                    "the result of task "
-                        + id
-                        + " may be lost: "
-                        + why
-                        + ". The task may have run, or may still run"));
-          }
-        });
+    byId.forEach((id, handle) -> {
+      if (queue.equals(handle.replyQueue())) {
+        handle.fail(
+            new ResultLostException(
+                "the result of task "
+                    + id
+                    + " may be lost: "
+                    + why
+                    + ". The task may have run, or may still run"));
+      }
+    });
   }
 
   /** Returns how many handles are not ready. */

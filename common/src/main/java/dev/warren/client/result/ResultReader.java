@@ -58,11 +58,10 @@ public final class ResultReader implements AutoCloseable {
   public void later(Runnable job) {
     jobs.incrementAndGet();
     try {
-      threads.execute(
-          () -> {
-            Threads.guarded("warren-payloads", job).run();
-            jobs.decrementAndGet();
-          });
+      threads.execute(() -> {
+        Threads.guarded("warren-payloads", job).run();
+        jobs.decrementAndGet();
+      });
     } catch (RejectedExecutionException closed) {
       jobs.decrementAndGet();
 

@@ -163,16 +163,14 @@ final class AwaitedResults {
               },
               closed);
       var unused =
-          closed.whenComplete(
-              (never, why) ->
-                  all()
-                      .forEach(
-                          handle ->
-                              handle.fail(
-                                  new PoolClosedException(
-                                      "closed before task "
-                                          + handle.id()
-                                          + " had a result; it stays stored"))));
+          closed.whenComplete((never, why) ->
+              all()
+                  .forEach(handle ->
+                      handle.fail(
+                          new PoolClosedException(
+                              "closed before task "
+                                  + handle.id()
+                                  + " had a result; it stays stored"))));
       repeat();
     }
     return correlationId;
@@ -197,12 +195,11 @@ final class AwaitedResults {
       List<String> some = ids.subList(from, Math.min(ids.size(), from + IDS_OF_A_REQUEST));
       CompletableFuture<Void> sent = new CompletableFuture<>();
       var unused =
-          sent.whenComplete(
-              (never, why) -> {
-                if (why instanceof EngineUnavailableException none) {
-                  some.forEach(id -> of(id).forEach(handle -> handle.fail(none)));
-                }
-              });
+          sent.whenComplete((never, why) -> {
+            if (why instanceof EngineUnavailableException none) {
+              some.forEach(id -> of(id).forEach(handle -> handle.fail(none)));
+            }
+          });
       line.request(Operation.WATCH, Map.of("ids", some, "seen", seen(some)), correlationId(), sent);
     }
   }
@@ -373,15 +370,14 @@ final class AwaitedResults {
       if (isFirst) {
         CompletableFuture<JsonNode> cancelled = line.future();
         var unused =
-            cancelled.whenComplete(
-                (answer, failure) -> {
-                  if (failure != null) {
-                    log.warn(
-                        "Failed to cancel task {}, which may still run: {}",
-                        id(),
-                        failure.getMessage());
-                  }
-                });
+            cancelled.whenComplete((answer, failure) -> {
+              if (failure != null) {
+                log.warn(
+                    "Failed to cancel task {}, which may still run: {}",
+                    id(),
+                    failure.getMessage());
+              }
+            });
         askToCancel(cancelled, Deadline.in(CANCEL_TIMEOUT));
       }
       return isFirst;
@@ -391,18 +387,17 @@ final class AwaitedResults {
     private void askToCancel(CompletableFuture<JsonNode> cancelled, Deadline deadline) {
       var unused =
           line.ask(Operation.CANCEL, Map.of("id", id()))
-              .whenComplete(
-                  (answer, failure) -> {
-                    if (failure == null) {
-                      cancelled.complete(answer);
-                    } else if (deadline.hasPassed()
-                        || failure instanceof NoSuchTaskException
-                        || failure instanceof TaskRefusedException) {
-                      cancelled.completeExceptionally(failure);
-                    } else {
-                      line.after(CANCEL_PAUSE, cancelled, () -> askToCancel(cancelled, deadline));
-                    }
-                  });
+              .whenComplete((answer, failure) -> {
+                if (failure == null) {
+                  cancelled.complete(answer);
+                } else if (deadline.hasPassed()
+                    || failure instanceof NoSuchTaskException
+                    || failure instanceof TaskRefusedException) {
+                  cancelled.completeExceptionally(failure);
+                } else {
+                  line.after(CANCEL_PAUSE, cancelled, () -> askToCancel(cancelled, deadline));
+                }
+              });
     }
 
     @Override

@@ -159,11 +159,10 @@ record CallCheck(UUID id, TaskCall<?> call, Instant now) {
         labels.size() <= OptionRules.MOST_LABELS,
         "labels",
         "must be at most " + OptionRules.MOST_LABELS);
-    labels.forEachEntry(
-        (name, value) -> {
-          that(OptionRules.LABEL.matcher(name).matches(), "labels", OptionRules.LABEL_RULE);
-          text("label '" + name + "'", value);
-        });
+    labels.forEachEntry((name, value) -> {
+      that(OptionRules.LABEL.matcher(name).matches(), "labels", OptionRules.LABEL_RULE);
+      text("label '" + name + "'", value);
+    });
   }
 
   private Duration window(String option, JsonNode given) {

@@ -200,10 +200,8 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     all.putAll(Map.of("verb", verb.name(), "id", id.toString()));
     try {
       return new RetryLoop(FIRST_PAUSE, MAX_PAUSE)
-          .on(
-              e ->
-                  e instanceof EngineUnavailableException
-                      || e instanceof BrokerUnavailableException)
+          .on(e ->
+              e instanceof EngineUnavailableException || e instanceof BrokerUnavailableException)
           .until(Deadline.in(warren.broker().settings().publishTimeout()))
           .call(() -> EngineLine.answer(line.ask(Operation.MAP, all)));
     } catch (EngineUnavailableException | BrokerUnavailableException e) {

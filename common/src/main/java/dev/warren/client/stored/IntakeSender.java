@@ -295,27 +295,24 @@ final class IntakeSender {
             () -> confirmed(answer, unanswered));
       }
       var unused =
-          answer.whenComplete(
-              (value, failure) -> {
-                if (failure != null || value.isMissingNode()) {
-                  abandoned.incrementAndGet();
-                }
-                ended(lane, batch);
-                if (failure == null && value.isMissingNode()) {
-                  left.addAndGet(batch.stream().filter(one -> !one.needsCommit).count());
-                }
-                settle(batch, false, value, failure);
-                if (failure != null) {
-                  commit.completeExceptionally(failure);
-                } else if (!value.isMissingNode()
-                    || batch.stream().noneMatch(Waiting::needsCommit)) {
-                  commit.complete(value);
-                } else {
-                  line.after(
-                      LONGEST_COMMIT, commit, () -> commit.completeExceptionally(uncommitted()));
-                }
-                sendWaiting(lane);
-              });
+          answer.whenComplete((value, failure) -> {
+            if (failure != null || value.isMissingNode()) {
+              abandoned.incrementAndGet();
+            }
+            ended(lane, batch);
+            if (failure == null && value.isMissingNode()) {
+              left.addAndGet(batch.stream().filter(one -> !one.needsCommit).count());
+            }
+            settle(batch, false, value, failure);
+            if (failure != null) {
+              commit.completeExceptionally(failure);
+            } else if (!value.isMissingNode() || batch.stream().noneMatch(Waiting::needsCommit)) {
+              commit.complete(value);
+            } else {
+              line.after(LONGEST_COMMIT, commit, () -> commit.completeExceptionally(uncommitted()));
+            }
+            sendWaiting(lane);
+          });
       var unusedToo = commit.whenComplete((value, failure) -> settle(batch, true, value, failure));
     } catch (RuntimeException e) {
       ended(lane, batch);
@@ -350,14 +347,13 @@ final class IntakeSender {
     var unused =
         engine
             .accept(batch.stream().map(one -> one.entry.call()).toList(), false)
-            .whenComplete(
-                (refusals, failure) -> {
-                  if (failure == null) {
-                    heard.accept(asAnswer(refusals, engine.room()));
-                  } else {
-                    line.after(Duration.ZERO, answer, giveUp); // not on the engine's thread
-                  }
-                });
+            .whenComplete((refusals, failure) -> {
+              if (failure == null) {
+                heard.accept(asAnswer(refusals, engine.room()));
+              } else {
+                line.after(Duration.ZERO, answer, giveUp); // not on the engine's thread
+              }
+            });
     return true;
   }
 
@@ -416,13 +412,12 @@ final class IntakeSender {
       WireMessage message, Deadline deadline, CompletableFuture<JsonNode> answer) {
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
     var unused =
-        sent.handle(
-            (done, failure) ->
-                failure == null
-                    ? answer.complete(MissingNode.getInstance())
-                    : answer.completeExceptionally(
-                        new OutcomeUnknownException(
-                            "the broker has not taken a persistent copy", "", failure)));
+        sent.handle((done, failure) ->
+            failure == null
+                ? answer.complete(MissingNode.getInstance())
+                : answer.completeExceptionally(
+                    new OutcomeUnknownException(
+                        "the broker has not taken a persistent copy", "", failure)));
     line.publish(
         settings.intake(), message, true, deadline.left(), sent, () -> sent.complete(true));
   }

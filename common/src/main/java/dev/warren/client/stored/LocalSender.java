@@ -56,22 +56,21 @@ record LocalSender(EngineLine line, LocalEngine engine) {
     var unused =
         engine
             .accept(List.of(entry.call()), mayBlock)
-            .whenComplete(
-                (refusals, failure) -> {
-                  if (failure instanceof OutcomeUnknownException) {
-                    sent.completeExceptionally(uncommitted(entry, "the engine stops"));
-                  } else if (failure != null) {
-                    sent.completeExceptionally(
-                        new EngineUnavailableException(
-                            "the engine stops or is overloaded, and nothing was added: "
-                                + failure.getMessage()));
-                  } else if (refusals.get(0).isPresent()) {
-                    sent.completeExceptionally(
-                        new TaskRefusedException(entry.id().toString(), refusals.get(0).get()));
-                  } else {
-                    sent.complete(null);
-                  }
-                });
+            .whenComplete((refusals, failure) -> {
+              if (failure instanceof OutcomeUnknownException) {
+                sent.completeExceptionally(uncommitted(entry, "the engine stops"));
+              } else if (failure != null) {
+                sent.completeExceptionally(
+                    new EngineUnavailableException(
+                        "the engine stops or is overloaded, and nothing was added: "
+                            + failure.getMessage()));
+              } else if (refusals.get(0).isPresent()) {
+                sent.completeExceptionally(
+                    new TaskRefusedException(entry.id().toString(), refusals.get(0).get()));
+              } else {
+                sent.complete(null);
+              }
+            });
     return sent;
   }
 

@@ -83,24 +83,22 @@ record OutputReader(BiFunction<Operation, Map<String, ?>, JsonNode> engine, Wire
         new RetryLoop(PAUSE, PAUSE)
             .on(e -> e instanceof EngineUnavailableException && !end.hasPassed())
             .until(Deadline.in(PATIENCE))
-            .pausingWith(
-                time -> {
-                  LockSupport.parkNanos(time.toNanos()); // the next request notices an interrupt
-                  return true;
-                })
-            .call(
-                () ->
-                    engine.apply(
-                        Operation.OUTPUT,
-                        Map.of(
-                            "id",
-                            id.toString(),
-                            kind,
-                            name,
-                            "after",
-                            after,
-                            "wait",
-                            end.left().toMillis())));
+            .pausingWith(time -> {
+              LockSupport.parkNanos(time.toNanos()); // the next request notices an interrupt
+              return true;
+            })
+            .call(() ->
+                engine.apply(
+                    Operation.OUTPUT,
+                    Map.of(
+                        "id",
+                        id.toString(),
+                        kind,
+                        name,
+                        "after",
+                        after,
+                        "wait",
+                        end.left().toMillis())));
     return JsonMapper.shared().treeToValue(page, OutputPage.class);
   }
 }

@@ -129,17 +129,16 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   }
 
   private static CompletableFuture<Void> evenIfRefused(Entry entry, CompletableFuture<Void> sent) {
-    return sent.exceptionallyCompose(
-        failure -> {
-          Throwable cause = Causes.unwrap(failure);
-          if (!(cause instanceof TaskRefusedException refused)) {
-            return CompletableFuture.failedFuture(failure);
-          }
-          if (entry.changesSchedule()) {
-            log.error("A transaction has committed, but {}", refused.reason());
-          }
-          return CompletableFuture.completedFuture(null);
-        });
+    return sent.exceptionallyCompose(failure -> {
+      Throwable cause = Causes.unwrap(failure);
+      if (!(cause instanceof TaskRefusedException refused)) {
+        return CompletableFuture.failedFuture(failure);
+      }
+      if (entry.changesSchedule()) {
+        log.error("A transaction has committed, but {}", refused.reason());
+      }
+      return CompletableFuture.completedFuture(null);
+    });
   }
 
   @Override

@@ -97,12 +97,11 @@ final class SharedRequests {
   private void publish(List<Asked> some) {
     CompletableFuture<?> until = answered(some);
     var unused =
-        until.whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                some.forEach(one -> one.answer.completeExceptionally(failure));
-              }
-            });
+        until.whenComplete((done, failure) -> {
+          if (failure != null) {
+            some.forEach(one -> one.answer.completeExceptionally(failure));
+          }
+        });
     line.request(CoalescedReplies.of(some.stream().map(Asked::message).toList()), until);
   }
 

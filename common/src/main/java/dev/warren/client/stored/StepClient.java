@@ -82,16 +82,14 @@ public final class StepClient implements RehearsalSource {
     Deadline end = Deadline.in(patience);
     try {
       return retrying(end)
-          .on(
-              e -> {
-                boolean isTransient =
-                    e instanceof CompletionException
-                        && !(e.getCause() instanceof EncodingException);
-                if (isTransient) {
-                  its.avoidOwnEngine();
-                }
-                return isTransient;
-              })
+          .on(e -> {
+            boolean isTransient =
+                e instanceof CompletionException && !(e.getCause() instanceof EncodingException);
+            if (isTransient) {
+              its.avoidOwnEngine();
+            }
+            return isTransient;
+          })
           .call(() -> its.step(operation, request, end.left()));
     } catch (CompletionException e) {
       return e.getCause() instanceof EncodingException tooLarge
@@ -106,11 +104,10 @@ public final class StepClient implements RehearsalSource {
   private static RetryLoop retrying(Deadline end) {
     return new RetryLoop(FIRST_PAUSE, LONGEST_PAUSE)
         .until(end)
-        .pausingWith(
-            pause -> {
-              TimeUnit.NANOSECONDS.sleep(Math.min(pause.toNanos(), end.left().toNanos()));
-              return !end.hasPassed();
-            });
+        .pausingWith(pause -> {
+          TimeUnit.NANOSECONDS.sleep(Math.min(pause.toNanos(), end.left().toNanos()));
+          return !end.hasPassed();
+        });
   }
 
   /**
@@ -144,10 +141,8 @@ public final class StepClient implements RehearsalSource {
       JsonNode answer =
           retrying(Deadline.in(Pace.of(PATIENCE)))
               .on(CompletionException.class::isInstance)
-              .call(
-                  () ->
-                      line.ask(Operation.REHEARSE, Map.of("queues", queues, "cursor", cursor))
-                          .join());
+              .call(() ->
+                  line.ask(Operation.REHEARSE, Map.of("queues", queues, "cursor", cursor)).join());
       return JsonMapper.shared().treeToValue(answer, Unfinished.class);
     } catch (CompletionException e) {
       throw e.getCause() instanceof WarrenException known ? known : e;

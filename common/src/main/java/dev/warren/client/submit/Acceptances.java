@@ -46,18 +46,16 @@ public final class Acceptances {
     var unused =
         handle
             .acceptedFuture()
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null
-                      && !(failure instanceof TaskRevokedException
-                          || failure instanceof PoolTerminatedException)) {
-                    failed(
-                        "%s (%s): %s".formatted(handle.id(), handle.task(), failure.getMessage()));
-                  }
-                  if (isAwaited) {
-                    awaited.decrementAndGet();
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              if (failure != null
+                  && !(failure instanceof TaskRevokedException
+                      || failure instanceof PoolTerminatedException)) {
+                failed("%s (%s): %s".formatted(handle.id(), handle.task(), failure.getMessage()));
+              }
+              if (isAwaited) {
+                awaited.decrementAndGet();
+              }
+            });
   }
 
   private synchronized void failed(String what) {

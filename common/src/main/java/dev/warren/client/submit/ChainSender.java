@@ -96,23 +96,21 @@ public final class ChainSender {
       handles
           .get(i - 1)
           .future()
-          .whenComplete(
-              (value, failure) -> {
-                if (failure == null) {
-                  next.isNext(eta);
-                } else {
-                  next.fail(FutureResult.failureOf(failure));
-                }
-              });
+          .whenComplete((value, failure) -> {
+            if (failure == null) {
+              next.isNext(eta);
+            } else {
+              next.fail(FutureResult.failureOf(failure));
+            }
+          });
     }
     PendingResult<?> last = handles.get(handles.size() - 1);
     last.future()
-        .whenComplete(
-            (value, failure) -> {
-              if (failure != null) {
-                failAll(FutureResult.failureOf(failure));
-              }
-            });
+        .whenComplete((value, failure) -> {
+          if (failure != null) {
+            failAll(FutureResult.failureOf(failure));
+          }
+        });
   }
 
   private void accepted(List<Chain.Link> links) {

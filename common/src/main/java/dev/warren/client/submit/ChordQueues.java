@@ -53,18 +53,17 @@ public final class ChordQueues {
     try {
       warren
           .feeders()
-          .tryRun(
-              () -> {
-                try {
-                  attempt(
-                      "not deleted within %s: %s",
-                      () -> true, connection -> Channels.delete(connection, replies));
-                } catch (WarrenException e) {
-                  log.info("queue '{}' stays until it expires: {}", replies, e.getMessage());
-                } catch (InterruptedException e) {
-                  log.info("queue '{}' stays until it expires: this Warren is closed", replies);
-                }
-              });
+          .tryRun(() -> {
+            try {
+              attempt(
+                  "not deleted within %s: %s",
+                  () -> true, connection -> Channels.delete(connection, replies));
+            } catch (WarrenException e) {
+              log.info("queue '{}' stays until it expires: {}", replies, e.getMessage());
+            } catch (InterruptedException e) {
+              log.info("queue '{}' stays until it expires: this Warren is closed", replies);
+            }
+          });
     } catch (RejectedExecutionException e) {
       log.info("queue '{}' stays until it expires: this Warren is closed", replies);
     }
@@ -77,17 +76,15 @@ public final class ChordQueues {
       new RetryLoop(PAUSE, PAUSE)
           .on(e -> e instanceof Exception failure && !ChannelErrors.isRefused(failure))
           .until(Deadline.in(longest))
-          .pausingWith(
-              time -> {
-                warren.requireOpen();
-                return Threads.sleep(time);
-              })
-          .run(
-              () -> {
-                if (goesOn.getAsBoolean()) {
-                  call.open(warren.broker().consuming().connection());
-                }
-              });
+          .pausingWith(time -> {
+            warren.requireOpen();
+            return Threads.sleep(time);
+          })
+          .run(() -> {
+            if (goesOn.getAsBoolean()) {
+              call.open(warren.broker().consuming().connection());
+            }
+          });
     } catch (Exception e) {
       if (ChannelErrors.isRefused(e)) {
         throw new AccessRefusedException(

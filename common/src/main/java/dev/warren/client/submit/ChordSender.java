@@ -78,13 +78,12 @@ public final class ChordSender<R> {
     feeders.feed(this::send, handle::fail);
     handle
         .future()
-        .whenComplete(
-            (value, failure) -> {
-              if (failure != null) {
-                onTheirWay.forEach(part -> part.fail(FutureResult.failureOf(failure)));
-                deleteQueueIfOver(FutureResult.failureOf(failure));
-              }
-            });
+        .whenComplete((value, failure) -> {
+          if (failure != null) {
+            onTheirWay.forEach(part -> part.fail(FutureResult.failureOf(failure)));
+            deleteQueueIfOver(FutureResult.failureOf(failure));
+          }
+        });
     return handle;
   }
 
@@ -162,14 +161,13 @@ public final class ChordSender<R> {
     part.isPartOf(handle);
     onTheirWay.add(part);
     part.acceptance()
-        .whenComplete(
-            (done, failure) -> {
-              onTheirWay.remove(part);
-              if (failure != null) {
-                refused.compareAndSet(null, FutureResult.failureOf(failure));
-              }
-              unaccepted.release();
-            });
+        .whenComplete((done, failure) -> {
+          onTheirWay.remove(part);
+          if (failure != null) {
+            refused.compareAndSet(null, FutureResult.failureOf(failure));
+          }
+          unaccepted.release();
+        });
     try {
       tasks.submit(
           part, tasks.encode(Messages.of(id, call).replyingTo(replies), call.queue()), true);

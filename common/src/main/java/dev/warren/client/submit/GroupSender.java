@@ -78,25 +78,23 @@ public final class GroupSender<R> implements MapResult.Sender {
     var unused =
         handle
             .acceptedFuture()
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure != null) {
-                    wasRefused = true;
-                  }
-                  unaccepted.release();
-                });
+            .whenComplete((done, failure) -> {
+              if (failure != null) {
+                wasRefused = true;
+              }
+              unaccepted.release();
+            });
     var ignored =
         handle
             .future()
-            .whenComplete(
-                (value, failure) -> {
-                  running.remove(handle);
-                  if (failure == null) {
-                    results.succeeded(index, new Object[] {value});
-                  } else {
-                    results.failed(index, FutureResult.failureOf(failure));
-                  }
-                });
+            .whenComplete((value, failure) -> {
+              running.remove(handle);
+              if (failure == null) {
+                results.succeeded(index, new Object[] {value});
+              } else {
+                results.failed(index, FutureResult.failureOf(failure));
+              }
+            });
   }
 
   @Override

@@ -100,9 +100,8 @@ public final class InputFeeders {
   /** Ends all maps and streams that have not ended, and those that start later. */
   public void endAll() {
     closed = true;
-    inputs.forEach(
-        input ->
-            input.end.accept(new PoolClosedException("closed before a map or stream had ended")));
+    inputs.forEach(input ->
+        input.end.accept(new PoolClosedException("closed before a map or stream had ended")));
   }
 
   /** Interrupts the inputs that are being read. */

@@ -128,11 +128,10 @@ public final class PoolTasks {
     handles.add(handle); // before it is published, perhaps later on another thread
     handle
         .future()
-        .whenComplete(
-            (value, failure) -> {
-              handles.remove(handle);
-              end();
-            });
+        .whenComplete((value, failure) -> {
+          handles.remove(handle);
+          end();
+        });
   }
 
   /** Follows a task until the broker has accepted it; see {@link Acceptances#follow}. */

@@ -143,11 +143,10 @@ public final class BrokerLink implements AutoCloseable {
    */
   public @Nullable WarrenException start() {
     CompletableFuture<@Nullable WarrenException> first = new CompletableFuture<>();
-    run(
-        () -> {
-          started = true;
-          first.complete(connect());
-        });
+    run(() -> {
+      started = true;
+      first.complete(connect());
+    });
     return first.join();
   }
 
@@ -194,15 +193,14 @@ public final class BrokerLink implements AutoCloseable {
    * Never blocks.
    */
   public void leave(InetSocketAddress node) {
-    run(
-        () -> {
-          if (node.equals(node())) {
-            addresses =
-                addresses.stream().sorted(Comparator.comparing(one -> isAt(one, node))).toList();
-            Connection left = current;
-            Threads.bounded("warren-leave", CLOSE_TIMEOUT, () -> abort(left));
-          }
-        });
+    run(() -> {
+      if (node.equals(node())) {
+        addresses =
+            addresses.stream().sorted(Comparator.comparing(one -> isAt(one, node))).toList();
+        Connection left = current;
+        Threads.bounded("warren-leave", CLOSE_TIMEOUT, () -> abort(left));
+      }
+    });
   }
 
   private static boolean isAt(Address address, InetSocketAddress node) {

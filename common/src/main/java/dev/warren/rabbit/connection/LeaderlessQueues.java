@@ -84,16 +84,15 @@ public final class LeaderlessQueues {
   private void probe(String queue, Set<String> pending) {
     if (!contains(queue) && pending.add(queue)) {
       Threads.named("warren-leader-probe")
-          .newThread(
-              () -> {
-                try {
-                  if (lacksLeader(queue)) {
-                    avoid(queue);
-                  }
-                } finally {
-                  pending.remove(queue);
-                }
-              })
+          .newThread(() -> {
+            try {
+              if (lacksLeader(queue)) {
+                avoid(queue);
+              }
+            } finally {
+              pending.remove(queue);
+            }
+          })
           .start();
     }
   }

@@ -97,11 +97,10 @@ public final class RetryLoop {
 
   /** As {@link #call}, without a value. */
   public <E extends Exception> void run(Action<E> action) throws E {
-    this.<Boolean, E>call(
-        () -> {
-          action.run();
-          return true;
-        });
+    this.<Boolean, E>call(() -> {
+      action.run();
+      return true;
+    });
   }
 
   /** One attempt without a value. */

@@ -218,12 +218,11 @@ public final class DeadLetters {
         break;
       }
       List<CompletableFuture<PublishOutcome>> published = new ArrayList<>(batch.size());
-      batch.forEach(
-          message ->
-              published.add(
-                  needsCopy.test(DeadLetterMessages.letter(message, 0))
-                      ? copies.publish(queue, message.getProps(), message.getBody())
-                      : CompletableFuture.completedFuture(PublishOutcome.ACCEPTED)));
+      batch.forEach(message ->
+          published.add(
+              needsCopy.test(DeadLetterMessages.letter(message, 0))
+                  ? copies.publish(queue, message.getProps(), message.getBody())
+                  : CompletableFuture.completedFuture(PublishOutcome.ACCEPTED)));
       WarrenException failure = null;
       for (int i = 0; i < published.size(); i++) {
         try {

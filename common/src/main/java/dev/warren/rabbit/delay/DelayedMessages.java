@@ -88,14 +88,13 @@ final class DelayedMessages {
 
   /** Forgets the messages of a channel that closed: the broker redelivers them. */
   void lost(Channel closed) {
-    held.removeIf(
-        one -> {
-          boolean gone = one.channel == closed;
-          if (gone) {
-            left(one);
-          }
-          return gone;
-        });
+    held.removeIf(one -> {
+      boolean gone = one.channel == closed;
+      if (gone) {
+        left(one);
+      }
+      return gone;
+    });
   }
 
   /** Holds a message that was delivered. */

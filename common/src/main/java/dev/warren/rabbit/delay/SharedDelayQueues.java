@@ -55,13 +55,12 @@ public final class SharedDelayQueues {
     String name = queue + ".wait." + millis + "ms";
     return declare(name, queue, millis)
         .thenCompose(done -> broker.publisher().publish(name, properties, body))
-        .thenApply(
-            outcome -> {
-              if (outcome != PublishOutcome.ACCEPTED) {
-                declared.remove(name); // somebody may have deleted it
-              }
-              return outcome;
-            });
+        .thenApply(outcome -> {
+          if (outcome != PublishOutcome.ACCEPTED) {
+            declared.remove(name); // somebody may have deleted it
+          }
+          return outcome;
+        });
   }
 
   /** How long a message with this remaining delay stays in its wait queue. */

@@ -100,11 +100,10 @@ public final class EventSender implements AutoCloseable {
 
   /** Sends an event soon, after the events of tasks that wait. */
   public void send(Event event) {
-    execute(
-        () -> {
-          flush();
-          sendNow(event);
-        });
+    execute(() -> {
+      flush();
+      sendNow(event);
+    });
   }
 
   /** Sends an event of a task within half a second, or drops it. Never blocks. */
@@ -112,11 +111,10 @@ public final class EventSender implements AutoCloseable {
     if (!waiting.offer(complete(type, fields))) {
       dropped.incrementAndGet();
     } else if (waiting.size() >= BATCH && flushing.compareAndSet(false, true)) {
-      execute(
-          () -> {
-            flushing.set(false);
-            flush();
-          });
+      execute(() -> {
+        flushing.set(false);
+        flush();
+      });
     }
   }
 
@@ -209,11 +207,10 @@ public final class EventSender implements AutoCloseable {
   /** Sends the waiting events. Takes 2 s at most. */
   @Override
   public void close() {
-    execute(
-        () -> {
-          flush();
-          publisher.close();
-        });
+    execute(() -> {
+      flush();
+      publisher.close();
+    });
     Threads.finish(thread, CLOSE_TIMEOUT);
   }
 }

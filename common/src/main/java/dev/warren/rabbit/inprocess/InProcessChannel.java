@@ -133,15 +133,14 @@ final class InProcessChannel extends ShutdownNotifierComponent {
   }
 
   public AMQP.Queue.DeleteOk queueDelete(String name) throws IOException {
-    return ask(
-        () -> {
-          MessageQueue queue = host.find(name, connection);
-          int count = queue == null ? 0 : queue.purge();
-          if (queue != null) {
-            host.delete(queue);
-          }
-          return new AMQP.Queue.DeleteOk.Builder().messageCount(count).build();
-        });
+    return ask(() -> {
+      MessageQueue queue = host.find(name, connection);
+      int count = queue == null ? 0 : queue.purge();
+      if (queue != null) {
+        host.delete(queue);
+      }
+      return new AMQP.Queue.DeleteOk.Builder().messageCount(count).build();
+    });
   }
 
   public AMQP.Exchange.DeclareOk exchangeDeclare(
@@ -154,20 +153,18 @@ final class InProcessChannel extends ShutdownNotifierComponent {
     if (autoDelete || (arguments != null && !arguments.isEmpty())) {
       throw Refusal.unsupported("exchanges with arguments, or that delete themselves");
     }
-    return ask(
-        () -> {
-          host.declareExchange(name, type);
-          return new AMQP.Exchange.DeclareOk.Builder().build();
-        });
+    return ask(() -> {
+      host.declareExchange(name, type);
+      return new AMQP.Exchange.DeclareOk.Builder().build();
+    });
   }
 
   public AMQP.Queue.BindOk queueBind(String queue, String exchange, String pattern)
       throws IOException {
-    return ask(
-        () -> {
-          host.exchange(exchange).bind(host.queue(queue, connection), pattern);
-          return new AMQP.Queue.BindOk.Builder().build();
-        });
+    return ask(() -> {
+      host.exchange(exchange).bind(host.queue(queue, connection), pattern);
+      return new AMQP.Queue.BindOk.Builder().build();
+    });
   }
 
   // --- publishing -------------------------------------------------------------------------------
@@ -302,18 +299,17 @@ final class InProcessChannel extends ShutdownNotifierComponent {
     if (noLocal || !arguments.keySet().stream().allMatch("x-stream-offset"::equals)) {
       throw Refusal.unsupported("consumers with no-local, or with " + arguments);
     }
-    return ask(
-        () -> {
-          MessageQueue queue = host.queue(name, connection);
-          Subscription added = new Subscription(this, queue, tag, consumer, autoAck, prefetch);
-          added.isExclusive = exclusive && !queue.rules.isQuorum; // which ignores the flag
-          added.offset = queue.offsetOf(arguments.getOrDefault("x-stream-offset", "next"));
-          queue.subscribe(added);
-          consumers.put(tag, added);
-          deliveries.add(() -> consumer.handleConsumeOk(tag));
-          queue.dispatch();
-          return tag;
-        });
+    return ask(() -> {
+      MessageQueue queue = host.queue(name, connection);
+      Subscription added = new Subscription(this, queue, tag, consumer, autoAck, prefetch);
+      added.isExclusive = exclusive && !queue.rules.isQuorum; // which ignores the flag
+      added.offset = queue.offsetOf(arguments.getOrDefault("x-stream-offset", "next"));
+      queue.subscribe(added);
+      consumers.put(tag, added);
+      deliveries.add(() -> consumer.handleConsumeOk(tag));
+      queue.dispatch();
+      return tag;
+    });
   }
 
   public void basicCancel(String tag) {
@@ -336,28 +332,28 @@ final class InProcessChannel extends ShutdownNotifierComponent {
 
   void deliver(Subscription to, Entry entry) {
     Envelope envelope = hold(new Held(to.queue, entry, to), to.isAutoAck);
-    deliveries.add(
-        () ->
-            to.consumer.handleDelivery(
-                to.tag,
-                envelope,
-                entry.message().properties(to.queue.headersOf(entry)),
-                entry.message().body));
+    deliveries.add(() ->
+        to.consumer.handleDelivery(
+            to.tag,
+            envelope,
+            entry.message().properties(to.queue.headersOf(entry)),
+            entry.message().body));
   }
 
   public @Nullable GetResponse basicGet(String name, boolean autoAck) throws IOException {
-    return ask(() -> {
-          MessageQueue queue = host.queue(name, connection);
-          Entry entry = queue.get();
-          return entry == null
-              ? Optional.<GetResponse>empty()
-              : Optional.of(
-                  new GetResponse(
-                      hold(new Held(queue, entry, null), autoAck),
-                      entry.message().properties(queue.headersOf(entry)),
-                      entry.message().body,
-                      queue.view().ready()));
-        })
+    return ask(
+            () -> {
+              MessageQueue queue = host.queue(name, connection);
+              Entry entry = queue.get();
+              return entry == null
+                  ? Optional.<GetResponse>empty()
+                  : Optional.of(
+                      new GetResponse(
+                          hold(new Held(queue, entry, null), autoAck),
+                          entry.message().properties(queue.headersOf(entry)),
+                          entry.message().body,
+                          queue.view().ready()));
+            })
         .orElse(null);
   }
 

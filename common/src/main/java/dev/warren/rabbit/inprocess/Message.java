@@ -106,11 +106,10 @@ final class Message {
     }
     headers.put(DEATHS, deaths);
     Map.of("queue", queue, "reason", reason, "exchange", exchange)
-        .forEach(
-            (name, value) -> {
-              headers.putIfAbsent("x-first-death-" + name, value);
-              headers.put("x-last-death-" + name, value);
-            });
+        .forEach((name, value) -> {
+          headers.putIfAbsent("x-first-death-" + name, value);
+          headers.put("x-last-death-" + name, value);
+        });
     return new Message(
         toExchange, toKey, properties.builder().headers(headers).expiration(null).build(), body);
   }

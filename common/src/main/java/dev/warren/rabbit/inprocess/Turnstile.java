@@ -72,13 +72,8 @@ public final class Turnstile {
     synchronized (host) {
       return host.queues().stream()
           .filter(queue -> queues.test(queue.name()) && queue.hasTaker())
-          .flatMap(
-              queue ->
-                  queue
-                      .waiting()
-                      .map(entry -> new HeldMessage(queue, entry))
-                      .filter(wanted)
-                      .limit(1))
+          .flatMap(queue ->
+              queue.waiting().map(entry -> new HeldMessage(queue, entry)).filter(wanted).limit(1))
           .min(Comparator.comparingLong(HeldMessage::number));
     }
   }

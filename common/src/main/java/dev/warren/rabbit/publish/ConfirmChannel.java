@@ -121,15 +121,14 @@ final class ConfirmChannel implements ConfirmListener {
         unwritten.refuse("the broker takes no messages, its connection is stuck", false);
       }
     }
-    unconfirmed.forEach(
-        (sequence, message) -> {
-          if (message.isLate(now)) {
-            window.extendTimeout(message);
-          }
-          if (message.isLate(now) && unconfirmed.remove(sequence, message)) {
-            message.complete(PublishOutcome.UNKNOWN);
-          }
-        });
+    unconfirmed.forEach((sequence, message) -> {
+      if (message.isLate(now)) {
+        window.extendTimeout(message);
+      }
+      if (message.isLate(now) && unconfirmed.remove(sequence, message)) {
+        message.complete(PublishOutcome.UNKNOWN);
+      }
+    });
   }
 
   /** Completes all messages without an answer with UNKNOWN. */
@@ -138,11 +137,10 @@ final class ConfirmChannel implements ConfirmListener {
     if (count > 0) {
       log.warn("{}: {} publishes have no answer; their outcome is unknown", why, count);
     }
-    unconfirmed.forEach(
-        (sequence, message) -> {
-          unconfirmed.remove(sequence);
-          message.complete(PublishOutcome.UNKNOWN);
-        });
+    unconfirmed.forEach((sequence, message) -> {
+      unconfirmed.remove(sequence);
+      message.complete(PublishOutcome.UNKNOWN);
+    });
   }
 
   private void abort(String why) {

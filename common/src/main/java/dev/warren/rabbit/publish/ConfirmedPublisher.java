@@ -269,9 +269,8 @@ public final class ConfirmedPublisher implements AutoCloseable {
     if (verdict == null) {
       message.complete(PublishOutcome.FULL);
     } else {
-      verdict.whenComplete(
-          (outcome, failure) ->
-              message.complete(outcome == null ? PublishOutcome.UNKNOWN : outcome));
+      verdict.whenComplete((outcome, failure) ->
+          message.complete(outcome == null ? PublishOutcome.UNKNOWN : outcome));
     }
   }
 
@@ -324,16 +323,15 @@ public final class ConfirmedPublisher implements AutoCloseable {
       }
       return;
     }
-    open.cork(
-        () -> {
-          Outgoing next = first;
-          for (int n = 1; next != null; n++) {
-            if (next.claim()) {
-              open.write(next);
-            }
-            next = n < MOST_TOGETHER ? toWrite.poll() : null;
-          }
-        });
+    open.cork(() -> {
+      Outgoing next = first;
+      for (int n = 1; next != null; n++) {
+        if (next.claim()) {
+          open.write(next);
+        }
+        next = n < MOST_TOGETHER ? toWrite.poll() : null;
+      }
+    });
   }
 
   // --- sweeper ---------------------------------------------------------------------------------

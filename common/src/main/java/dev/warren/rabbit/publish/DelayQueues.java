@@ -120,16 +120,15 @@ public final class DelayQueues {
     BasicProperties delayed = DelayHeaders.delayed(properties, queue, level, now, millis);
     CompletableFuture<PublishOutcome> taken = new CompletableFuture<>();
     declare()
-        .whenComplete(
-            (done, refusal) -> {
-              if (refusal == null) {
-                publisher
-                    .publish(DelayLevels.queue(level), delayed, body)
-                    .whenComplete((outcome, failure) -> answered(taken, outcome, failure));
-              } else {
-                taken.completeExceptionally(refusal);
-              }
-            });
+        .whenComplete((done, refusal) -> {
+          if (refusal == null) {
+            publisher
+                .publish(DelayLevels.queue(level), delayed, body)
+                .whenComplete((outcome, failure) -> answered(taken, outcome, failure));
+          } else {
+            taken.completeExceptionally(refusal);
+          }
+        });
     return taken;
   }
 
@@ -174,16 +173,15 @@ public final class DelayQueues {
     }
     BrokerLink.Opener opener = DelayQueues::declareLevels;
     link.keepOpen(opener)
-        .whenComplete(
-            (done, failure) -> {
-              link.forget(opener);
-              if (failure == null) {
-                mine.complete(null);
-              } else {
-                declared.compareAndSet(mine, null);
-                mine.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          link.forget(opener);
+          if (failure == null) {
+            mine.complete(null);
+          } else {
+            declared.compareAndSet(mine, null);
+            mine.completeExceptionally(failure);
+          }
+        });
     return mine;
   }
 

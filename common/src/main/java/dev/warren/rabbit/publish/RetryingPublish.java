@@ -52,12 +52,11 @@ public abstract class RetryingPublish {
   public final void publish() {
     if (isWanted()) {
       CompletableFuture<PublishOutcome> answer = attempt();
-      answer.whenComplete(
-          (outcome, failure) ->
-              answered(
-                  outcome,
-                  failure,
-                  answer instanceof Outgoing.Answer known ? known.inLine() : Duration.ZERO));
+      answer.whenComplete((outcome, failure) ->
+          answered(
+              outcome,
+              failure,
+              answer instanceof Outgoing.Answer known ? known.inLine() : Duration.ZERO));
     }
   }
 

@@ -261,20 +261,18 @@ public final class BatchConsumer<T> {
     try {
       new RetryLoop(FIRST_PAUSE, LONGEST_PAUSE)
           .on(any -> true)
-          .onFirstRetry(
-              e -> {
-                hasFailed.set(true);
-                log.warn(
-                    "Failed to handle {} items of {}; trying again until they are handled",
-                    replies.size(),
-                    queue,
-                    e);
-              })
-          .pausingWith(
-              time -> {
-                source.pause(time);
-                return goesOn.getAsBoolean();
-              })
+          .onFirstRetry(e -> {
+            hasFailed.set(true);
+            log.warn(
+                "Failed to handle {} items of {}; trying again until they are handled",
+                replies.size(),
+                queue,
+                e);
+          })
+          .pausingWith(time -> {
+            source.pause(time);
+            return goesOn.getAsBoolean();
+          })
           .run(() -> postponed.addAll(handler.apply(replies)));
     } catch (Throwable e) {
       if (Thread.interrupted()) {

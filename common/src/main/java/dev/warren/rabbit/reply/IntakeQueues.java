@@ -48,10 +48,9 @@ public final class IntakeQueues {
 
   /** As {@link IntakeTopology#claim}. Blocks and throws as {@link #declare}. */
   public void claim(String store, boolean mayTakeOver) {
-    onTheBroker(
-        connection ->
-            IntakeTopology.claim(
-                connection, intake, store, mayTakeOver && !wouldInheritTasks(connection)));
+    onTheBroker(connection ->
+        IntakeTopology.claim(
+            connection, intake, store, mayTakeOver && !wouldInheritTasks(connection)));
   }
 
   /** An application's worker would run the tasks that another store has left in its queue. */

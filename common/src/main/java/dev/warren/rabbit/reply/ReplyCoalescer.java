@@ -211,19 +211,18 @@ public final class ReplyCoalescer {
             ? some.get(0).reply()
             : CoalescedReplies.of(some.stream().map(Waiting::reply).toList());
     published(queue, message)
-        .whenComplete(
-            (outcome, failure) -> {
-              if (!sendNext(queue, sent) && outcome == PublishOutcome.ACCEPTED) {
-                watch.isLate(queue);
-              }
-              for (Waiting one : some) {
-                if (failure == null) {
-                  one.outcome().complete(outcome);
-                } else {
-                  one.outcome().completeExceptionally(failure);
-                }
-              }
-            });
+        .whenComplete((outcome, failure) -> {
+          if (!sendNext(queue, sent) && outcome == PublishOutcome.ACCEPTED) {
+            watch.isLate(queue);
+          }
+          for (Waiting one : some) {
+            if (failure == null) {
+              one.outcome().complete(outcome);
+            } else {
+              one.outcome().completeExceptionally(failure);
+            }
+          }
+        });
   }
 
   /**
@@ -234,20 +233,18 @@ public final class ReplyCoalescer {
     Map<String, List<Waiting>> overdue = new LinkedHashMap<>();
     long now = nanos.getAsLong();
     synchronized (this) {
-      lanes.forEach(
-          (queue, lane) -> {
-            List<Waiting> some = takeOverdue(lane, now - longest.toNanos());
-            if (!some.isEmpty()) {
-              overdue.put(queue, some);
-            }
-          });
+      lanes.forEach((queue, lane) -> {
+        List<Waiting> some = takeOverdue(lane, now - longest.toNanos());
+        if (!some.isEmpty()) {
+          overdue.put(queue, some);
+        }
+      });
       lanes.values().removeIf(Lane::isEmpty);
     }
-    overdue.forEach(
-        (queue, some) -> {
-          watch.isOverdue(queue);
-          some.forEach(one -> one.outcome().complete(PublishOutcome.UNKNOWN));
-        });
+    overdue.forEach((queue, some) -> {
+      watch.isOverdue(queue);
+      some.forEach(one -> one.outcome().complete(PublishOutcome.UNKNOWN));
+    });
   }
 
   private static List<Waiting> takeOverdue(Lane lane, long before) {

@@ -100,14 +100,13 @@ final class ReplyInbox {
   void open() {
     lifecycle
         .start()
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                opened.complete(null);
-              } else {
-                opened.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            opened.complete(null);
+          } else {
+            opened.completeExceptionally(failure);
+          }
+        });
   }
 
   /** Stops opening the queue again. */

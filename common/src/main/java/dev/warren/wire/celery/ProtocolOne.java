@@ -50,12 +50,11 @@ public record ProtocolOne(
     TIMES.forEach(name -> headers.put(name, time(name, body.path(name))));
     headers.put("retries", body.path("retries").asInt(0));
     headers.put("timelimit", limits(body.path("timelimit")));
-    known.forEach(
-        (name, value) -> {
-          if (value != null) {
-            headers.put(name, value);
-          }
-        });
+    known.forEach((name, value) -> {
+      if (value != null) {
+        headers.put(name, value);
+      }
+    });
     ObjectNode embed = NODES.objectNode();
     for (String name : List.of("callbacks", "errbacks", "chord")) {
       embed.set(name, body.has(name) ? body.get(name) : NODES.nullNode());
@@ -84,9 +83,8 @@ public record ProtocolOne(
       return null;
     }
     List<@Nullable Object> limits = new ArrayList<>();
-    node.forEach(
-        limit ->
-            limits.add(limit.isNull() ? null : limit.isNumber() ? limit.numberValue() : limit));
+    node.forEach(limit ->
+        limits.add(limit.isNull() ? null : limit.isNumber() ? limit.numberValue() : limit));
     return limits;
   }
 }

@@ -40,14 +40,13 @@ final class FinalFields extends ValueDeserializerModifier {
       BeanDescription.Supplier bean,
       List<BeanPropertyDefinition> properties) {
     List<BeanPropertyDefinition> kept = new ArrayList<>(properties);
-    kept.removeIf(
-        property ->
-            property.getMutator() instanceof AnnotatedField field
-                && Modifier.isFinal(field.getModifiers())
-                && !property.isExplicitlyIncluded()
-                && (isJdk(field.getDeclaringClass())
-                    || mayBeShared(bean.get())
-                    || !isData(field.getType(), config, new HashSet<>())));
+    kept.removeIf(property ->
+        property.getMutator() instanceof AnnotatedField field
+            && Modifier.isFinal(field.getModifiers())
+            && !property.isExplicitlyIncluded()
+            && (isJdk(field.getDeclaringClass())
+                || mayBeShared(bean.get())
+                || !isData(field.getType(), config, new HashSet<>())));
     return kept;
   }
 
@@ -73,11 +72,10 @@ final class FinalFields extends ValueDeserializerModifier {
         || Stream.<Class<?>>iterate(raw, one -> one != null, Class::getSuperclass)
             .flatMap(one -> Stream.of(one.getDeclaredFields()))
             .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
-            .map(
-                field ->
-                    config
-                        .getTypeFactory()
-                        .resolveMemberType(field.getGenericType(), type.getBindings()))
+            .map(field ->
+                config
+                    .getTypeFactory()
+                    .resolveMemberType(field.getGenericType(), type.getBindings()))
             .allMatch(part -> isData(part, config, seen));
   }
 

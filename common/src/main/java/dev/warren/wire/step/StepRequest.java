@@ -44,10 +44,9 @@ public record StepRequest(
   /** Whether the task has a new step after this request. A failure and a repeated undo are none. */
   public boolean advances() {
     return steps.stream()
-        .anyMatch(
-            step ->
-                step.error() == null
-                    && !(step.kind() == StepRecord.Kind.UNDO && names.contains(step.name())));
+        .anyMatch(step ->
+            step.error() == null
+                && !(step.kind() == StepRecord.Kind.UNDO && names.contains(step.name())));
   }
 
   /**

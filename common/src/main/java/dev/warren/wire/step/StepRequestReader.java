@@ -154,11 +154,10 @@ public final class StepRequestReader {
     if (condition.signals() != null) {
       condition
           .signals()
-          .forEach(
-              (name, schema) -> {
-                StepRecord.requireName("signal", name);
-                require(schema != null && isJson(schema), "schemas that are JSON");
-              });
+          .forEach((name, schema) -> {
+            StepRecord.requireName("signal", name);
+            require(schema != null && isJson(schema), "schemas that are JSON");
+          });
     }
   }
 
@@ -181,9 +180,8 @@ public final class StepRequestReader {
     require(TaskStream.isName(name), "valid names of values and streams");
     require(
         texts.stream()
-            .allMatch(
-                text ->
-                    text != null && StepRecord.bytes(text) <= Writing.MOST_BYTES && isJson(text)),
+            .allMatch(text ->
+                text != null && StepRecord.bytes(text) <= Writing.MOST_BYTES && isJson(text)),
         "values and chunks that are JSON of at most " + Writing.MOST_BYTES + " bytes");
   }
 

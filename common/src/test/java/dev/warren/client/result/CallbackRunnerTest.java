@@ -138,10 +138,9 @@ class CallbackRunnerTest {
     CountDownLatch never = new CountDownLatch(1);
     try (CallbackRunner runner = new CallbackRunner(Duration.ofSeconds(DEADLINE_SECONDS))) {
       List<PendingResult<String>> handles =
-          Stream.generate(
-                  () ->
-                      new PendingResult<String>(
-                          "id", "task", null, null, Callbacks.none(), runner, null))
+          Stream.generate(() ->
+                  new PendingResult<String>(
+                      "id", "task", null, null, Callbacks.none(), runner, null))
               .limit(21)
               .toList();
       handles

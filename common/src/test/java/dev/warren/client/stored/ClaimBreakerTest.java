@@ -32,12 +32,11 @@ class ClaimBreakerTest {
 
   private Verdict claim(Verdict ofEngine, Runnable meanwhile) {
     return breaker
-        .call(
-            (Duration timeout) -> {
-              timeouts.add(timeout.toSeconds());
-              meanwhile.run();
-              return StepAnswer.of(ofEngine);
-            })
+        .call((Duration timeout) -> {
+          timeouts.add(timeout.toSeconds());
+          meanwhile.run();
+          return StepAnswer.of(ofEngine);
+        })
         .verdict();
   }
 }

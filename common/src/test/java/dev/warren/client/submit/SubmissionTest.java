@@ -63,11 +63,10 @@ class SubmissionTest {
     when(warren.events()).thenReturn(mock(SentEvents.class));
     when(warren.isReplyQueueDeclared("replies")).thenReturn(true);
     when(timer.schedule(any(Runnable.class), anyLong(), any()))
-        .thenAnswer(
-            call -> {
-              scheduled.add(call.getArgument(0));
-              return null;
-            });
+        .thenAnswer(call -> {
+          scheduled.add(call.getArgument(0));
+          return null;
+        });
     handle =
         new PendingResult<>(
             "id",

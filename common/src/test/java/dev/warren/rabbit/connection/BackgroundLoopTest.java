@@ -29,10 +29,9 @@ class BackgroundLoopTest {
 
   @Test
   void aRoundThatFailsIsFollowedByAnother() throws InterruptedException {
-    work.add(
-        () -> {
-          throw new OutOfMemoryError("test");
-        });
+    work.add(() -> {
+      throw new OutOfMemoryError("test");
+    });
     work.add(() -> done.add("second"));
 
     loop.start();
@@ -43,12 +42,11 @@ class BackgroundLoopTest {
   @Test
   void stoppingLetsTheRoundFinishAndBeginsNoOther() throws InterruptedException {
     Semaphore mayFinish = new Semaphore(0);
-    work.add(
-        () -> {
-          done.add("begun");
-          mayFinish.acquireUninterruptibly();
-          done.add("finished");
-        });
+    work.add(() -> {
+      done.add("begun");
+      mayFinish.acquireUninterruptibly();
+      done.add("finished");
+    });
     work.add(() -> done.add("another"));
     loop.start();
     assertThat(next()).isEqualTo("begun");
@@ -73,11 +71,10 @@ class BackgroundLoopTest {
 
   @Test
   void aRoundMayStopItsOwnLoop() throws InterruptedException {
-    work.add(
-        () -> {
-          loop.stop();
-          done.add("joined: " + loop.join(PATIENCE));
-        });
+    work.add(() -> {
+      loop.stop();
+      done.add("joined: " + loop.join(PATIENCE));
+    });
 
     loop.start();
 
@@ -89,11 +86,10 @@ class BackgroundLoopTest {
   void aLoopThatSleepsMissesNeitherAWakeNorItsStop() throws InterruptedException {
     loop.start();
     for (int i = 0; i < 2000; i++) {
-      work.add(
-          () -> {
-            loop.sleepAfterRound(Duration.ofDays(1));
-            done.add("round");
-          });
+      work.add(() -> {
+        loop.sleepAfterRound(Duration.ofDays(1));
+        done.add("round");
+      });
       loop.wake();
       assertThat(next()).isEqualTo("round");
     }

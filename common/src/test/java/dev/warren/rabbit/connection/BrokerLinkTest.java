@@ -89,10 +89,8 @@ class BrokerLinkTest {
           Connection connection = mock(Connection.class);
           when(connection.getAddress()).thenReturn(InetAddress.getLoopbackAddress());
           ShutdownSignalException cause = new ShutdownSignalException(true, false, reason, name);
-          doAnswer(
-                  call ->
-                      breaks.add(
-                          () -> call.<ShutdownListener>getArgument(0).shutdownCompleted(cause)))
+          doAnswer(call ->
+                  breaks.add(() -> call.<ShutdownListener>getArgument(0).shutdownCompleted(cause)))
               .when(connection)
               .addShutdownListener(any());
           return connection;

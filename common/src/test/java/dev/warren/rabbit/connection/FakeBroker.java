@@ -51,12 +51,11 @@ public final class FakeBroker implements AutoCloseable {
       when(connection.isOpen()).thenAnswer(call -> isOpen);
       when(connection.getAddress()).thenReturn(InetAddress.getLoopbackAddress());
       when(connection.createChannel())
-          .thenAnswer(
-              call -> {
-                FakeChannel channel = new FakeChannel(connection, consuming);
-                opened.add(channel);
-                return channel.mock;
-              });
+          .thenAnswer(call -> {
+            FakeChannel channel = new FakeChannel(connection, consuming);
+            opened.add(channel);
+            return channel.mock;
+          });
     } catch (IOException e) {
       throw new AssertionError(e);
     }
@@ -133,20 +132,18 @@ public final class FakeBroker implements AutoCloseable {
           .when(mock)
           .addConfirmListener(any(ConfirmListener.class));
       when(mock.addReturnListener(any(ReturnCallback.class)))
-          .thenAnswer(
-              call -> {
-                returns = call.getArgument(0);
-                return null;
-              });
+          .thenAnswer(call -> {
+            returns = call.getArgument(0);
+            return null;
+          });
       doAnswer(call -> whenClosed.add(call.getArgument(0))).when(mock).addShutdownListener(any());
       try {
         when(mock.basicConsume(anyString(), anyBoolean(), any(Consumer.class)))
-            .thenAnswer(
-                call -> {
-                  consumer = call.getArgument(2);
-                  consuming.add(this);
-                  return "tag";
-                });
+            .thenAnswer(call -> {
+              consumer = call.getArgument(2);
+              consuming.add(this);
+              return "tag";
+            });
         doAnswer(
                 call -> {
                   if (!call.getArgument(1).equals("warren.nowhere")) { // an idle publisher's probe

@@ -36,11 +36,10 @@ class TaskWaitsTest {
   @Test
   void anyOtherWaitCountsOnlyOnceItIsSuspectedAndWhileItsHandleIsUnfinished() {
     TaskWaits run =
-        waitingRun(
-            () -> {
-              TaskWaits.made(handle, () -> "q");
-              end.await();
-            });
+        waitingRun(() -> {
+          TaskWaits.made(handle, () -> "q");
+          end.await();
+        });
 
     assertThat(run.awaitedQueues()).isEmpty();
     assertThat(run.suspect("another"::equals)).isFalse();
@@ -53,11 +52,10 @@ class TaskWaitsTest {
   @Test
   void longWorkIsNeverSuspected() {
     TaskWaits sleeps =
-        waitingRun(
-            () -> {
-              TaskWaits.made(handle, () -> "q");
-              Thread.sleep(60_000);
-            });
+        waitingRun(() -> {
+          TaskWaits.made(handle, () -> "q");
+          Thread.sleep(60_000);
+        });
     TaskWaits madeNothing = waitingRun(end::await);
 
     assertThat(sleeps.suspect("q"::equals)).isFalse();
@@ -67,15 +65,14 @@ class TaskWaitsTest {
   private static TaskWaits waitingRun(Work work) {
     CompletableFuture<TaskWaits> run = new CompletableFuture<>();
     Thread slot =
-        new Thread(
-            () -> {
-              run.complete(TaskWaits.begin());
-              try {
-                work.run();
-              } catch (Exception e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        new Thread(() -> {
+          run.complete(TaskWaits.begin());
+          try {
+            work.run();
+          } catch (Exception e) {
+            throw new IllegalStateException(e);
+          }
+        });
     slot.setDaemon(true);
     slot.start();
     await().until(() -> slot.getState().name().endsWith("WAITING"));

@@ -60,9 +60,8 @@ class DeadLettersTest {
     when(connection.createChannel()).thenReturn(channel);
     when(publisher.largestProperties()).thenReturn(100_000);
     when(channel.queueDeclarePassive(DEAD))
-        .thenAnswer(
-            call ->
-                new AMQP.Queue.DeclareOk.Builder().queue(DEAD).messageCount(ready.size()).build());
+        .thenAnswer(call ->
+            new AMQP.Queue.DeclareOk.Builder().queue(DEAD).messageCount(ready.size()).build());
     when(channel.messageCount(DEAD)).thenAnswer(call -> (long) ready.size());
     when(channel.basicGet(DEAD, false)).thenAnswer(call -> get());
     doAnswer(call -> unacknowledged.remove(call.<Long>getArgument(0)))
@@ -141,11 +140,10 @@ class DeadLettersTest {
   @Test
   void aTaskThatIsDeadLetteredAgainAtOnceIsRequeuedOnlyOnce() {
     when(publisher.publish(eq("jobs.due"), any(), any()))
-        .thenAnswer(
-            call -> {
-              ready.add("again");
-              return Answers.of("ACCEPTED");
-            });
+        .thenAnswer(call -> {
+          ready.add("again");
+          return Answers.of("ACCEPTED");
+        });
 
     assertThat(letters.requeueAll("jobs", 10, letter -> true, letter -> true).messages())
         .isEqualTo(3);

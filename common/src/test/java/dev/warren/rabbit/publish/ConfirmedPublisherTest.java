@@ -178,9 +178,8 @@ class ConfirmedPublisherTest {
 
   private static String end(CompletableFuture<PublishOutcome> outcome) throws Exception {
     return outcome
-        .handle(
-            (@Nullable PublishOutcome said, @Nullable Throwable failure) ->
-                failure == null ? String.valueOf(said) : failure.getClass().getSimpleName())
+        .handle((@Nullable PublishOutcome said, @Nullable Throwable failure) ->
+            failure == null ? String.valueOf(said) : failure.getClass().getSimpleName())
         .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
   }
 }

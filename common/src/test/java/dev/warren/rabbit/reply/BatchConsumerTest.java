@@ -77,13 +77,12 @@ class BatchConsumerTest {
   void aBatchIsHandledAgainUntilTheHandlerReturns() throws Exception {
     Semaphore failures = new Semaphore(2);
     BatchConsumer<ReplyMessage> failing =
-        consumer(
-            replies -> {
-              handled.add(replies.stream().map(ReplyMessage::taskId).toList());
-              if (failures.tryAcquire()) {
-                throw new IllegalStateException("the database is away");
-              }
-            });
+        consumer(replies -> {
+          handled.add(replies.stream().map(ReplyMessage::taskId).toList());
+          if (failures.tryAcquire()) {
+            throw new IllegalStateException("the database is away");
+          }
+        });
     broker.link.start();
     failing.start().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     FakeChannel channel = broker.consuming();

@@ -80,8 +80,8 @@ class CommonSpellingsTest {
         Json.forTrees()
             .readTree(
                 """
-        {"flag": 1, "size": 1, "rank": 1, "code": 200, "day": 1, "at": 1.5, "took": 2, "locale": "", "zero": -0.0}
-        """);
+                {"flag": 1, "size": 1, "rank": 1, "code": 200, "day": 1, "at": 1.5, "took": 2, "locale": "", "zero": -0.0}
+                """);
 
     assertThat(Json.forTrees().treeToValue(sent, Meant.class))
         .isEqualTo(
@@ -123,13 +123,11 @@ class CommonSpellingsTest {
                     Instant.class,
                     LocalDate.class,
                     Duration.class))
-        .forEach(
-            (json, types) ->
-                types.forEach(
-                    type ->
-                        assertThatThrownBy(
-                                () -> Json.forTrees().readValue(json, type), "%s as %s", json, type)
-                            .isInstanceOf(JacksonException.class)));
+        .forEach((json, types) ->
+            types.forEach(type ->
+                assertThatThrownBy(
+                        () -> Json.forTrees().readValue(json, type), "%s as %s", json, type)
+                    .isInstanceOf(JacksonException.class)));
   }
 
   @ParameterizedTest

@@ -110,13 +110,11 @@ public record ChangedRetry(
 
   /** No view shows the headers and the follow-up, so they stay unless the change names them. */
   private static TaskOptions withUnseen(TaskOptions edited, StoredTask earlier, JsonNode named) {
-    return edited.with(
-        draft -> {
-          draft.headers = named.has("headers") ? draft.headers : earlier.options().headers();
-          draft.onFailure =
-              named.has("onFailure") ? draft.onFailure : earlier.options().onFailure();
-          draft.origin = new TaskOrigin(null, null, earlier.id());
-        });
+    return edited.with(draft -> {
+      draft.headers = named.has("headers") ? draft.headers : earlier.options().headers();
+      draft.onFailure = named.has("onFailure") ? draft.onFailure : earlier.options().onFailure();
+      draft.origin = new TaskOrigin(null, null, earlier.id());
+    });
   }
 
   /** A key that the task takes from an argument follows that argument, unless it is hidden. */

@@ -98,17 +98,16 @@ public final class IntakeBarrier implements AutoCloseable {
   /** Records marks that have arrived behind calls which are all stored now. Blocks. */
   public void arrived(List<UUID> marks) {
     Instant now = clock.instant();
-    database.write(
-        () -> {
-          database
-              .sql("delete from intake_mark where passed_at < ?")
-              .param(SqlValues.time(now.minus(KEPT)))
-              .update();
-          database.batch(
-              "insert into intake_mark (id, passed_at) values (?, ?) on conflict do nothing",
-              marks,
-              (to, id) -> to.id(id).timestamp(now));
-        });
+    database.write(() -> {
+      database
+          .sql("delete from intake_mark where passed_at < ?")
+          .param(SqlValues.time(now.minus(KEPT)))
+          .update();
+      database.batch(
+          "insert into intake_mark (id, passed_at) values (?, ?) on conflict do nothing",
+          marks,
+          (to, id) -> to.id(id).timestamp(now));
+    });
   }
 
   @Override

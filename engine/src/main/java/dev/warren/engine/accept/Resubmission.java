@@ -43,12 +43,11 @@ public final class Resubmission {
 
   /** The same options without a start and an expiry. */
   public static TaskOptions untimed(TaskOptions earlier, TaskOrigin origin) {
-    return earlier.with(
-        draft -> {
-          draft.eta = null;
-          draft.expires = null;
-          draft.flow = draft.flow.undebounced();
-          draft.origin = origin;
-        });
+    return earlier.with(draft -> {
+      draft.eta = null;
+      draft.expires = null;
+      draft.flow = draft.flow.undebounced();
+      draft.origin = origin;
+    });
   }
 }

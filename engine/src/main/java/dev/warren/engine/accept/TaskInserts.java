@@ -214,10 +214,9 @@ public final class TaskInserts {
     database
         .sql(HOLDERS)
         .param("keys", SqlValues.texts(keys(keyed)))
-        .query(
-            row -> {
-              holders.put(TaskRows.text(row, "request_key"), TaskRows.uuid(row, "task_id"));
-            });
+        .query(row -> {
+          holders.put(TaskRows.text(row, "request_key"), TaskRows.uuid(row, "task_id"));
+        });
     return keyed.stream()
         .filter(row -> !row.task().id().equals(holders.get(key(row).key())))
         .collect(Collectors.toSet());
@@ -318,51 +317,46 @@ public final class TaskInserts {
    * @return the ids of the removed tasks
    */
   public Set<UUID> withdraw(Collection<UUID> ids) {
-    return database.write(
-        () -> {
-          List<UUID> sorted = ids.stream().distinct().sorted().toList();
-          List<UUID> earlier =
-              database
-                  .sql("select retry_of from task where id = any(:ids) and retry_of is not null")
-                  .param("ids", SqlValues.ids(sorted))
-                  .query(UUID.class)
-                  .list();
-          List<UUID> removed =
-              database.changed(
-                  "delete from task where id = ? and accepted = false",
-                  sorted,
-                  ParameterBinder::id);
-          after.added(-removed.size());
-          for (String table : List.of("task_content", "idempotency")) {
-            database
-                .sql("delete from " + table + " where task_id = any(:ids)")
-                .param("ids", SqlValues.ids(removed))
-                .update();
-          }
-          if (!earlier.isEmpty()) {
-            TaskRows.removeSteps(database, removed);
-            database
-                .sql(UNMARK_RETRIED)
-                .param(
-                    "earlier",
-                    SqlValues.ids(
-                        earlier.stream().map(new Identity(database)::lastFailure).toList()))
-                .param("ids", SqlValues.ids(removed))
-                .update();
-          }
-          return new HashSet<>(removed);
-        });
+    return database.write(() -> {
+      List<UUID> sorted = ids.stream().distinct().sorted().toList();
+      List<UUID> earlier =
+          database
+              .sql("select retry_of from task where id = any(:ids) and retry_of is not null")
+              .param("ids", SqlValues.ids(sorted))
+              .query(UUID.class)
+              .list();
+      List<UUID> removed =
+          database.changed(
+              "delete from task where id = ? and accepted = false", sorted, ParameterBinder::id);
+      after.added(-removed.size());
+      for (String table : List.of("task_content", "idempotency")) {
+        database
+            .sql("delete from " + table + " where task_id = any(:ids)")
+            .param("ids", SqlValues.ids(removed))
+            .update();
+      }
+      if (!earlier.isEmpty()) {
+        TaskRows.removeSteps(database, removed);
+        database
+            .sql(UNMARK_RETRIED)
+            .param(
+                "earlier",
+                SqlValues.ids(earlier.stream().map(new Identity(database)::lastFailure).toList()))
+            .param("ids", SqlValues.ids(removed))
+            .update();
+      }
+      return new HashSet<>(removed);
+    });
   }
 
   /** Marks tasks as accepted, although it is unknown whether the broker has their messages. */
   public void accept(Collection<UUID> ids) {
     List<UUID> sorted = ids.stream().distinct().sorted().toList();
-    database.write(
-        () ->
-            database.batch(
-                "update task set accepted = true where id = ? and accepted = false",
-                sorted,
-                ParameterBinder::id));
+    database.write(() ->
+        database.batch(
+            "update task set accepted = true where id = ? and accepted = false",
+            sorted,
+            ParameterBinder::id));
   }
 
   /**

@@ -49,12 +49,11 @@ final class AwaitedTask implements Watch.Listener<StoredTask> {
       return submitted;
     }
     return submitted
-        .whenComplete(
-            (done, failure) -> {
-              if (done == null || done.repeated()) {
-                cancel(); // no task with the watched id will exist
-              }
-            })
+        .whenComplete((done, failure) -> {
+          if (done == null || done.repeated()) {
+            cancel(); // no task with the watched id will exist
+          }
+        })
         .thenCompose(this::finished);
   }
 

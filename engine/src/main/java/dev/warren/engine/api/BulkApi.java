@@ -229,12 +229,11 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
     return operations
         .find(id)
         .map(BulkView::of)
-        .orElseThrow(
-            () ->
-                new RefusalException(
-                        Refusal.OPERATION_NOT_FOUND,
-                        "no bulk operation has this id, or it ended more than 30 days ago")
-                    .with("id", id));
+        .orElseThrow(() ->
+            new RefusalException(
+                    Refusal.OPERATION_NOT_FOUND,
+                    "no bulk operation has this id, or it ended more than 30 days ago")
+                .with("id", id));
   }
 
   /** Ends an operation after its current batch. It has no effect on one that has ended. */

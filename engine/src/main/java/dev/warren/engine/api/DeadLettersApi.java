@@ -112,11 +112,10 @@ public record DeadLettersApi(
     }
     return store
         .find(id)
-        .filter(
-            task ->
-                task.state() == TaskState.SUCCEEDED
-                    || task.isFailedStrictItem()
-                    || (task.state().isFinished() && task.part() == null))
+        .filter(task ->
+            task.state() == TaskState.SUCCEEDED
+                || task.isFailedStrictItem()
+                || (task.state().isFinished() && task.part() == null))
         .filter(task -> task.hasLife(Life.of(letter.headers())))
         .orElse(null);
   }

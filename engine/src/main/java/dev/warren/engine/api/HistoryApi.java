@@ -82,14 +82,13 @@ public record HistoryApi(
         : Arrays.stream(values)
             .filter(value -> value.toString().equals(text))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    RefusalException.invalid(
-                        parameter,
-                        "must be one of "
-                            + Arrays.stream(values)
-                                .map(Object::toString)
-                                .collect(Collectors.joining(", "))));
+            .orElseThrow(() ->
+                RefusalException.invalid(
+                    parameter,
+                    "must be one of "
+                        + Arrays.stream(values)
+                            .map(Object::toString)
+                            .collect(Collectors.joining(", "))));
   }
 
   /**
@@ -195,10 +194,9 @@ public record HistoryApi(
     Map<String, Failures> failures =
         errors.failures(found.stream().map(group -> group.fingerprint().id()).toList(), now);
     return found.stream()
-        .map(
-            group ->
-                ErrorGroupView.of(
-                    group, Objects.requireNonNull(failures.get(group.fingerprint().id()))))
+        .map(group ->
+            ErrorGroupView.of(
+                group, Objects.requireNonNull(failures.get(group.fingerprint().id()))))
         .toList();
   }
 

@@ -185,12 +185,11 @@ public final class OverviewApi implements AutoCloseable {
     if (census != null) {
       census
           .turns()
-          .forEach(
-              (queue, its) -> {
-                Instant oldest = Objects.requireNonNull(its.oldest());
-                double age = Duration.between(oldest, clock.instant()).toMillis() / MILLIS;
-                views.add(new OverviewView.TurnsView(queue, its.tasks(), age));
-              });
+          .forEach((queue, its) -> {
+            Instant oldest = Objects.requireNonNull(its.oldest());
+            double age = Duration.between(oldest, clock.instant()).toMillis() / MILLIS;
+            views.add(new OverviewView.TurnsView(queue, its.tasks(), age));
+          });
     }
     return views;
   }

@@ -106,12 +106,11 @@ final class ScheduleView {
       return JsonNodeFactory.instance.arrayNode(); // the code switches it off
     }
     ArrayNode names = JsonNodeFactory.instance.arrayNode();
-    fields.forEachEntry(
-        (name, value) -> {
-          if (!value.equals(declared.path(name))) {
-            names.add(name);
-          }
-        });
+    fields.forEachEntry((name, value) -> {
+      if (!value.equals(declared.path(name))) {
+        names.add(name);
+      }
+    });
     if (declared.has("dialect") && !fields.has("dialect")) {
       names.add("dialect");
     }

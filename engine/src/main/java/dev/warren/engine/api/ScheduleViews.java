@@ -36,14 +36,13 @@ record ScheduleViews(
     Instant now = clock.instant();
 
     return all.stream()
-        .map(
-            one ->
-                ScheduleView.of(
-                    one,
-                    runs.get(one.id()),
-                    health(one, ScheduleHealth.of(standings.get(one.id()), now)),
-                    showsArguments,
-                    now))
+        .map(one ->
+            ScheduleView.of(
+                one,
+                runs.get(one.id()),
+                health(one, ScheduleHealth.of(standings.get(one.id()), now)),
+                showsArguments,
+                now))
         .map(view -> Secrets.hide(secrets.calls().mark(view)))
         .toList();
   }

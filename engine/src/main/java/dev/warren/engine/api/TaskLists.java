@@ -104,10 +104,9 @@ record TaskLists(
             .map(TaskFilter.Condition::field)
             .filter(ObservedTasks.UNKNOWN_FIELDS::contains)
             .distinct()
-            .map(
-                field ->
-                    "The field %s is unknown for direct tasks, so none of them has a value there"
-                        .formatted(field.name().toLowerCase(Locale.ROOT)))
+            .map(field ->
+                "The field %s is unknown for direct tasks, so none of them has a value there"
+                    .formatted(field.name().toLowerCase(Locale.ROOT)))
             .toList();
     return warnings.isEmpty() ? null : warnings;
   }
@@ -137,9 +136,8 @@ record TaskLists(
         Stream.concat(
                 rest.tasks().stream().map(task -> TaskView.brief(task, brief.get(task.id()))),
                 others.tasks().stream()
-                    .map(
-                        task ->
-                            TaskView.observed(task, brief.get(task.id()), chosen.get(task.id()))))
+                    .map(task ->
+                        TaskView.observed(task, brief.get(task.id()), chosen.get(task.id()))))
             .sorted(Comparator.comparing(TaskLists::placeOf, Place.ORDER).reversed())
             .filter(task -> end == null || Place.ORDER.compare(placeOf(task), end) >= 0)
             .limit(query.limit())
@@ -168,10 +166,8 @@ record TaskLists(
       observed.counts(MAX_COUNTED + 1).forEach((state, n) -> counts.merge(state, n, Integer::sum));
     }
     Map<TaskState, CountView> views = new EnumMap<>(TaskState.class);
-    counts.forEach(
-        (state, n) ->
-            views.put(
-                state, new CountView(n == MAX_COUNTED + 1 ? MAX_COUNTED : n, n <= MAX_COUNTED)));
+    counts.forEach((state, n) ->
+        views.put(state, new CountView(n == MAX_COUNTED + 1 ? MAX_COUNTED : n, n <= MAX_COUNTED)));
     return views;
   }
 }

@@ -179,9 +179,8 @@ public record TasksApi(
   public Optional<Cancellation> cancel(ApiCaller by, UUID id, String note) {
     return cancellations
         .cancel(id)
-        .map(
-            done ->
-                audited(by, done.task(), done.ended() || !done.task().state().isFinished(), note));
+        .map(done ->
+            audited(by, done.task(), done.ended() || !done.task().state().isFinished(), note));
   }
 
   /**
@@ -297,10 +296,9 @@ public record TasksApi(
   public UUID holder(String task, String uniqueKey) {
     return durable
         .holder(task, uniqueKey)
-        .orElseThrow(
-            () ->
-                new RefusalException(
-                    Refusal.TASK_NOT_FOUND, "no task of this name holds this unique key"));
+        .orElseThrow(() ->
+            new RefusalException(
+                Refusal.TASK_NOT_FOUND, "no task of this name holds this unique key"));
   }
 
   /**

@@ -242,11 +242,10 @@ final class BulkBatches {
 
   private static boolean asksForUndo(TaskFilter filter) {
     return filter.conditions().stream()
-        .anyMatch(
-            one ->
-                !one.isNegated()
-                    && (one.field() == TaskFilter.Field.ID
-                        || one.values().contains(new TaskFilter.Text(PlanFormat.UNDO))));
+        .anyMatch(one ->
+            !one.isNegated()
+                && (one.field() == TaskFilter.Field.ID
+                    || one.values().contains(new TaskFilter.Text(PlanFormat.UNDO))));
   }
 
   /** Whether an action with this filter applies to a task. */

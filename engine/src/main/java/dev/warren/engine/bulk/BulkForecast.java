@@ -99,11 +99,10 @@ public record BulkForecast(Map<String, Long> outcomes, boolean exact, String tex
             tasks ->
                 tasks.stream()
                     .map(families::of)
-                    .flatMap(
-                        family ->
-                            family.isUnfinished()
-                                ? Stream.of(Leftover.UNFINISHED.reason())
-                                : family.tasks().stream().map(task -> ERASED))
+                    .flatMap(family ->
+                        family.isUnfinished()
+                            ? Stream.of(Leftover.UNFINISHED.reason())
+                            : family.tasks().stream().map(task -> ERASED))
                     .toList());
     Set<String> masked = Mentions.of(filter).values();
     return counted.saying(

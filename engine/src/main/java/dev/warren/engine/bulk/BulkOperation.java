@@ -94,9 +94,8 @@ public record BulkOperation(
       if (this == ERASE) {
         return states; // it reports those that have not finished
       }
-      states.removeIf(
-          state ->
-              isRepair() ? state != TaskState.SCHEDULED : state.isFinished() == (this == CANCEL));
+      states.removeIf(state ->
+          isRepair() ? state != TaskState.SCHEDULED : state.isFinished() == (this == CANCEL));
       return states;
     }
   }

@@ -97,10 +97,9 @@ public final class BulkOperations {
       case CANCEL ->
           database.<@Nullable BulkForecast>read(() -> BulkForecast.ofCancel(batches, filter, now));
       case ERASE ->
-          database.read(
-              () ->
-                  BulkForecast.ofErasure(
-                      batches, new Families(database, batches, filter), filter, now));
+          database.read(() ->
+              BulkForecast.ofErasure(
+                  batches, new Families(database, batches, filter), filter, now));
       default -> null;
     };
   }
@@ -122,18 +121,17 @@ public final class BulkOperations {
    * @return false if that many run already
    */
   public boolean add(BulkOperation operation, int most) {
-    return database.write(
-        () -> {
-          database
-              .sql("delete from bulk_operation where ended_at < :before")
-              .param("before", SqlValues.time(operation.startedAt().minus(RETENTION)))
-              .update();
-          if (runningNow(most, null).size() == most) {
-            return false;
-          }
-          insert(operation);
-          return true;
-        });
+    return database.write(() -> {
+      database
+          .sql("delete from bulk_operation where ended_at < :before")
+          .param("before", SqlValues.time(operation.startedAt().minus(RETENTION)))
+          .update();
+      if (runningNow(most, null).size() == most) {
+        return false;
+      }
+      insert(operation);
+      return true;
+    });
   }
 
   private void insert(BulkOperation operation) {
@@ -243,17 +241,16 @@ public final class BulkOperations {
 
   /** As above, for any batch. It runs while the operation's row is locked. */
   Optional<BulkOperation> advance(UUID id, Instant now, UnaryOperator<BulkOperation> batch) {
-    return database.write(
-        () ->
-            database
-                .sql(
-                    "select * from bulk_operation where id = :id and state = 'RUNNING'"
-                        + " and due_at <= :now for update skip locked")
-                .param("id", id)
-                .param("now", SqlValues.time(now))
-                .query(BulkOperations::row)
-                .optional()
-                .map(batch));
+    return database.write(() ->
+        database
+            .sql(
+                "select * from bulk_operation where id = :id and state = 'RUNNING'"
+                    + " and due_at <= :now for update skip locked")
+            .param("id", id)
+            .param("now", SqlValues.time(now))
+            .query(BulkOperations::row)
+            .optional()
+            .map(batch));
   }
 
   BulkBatches batches() {

@@ -172,19 +172,17 @@ final class Erasure {
 
   private static List<UUID> messageIds(List<StoredTask> tasks) {
     return tasks.stream()
-        .flatMap(
-            task ->
-                IntStream.rangeClosed(0, task.generation())
-                    .mapToObj(generation -> StoreIds.inMessage(task.id(), generation)))
+        .flatMap(task ->
+            IntStream.rangeClosed(0, task.generation())
+                .mapToObj(generation -> StoreIds.inMessage(task.id(), generation)))
         .toList();
   }
 
   private Optional<BulkOperation> finish(BulkOperation operation, Mentions mentions, Instant now) {
     List<StoredTask> orders = withWorkers.open();
     if (orders.stream()
-        .anyMatch(
-            order ->
-                !order.state().isFinished() && now.isBefore(order.submittedAt().plus(PATIENCE)))) {
+        .anyMatch(order ->
+            !order.state().isFinished() && now.isBefore(order.submittedAt().plus(PATIENCE)))) {
       return Optional.empty();
     }
     Effect effect = new Effect();

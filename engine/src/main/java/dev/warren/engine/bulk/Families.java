@@ -100,10 +100,8 @@ final class Families {
   private Family family(Map<UUID, StoredTask> members) {
     List<StoredTask> parents =
         members.values().stream()
-            .filter(
-                task ->
-                    task.steps().parent() != null
-                        && !members.containsKey(task.steps().parent().task()))
+            .filter(task ->
+                task.steps().parent() != null && !members.containsKey(task.steps().parent().task()))
             .flatMap(task -> Stream.ofNullable(ancestors.parentOf(task)))
             .toList();
     boolean isUnfinished =
@@ -148,9 +146,8 @@ final class Families {
     Set<UUID> parents = Set.copyOf(ids);
     Stream.concat(where("id", children).stream(), where("group_id", children).stream())
         // The step of a duplicate leads to the child of another task.
-        .filter(
-            child ->
-                child.steps().parent() != null && parents.contains(child.steps().parent().task()))
+        .filter(child ->
+            child.steps().parent() != null && parents.contains(child.steps().parent().task()))
         .forEach(relatives::add);
     Set<UUID> withSteps = Set.copyOf(column("task_id", "task_content", ids));
     Set<UUID> withLaterTries = // a step has only the latest try of its child

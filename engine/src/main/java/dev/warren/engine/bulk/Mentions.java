@@ -34,9 +34,8 @@ record Mentions(Set<String> values) {
     return new Mentions(
         filter.conditions().stream()
             .filter(condition -> !condition.isNegated())
-            .flatMap(
-                condition ->
-                    condition.values().stream().map(value -> text(condition.field(), value)))
+            .flatMap(condition ->
+                condition.values().stream().map(value -> text(condition.field(), value)))
             .filter(text -> text.length() >= SHORTEST)
             .collect(Collectors.toCollection(TreeSet::new)));
   }
@@ -171,11 +170,8 @@ record Mentions(Set<String> values) {
       return result;
     }
     return outcomes.stream()
-        .map(
-            one ->
-                ItemOutcomes.isValue(one) || one.equals(ItemOutcomes.ERASED)
-                    ? one
-                    : maskedJson(one))
+        .map(one ->
+            ItemOutcomes.isValue(one) || one.equals(ItemOutcomes.ERASED) ? one : maskedJson(one))
         .collect(Collectors.joining(",", "[", "]"));
   }
 

@@ -79,14 +79,13 @@ record WorkerCopies(Database database) {
         .sql(TEXTS, ids.stream().filter(id -> !spared.contains(id)).toList())
         .param("blob", "%" + BlobName.PREFIX + "%")
         .param("wrapped", BlobOwners.LIKE_WRAPPED)
-        .query(
-            row -> {
-              List<BlobName> mentioned = BlobName.mentionedIn(TaskRows.text(row, "content"));
-              blobs.addAll(mentioned);
-              if (mentioned.stream().anyMatch(blob -> !BlobName.isShareOwner(blob.storedTask()))) {
-                withBlobs.add(TaskRows.uuid(row, "id"));
-              }
-            });
+        .query(row -> {
+          List<BlobName> mentioned = BlobName.mentionedIn(TaskRows.text(row, "content"));
+          blobs.addAll(mentioned);
+          if (mentioned.stream().anyMatch(blob -> !BlobName.isShareOwner(blob.storedTask()))) {
+            withBlobs.add(TaskRows.uuid(row, "id"));
+          }
+        });
     items.forEach(some -> blobs.addAll(some.blobs()));
     List<StoredTask> ofWorkers = tasks.stream().filter(WorkerCopies::hasWorkers).toList();
     // A workflow has no worker, and its blobs are where those of its members are.
@@ -102,28 +101,27 @@ record WorkerCopies(Database database) {
     List<NewRow> orders = new ArrayList<>();
     ofWorkers.stream()
         .collect(Collectors.groupingBy(StoredTask::queue))
-        .forEach(
-            (queue, its) -> {
-              boolean hasBlobs =
-                  isInPlan || its.stream().anyMatch(task -> withBlobs.contains(task.id()));
-              if (hasBlobs
-                  || !duplicates.isEmpty()
-                  || its.stream().anyMatch(WorkerCopies::hasContinued)) {
-                SqlValues.slices(List.copyOf(owners), IDS_OF_A_TASK)
-                    .forEach(some -> orders.add(order(queue, now, some, List.of(), hasBlobs)));
-              }
-              List<String> names =
-                  items.stream()
-                      .filter(some -> some.part().queue().equals(queue))
-                      .flatMap(some -> some.blobs().stream())
-                      .filter(blob -> spared.contains(blob.storedTask()))
-                      .map(BlobName::text)
-                      .toList();
-              SqlValues.slices(names, IDS_OF_A_TASK)
-                  .forEach(some -> orders.add(order(queue, now, List.of(), List.of(), true, some)));
-              SqlValues.slices(markers(its), IDS_OF_A_TASK)
-                  .forEach(some -> orders.add(order(queue, now, List.of(), some, false)));
-            });
+        .forEach((queue, its) -> {
+          boolean hasBlobs =
+              isInPlan || its.stream().anyMatch(task -> withBlobs.contains(task.id()));
+          if (hasBlobs
+              || !duplicates.isEmpty()
+              || its.stream().anyMatch(WorkerCopies::hasContinued)) {
+            SqlValues.slices(List.copyOf(owners), IDS_OF_A_TASK)
+                .forEach(some -> orders.add(order(queue, now, some, List.of(), hasBlobs)));
+          }
+          List<String> names =
+              items.stream()
+                  .filter(some -> some.part().queue().equals(queue))
+                  .flatMap(some -> some.blobs().stream())
+                  .filter(blob -> spared.contains(blob.storedTask()))
+                  .map(BlobName::text)
+                  .toList();
+          SqlValues.slices(names, IDS_OF_A_TASK)
+              .forEach(some -> orders.add(order(queue, now, List.of(), List.of(), true, some)));
+          SqlValues.slices(markers(its), IDS_OF_A_TASK)
+              .forEach(some -> orders.add(order(queue, now, List.of(), some, false)));
+        });
     return orders;
   }
 
@@ -170,19 +168,17 @@ record WorkerCopies(Database database) {
             "select task_id, name, child_id, case when error_type is not null then step_value end as failure"
                 + " from task_step where task_id = any(:ids) and kind in ('STEP', 'ATTEMPT')",
             scopes.keySet())
-        .query(
-            row -> {
-              markers.add(
-                  StepRecord.idempotencyKey(
-                      TaskRows.present(scopes.get(TaskRows.uuid(row, "task_id"))),
-                      TaskRows.text(row, "name")));
-              // A renamed step has the marker of its first name.
-              Stream.of(
-                      row.getString("child_id"), FailedStep.read(row.getString("failure")).marker())
-                  .filter(Objects::nonNull)
-                  .flatMap(marker -> Stream.ofNullable(TaskIds.parse(marker)))
-                  .forEach(markers::add);
-            });
+        .query(row -> {
+          markers.add(
+              StepRecord.idempotencyKey(
+                  TaskRows.present(scopes.get(TaskRows.uuid(row, "task_id"))),
+                  TaskRows.text(row, "name")));
+          // A renamed step has the marker of its first name.
+          Stream.of(row.getString("child_id"), FailedStep.read(row.getString("failure")).marker())
+              .filter(Objects::nonNull)
+              .flatMap(marker -> Stream.ofNullable(TaskIds.parse(marker)))
+              .forEach(markers::add);
+        });
     return markers;
   }
 

@@ -193,12 +193,11 @@ public final class DueTasks {
         .param("cursors", column(request.lanes, Lane::since))
         .param("elsewhere", SqlValues.texts(request.elsewhere))
         .param("limit", request.limit)
-        .query(
-            (result, index) -> {
-              Row row = row(result, index);
-              cache.claimed(row.task, row.isCancelled, TaskRows.text(result, "xmin"));
-              return row;
-            })
+        .query((result, index) -> {
+          Row row = row(result, index);
+          cache.claimed(row.task, row.isCancelled, TaskRows.text(result, "xmin"));
+          return row;
+        })
         .list();
   }
 

@@ -68,15 +68,14 @@ final class InstanceRows {
   Renewal renew(long id, long changes, String heartbeats, String idle) {
     Map<String, Object> values = Map.of("id", id, "changes", changes, "heartbeats", heartbeats);
     String read = READ.formatted(isLapsed);
-    return database.read(
-        () -> {
-          String sql =
-              database.isPostgres()
-                  ? "with renewal as (%s returning id) ".formatted(RENEW)
-                      + read.formatted("(select count(*) from renewal)", idle)
-                  : read.formatted(database.sql(RENEW).params(values).update(), idle);
-          return database.sql(sql).params(values).query((ResultSet rows) -> renewal(id, rows));
-        });
+    return database.read(() -> {
+      String sql =
+          database.isPostgres()
+              ? "with renewal as (%s returning id) ".formatted(RENEW)
+                  + read.formatted("(select count(*) from renewal)", idle)
+              : read.formatted(database.sql(RENEW).params(values).update(), idle);
+      return database.sql(sql).params(values).query((ResultSet rows) -> renewal(id, rows));
+    });
   }
 
   private static Renewal renewal(long id, ResultSet rows) throws SQLException {

@@ -92,15 +92,14 @@ final class Orphans {
         database
             .standalone(HANDED_OUT)
             .param("owner", lease)
-            .query(
-                (row, index) -> {
-                  long owner = row.getLong("owner");
-                  return new Return(
-                      TaskRows.uuid(row, "id"),
-                      owner,
-                      row.getInt("dispatch"),
-                      owner == lease ? ofThisLease : HandedOutTasks.PROCESS_LOST);
-                })
+            .query((row, index) -> {
+              long owner = row.getLong("owner");
+              return new Return(
+                  TaskRows.uuid(row, "id"),
+                  owner,
+                  row.getInt("dispatch"),
+                  owner == lease ? ofThisLease : HandedOutTasks.PROCESS_LOST);
+            })
             .list()
             .stream()
             .filter(task -> task.owner() != lease || !owned.contains(task.id()))

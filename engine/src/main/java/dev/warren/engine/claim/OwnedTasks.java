@@ -288,24 +288,23 @@ public final class OwnedTasks implements AutoCloseable {
       var unused =
           write
               .get()
-              .whenComplete(
-                  (isRecorded, failure) -> {
-                    boolean isRefused =
-                        failure != null && !(failure instanceof StoreUnavailableException);
-                    if (isRefused) {
-                      log.error(
-                          "Failed to record the end of task {}; it runs again",
-                          row.task().id(),
-                          failure);
-                    }
-                    if (Boolean.TRUE.equals(isRecorded) || isRefused || timer.isShutdown()) {
-                      forget();
-                      committed.complete(true);
-                    } else {
-                      log.debug("Failed to record the end of a task; trying again", failure);
-                      Threads.later(timer, RETRY_PAUSE.toMillis(), () -> commit(write, committed));
-                    }
-                  });
+              .whenComplete((isRecorded, failure) -> {
+                boolean isRefused =
+                    failure != null && !(failure instanceof StoreUnavailableException);
+                if (isRefused) {
+                  log.error(
+                      "Failed to record the end of task {}; it runs again",
+                      row.task().id(),
+                      failure);
+                }
+                if (Boolean.TRUE.equals(isRecorded) || isRefused || timer.isShutdown()) {
+                  forget();
+                  committed.complete(true);
+                } else {
+                  log.debug("Failed to record the end of a task; trying again", failure);
+                  Threads.later(timer, RETRY_PAUSE.toMillis(), () -> commit(write, committed));
+                }
+              });
     }
 
     @Override

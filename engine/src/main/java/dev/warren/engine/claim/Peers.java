@@ -72,13 +72,12 @@ final class Peers {
     return JsonMapper.shared()
         .writeValueAsString(
             offers.stream()
-                .map(
-                    offer ->
-                        new Served(
-                            offer.worker(),
-                            new TreeSet<>(offer.queues().keySet()),
-                            new TreeSet<>(offer.names()),
-                            new TreeMap<>(others.sharedBy(offer.worker()))))
+                .map(offer ->
+                    new Served(
+                        offer.worker(),
+                        new TreeSet<>(offer.queues().keySet()),
+                        new TreeSet<>(offer.names()),
+                        new TreeMap<>(others.sharedBy(offer.worker()))))
                 .toList());
   }
 
@@ -87,13 +86,12 @@ final class Peers {
     for (Claimer.Offer offer : offers) {
       registry
           .find(offer.worker())
-          .ifPresent(
-              worker ->
-                  own.merge(
-                      worker.name(),
-                      new Heartbeat(
-                          clock.millis() - worker.silence().toMillis(), worker.event().fields()),
-                      (before, now) -> before.event.equals(now.event) ? before : now));
+          .ifPresent(worker ->
+              own.merge(
+                  worker.name(),
+                  new Heartbeat(
+                      clock.millis() - worker.silence().toMillis(), worker.event().fields()),
+                  (before, now) -> before.event.equals(now.event) ? before : now));
     }
     return JsonMapper.shared().writeValueAsString(own.values());
   }

@@ -56,26 +56,25 @@ public final class ProducerInstances {
       return renewed;
     }
     latest =
-        database.write(
-            () -> {
+        database.write(() -> {
+          database
+              .sql("delete from producer_instance where seen_at < :before")
+              .param("before", SqlValues.time(now.minus(KEPT)))
+              .update();
+          int known =
               database
-                  .sql("delete from producer_instance where seen_at < :before")
-                  .param("before", SqlValues.time(now.minus(KEPT)))
+                  .sql("update producer_instance set seen_at = :now where id = :id")
+                  .param("now", SqlValues.time(now))
+                  .param("id", producer.id())
                   .update();
-              int known =
-                  database
-                      .sql("update producer_instance set seen_at = :now where id = :id")
-                      .param("now", SqlValues.time(now))
-                      .param("id", producer.id())
-                      .update();
-              if (known == 0) {
-                insert(producer, now);
-              }
-              return database
-                  .sql("select * from producer_instance order by started_at, id")
-                  .query(ProducerInstances::row)
-                  .list();
-            });
+          if (known == 0) {
+            insert(producer, now);
+          }
+          return database
+              .sql("select * from producer_instance order by started_at, id")
+              .query(ProducerInstances::row)
+              .list();
+        });
     return latest;
   }
 

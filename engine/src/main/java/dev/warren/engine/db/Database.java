@@ -159,11 +159,10 @@ public final class Database {
 
   /** As {@link #write(Supplier)}, without a result. */
   public void write(Runnable work) {
-    write(
-        () -> {
-          work.run();
-          return null;
-        });
+    write(() -> {
+      work.run();
+      return null;
+    });
   }
 
   /**
@@ -348,15 +347,14 @@ public final class Database {
   private <T extends @Nullable Object> T once(Supplier<T> work) {
     boolean[] committing = {false};
     try {
-      return transactions.execute(
-          status -> {
-            if (postgres != null && !postgres.areSessionsLimited()) {
-              jdbc.execute(PostgresConnections.BEGIN_TRANSACTION);
-            }
-            T done = work.get();
-            committing[0] = true;
-            return done;
-          });
+      return transactions.execute(status -> {
+        if (postgres != null && !postgres.areSessionsLimited()) {
+          jdbc.execute(PostgresConnections.BEGIN_TRANSACTION);
+        }
+        T done = work.get();
+        committing[0] = true;
+        return done;
+      });
     } catch (ConcurrencyFailureException e) {
       if (committing[0]) {
         throw unavailable(e, false);
@@ -381,12 +379,10 @@ public final class Database {
   /** Whether a transaction may have failed because it waited too long for a lock. */
   private static boolean hasWaited(StoreUnavailableException e) {
     return Causes.of(e).stream()
-        .anyMatch(
-            cause ->
-                cause instanceof QueryTimeoutException
-                    || cause instanceof ConcurrencyFailureException
-                    || (cause instanceof SQLException sql
-                        && LOCK_TIMEOUT.equals(sql.getSQLState())));
+        .anyMatch(cause ->
+            cause instanceof QueryTimeoutException
+                || cause instanceof ConcurrencyFailureException
+                || (cause instanceof SQLException sql && LOCK_TIMEOUT.equals(sql.getSQLState())));
   }
 
   private static void pause(LostRaceException why) {
@@ -481,13 +477,12 @@ public final class Database {
       }
       gate.requireOpen();
       try {
-        return write.apply(
-            statement -> {
-              CommitGate.limitWithoutCancel(statement);
-              if (values != null) {
-                values.setValues(statement);
-              }
-            });
+        return write.apply(statement -> {
+          CommitGate.limitWithoutCancel(statement);
+          if (values != null) {
+            values.setValues(statement);
+          }
+        });
       } catch (DataAccessException e) {
         gate.commitFailed(e);
         throw e;

@@ -83,11 +83,10 @@ public final class H2Compaction {
     } finally {
       store.deregisterVersionUsage(before);
     }
-    turns.take(
-        () -> {
-          file.compactMoveChunks(FULL_PERCENT, BYTES_AT_ONCE, store); // commits, too
-          return null;
-        });
+    turns.take(() -> {
+      file.compactMoveChunks(FULL_PERCENT, BYTES_AT_ONCE, store); // commits, too
+      return null;
+    });
   }
 
   void close() throws InterruptedException {

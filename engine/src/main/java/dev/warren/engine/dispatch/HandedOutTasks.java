@@ -82,26 +82,23 @@ public final class HandedOutTasks {
   /** Makes claimed tasks due again, in one transaction. Returns how many were still handed out. */
   public int giveBack(List<Return> tasks) {
     Map<UUID, List<Return>> byId = tasks.stream().collect(Collectors.groupingBy(Return::id));
-    return database.write(
-        () -> {
-          Map<UUID, GiveBack> found = new HashMap<>();
-          database
-              .sql(
-                  "select id, owner, dispatch from task where id = any(:ids) and case when %s then true end order by id for update"
-                      .formatted(IS_HANDED_OUT),
-                  byId.keySet())
-              .query(
-                  row -> {
-                    for (Return task : byId.getOrDefault(TaskRows.uuid(row, "id"), List.of())) {
-                      if (task.owner == row.getLong("owner")
-                          && task.dispatch == row.getInt("dispatch")) {
-                        found.put(task.id, task.why);
-                      }
-                    }
-                  });
-          makeDue(List.copyOf(found.keySet()), id -> Objects.requireNonNull(found.get(id)));
-          return found.size();
-        });
+    return database.write(() -> {
+      Map<UUID, GiveBack> found = new HashMap<>();
+      database
+          .sql(
+              "select id, owner, dispatch from task where id = any(:ids) and case when %s then true end order by id for update"
+                  .formatted(IS_HANDED_OUT),
+              byId.keySet())
+          .query(row -> {
+            for (Return task : byId.getOrDefault(TaskRows.uuid(row, "id"), List.of())) {
+              if (task.owner == row.getLong("owner") && task.dispatch == row.getInt("dispatch")) {
+                found.put(task.id, task.why);
+              }
+            }
+          });
+      makeDue(List.copyOf(found.keySet()), id -> Objects.requireNonNull(found.get(id)));
+      return found.size();
+    });
   }
 
   private void makeDue(List<UUID> locked, Function<UUID, GiveBack> why) {
@@ -176,14 +173,10 @@ public final class HandedOutTasks {
 
   /** Asks this engine's workers to stop the tasks that were cancelled while they ran. */
   void stopCancelled() {
-    database.write(
-        () ->
-            after.stop(
-                new TaskReads(database)
-                    .findAll(
-                        database
-                            .sql(HANDED_OUT + " and cancel_requested")
-                            .query(UUID.class)
-                            .list())));
+    database.write(() ->
+        after.stop(
+            new TaskReads(database)
+                .findAll(
+                    database.sql(HANDED_OUT + " and cancel_requested").query(UUID.class).list())));
   }
 }

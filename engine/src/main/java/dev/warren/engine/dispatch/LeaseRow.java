@@ -67,14 +67,8 @@ final class LeaseRow {
 
   /** Takes or extends the lease, unless another holder has it. Returns whether this one has it. */
   boolean hold() {
-    return database.read(
-            () ->
-                database
-                    .sql(hold)
-                    .param("me", me)
-                    .param("peers", peers)
-                    .param("host", host)
-                    .update())
+    return database.read(() ->
+        database.sql(hold).param("me", me).param("peers", peers).param("host", host).update())
         > 0;
   }
 
@@ -104,9 +98,8 @@ final class LeaseRow {
   private Holder holder(String lock) {
     return database
         .sql("select holder, host, left_behind, cancels from engine_lease" + lock)
-        .query(
-            (row, index) ->
-                new Holder(row.getString(1), row.getString(2), row.getString(3), row.getLong(4)))
+        .query((row, index) ->
+            new Holder(row.getString(1), row.getString(2), row.getString(3), row.getLong(4)))
         .single();
   }
 
@@ -116,18 +109,17 @@ final class LeaseRow {
    * @param batch is told whether that holder was lost, and returns how many tasks it has found
    */
   int clear(Function<Boolean, Integer> batch) {
-    return database.write(
-        () -> {
-          Holder now = holder(" for update");
-          if (!isMine(now) || now.leftBehind == null) {
-            return 0;
-          }
-          int found = batch.apply(now.leftBehind.equals("lost"));
-          if (found == 0) {
-            database.sql("update engine_lease set left_behind = null").update();
-          }
-          return found;
-        });
+    return database.write(() -> {
+      Holder now = holder(" for update");
+      if (!isMine(now) || now.leftBehind == null) {
+        return 0;
+      }
+      int found = batch.apply(now.leftBehind.equals("lost"));
+      if (found == 0) {
+        database.sql("update engine_lease set left_behind = null").update();
+      }
+      return found;
+    });
   }
 
   void noteCancel() {
@@ -135,12 +127,11 @@ final class LeaseRow {
   }
 
   void release() {
-    database.read(
-        () ->
-            database
-                .sql(
-                    "update engine_lease set held_until = null where holder = :me and not exists (select 1 from instance_lease)")
-                .param("me", me)
-                .update());
+    database.read(() ->
+        database
+            .sql(
+                "update engine_lease set held_until = null where holder = :me and not exists (select 1 from instance_lease)")
+            .param("me", me)
+            .update());
   }
 }

@@ -140,23 +140,21 @@ public final class OutboxClaims {
     Instant until = DatabaseTime.micros(leaseUntil);
     Instant from = scan.from(now);
     Claimed claimed =
-        database.write(
-            () -> {
-              List<Due> due =
-                  database
-                      .sql(DUE.formatted(condition))
-                      .param("from", SqlValues.time(from))
-                      .param("now", SqlValues.time(now))
-                      .param("queue", queue)
-                      .param("limit", limit)
-                      .query(OutboxClaims::due)
-                      .list();
-              List<Due> fitting = SqlValues.fitting(due, Due::bytes, MOST_CLAIMED_BYTES);
-              boolean isAll = due.size() < limit && fitting.size() == due.size();
-              return new Claimed(
-                  leased(fitting, until),
-                  isAll ? now : fitting.get(fitting.size() - 1).publishAt());
-            });
+        database.write(() -> {
+          List<Due> due =
+              database
+                  .sql(DUE.formatted(condition))
+                  .param("from", SqlValues.time(from))
+                  .param("now", SqlValues.time(now))
+                  .param("queue", queue)
+                  .param("limit", limit)
+                  .query(OutboxClaims::due)
+                  .list();
+          List<Due> fitting = SqlValues.fitting(due, Due::bytes, MOST_CLAIMED_BYTES);
+          boolean isAll = due.size() < limit && fitting.size() == due.size();
+          return new Claimed(
+              leased(fitting, until), isAll ? now : fitting.get(fitting.size() - 1).publishAt());
+        });
     scan.reached(claimed.reached()); // not before the commit
     return claimed.claims();
   }
@@ -234,9 +232,8 @@ public final class OutboxClaims {
                 "select id, publish_at from task where id = any(:ids) and case when publish_at is not null then true end order by id for update"
                     + how,
                 leases.stream().map(Lease::id).toList())
-            .query(
-                (row, index) ->
-                    new Lease(TaskRows.uuid(row, "id"), TaskRows.instant(row, "publish_at")))
+            .query((row, index) ->
+                new Lease(TaskRows.uuid(row, "id"), TaskRows.instant(row, "publish_at")))
             .list()
             .stream()
             .filter(leases::contains)
@@ -311,23 +308,22 @@ public final class OutboxClaims {
    */
   public Set<UUID> republish(Collection<Silent> lost, Instant now) {
     List<Silent> sorted = lost.stream().sorted(Comparator.comparing(Silent::id)).toList();
-    return database.write(
-        () -> {
-          Set<UUID> again = new HashSet<>();
-          database
-              .changed(
-                  "update task set publish_at = ?, dispatch = coalesce(dispatch, 0) + 1,"
-                      + " stepless = (dispatch is null or stepless), run_state = null, wait_reason = null"
-                      + " where id = ? and heard_at = ?"
-                      + " and publish_at is null",
-                  sorted,
-                  (to, task) -> to.timestamp(now).id(task.id()).timestamp(task.since()))
-              .forEach(task -> again.add(task.id()));
-          again.removeAll(revokeCancelled(again, now));
-          after.count(new TaskReads(database).counted(again, TaskOutcome.LOST));
-          after.wakeRelay();
-          return again;
-        });
+    return database.write(() -> {
+      Set<UUID> again = new HashSet<>();
+      database
+          .changed(
+              "update task set publish_at = ?, dispatch = coalesce(dispatch, 0) + 1,"
+                  + " stepless = (dispatch is null or stepless), run_state = null, wait_reason = null"
+                  + " where id = ? and heard_at = ?"
+                  + " and publish_at is null",
+              sorted,
+              (to, task) -> to.timestamp(now).id(task.id()).timestamp(task.since()))
+          .forEach(task -> again.add(task.id()));
+      again.removeAll(revokeCancelled(again, now));
+      after.count(new TaskReads(database).counted(again, TaskOutcome.LOST));
+      after.wakeRelay();
+      return again;
+    });
   }
 
   /**

@@ -295,14 +295,13 @@ public final class OutboxRelay implements AutoCloseable {
     try {
       publisher
           .publish(claim.lease(), task.queue(), publisher.message(claim))
-          .whenComplete(
-              (answer, impossible) -> {
-                try {
-                  settle(task, answer);
-                } finally {
-                  room.release(size);
-                }
-              });
+          .whenComplete((answer, impossible) -> {
+            try {
+              settle(task, answer);
+            } finally {
+              room.release(size);
+            }
+          });
     } catch (EncodingException e) { // the limit was lowered since
       room.release(size);
       tooLarge(task, e);

@@ -89,9 +89,8 @@ public final class SilentWorkers {
             .standalone(
                 "select id, heard_at from task where state = 'STARTED' and worker = :worker")
             .param("worker", worker.name())
-            .query(
-                (row, index) ->
-                    new Marked(TaskRows.uuid(row, "id"), TaskRows.instant(row, "heard_at")))
+            .query((row, index) ->
+                new Marked(TaskRows.uuid(row, "id"), TaskRows.instant(row, "heard_at")))
             .list();
     return change(
         running,
@@ -111,18 +110,16 @@ public final class SilentWorkers {
       return tasks;
     }
     List<Marked> sorted = tasks.stream().sorted(Comparator.comparing(Marked::id)).toList();
-    return database.write(
-        () -> {
-          List<Marked> changed =
-              database.changed(
-                  "update task set " + how + " and id = ? and heard_at = ?",
-                  sorted,
-                  (to, task) -> to.id(task.id).timestamp(task.heardAt));
-          List<UUID> ids = changed.stream().map(Marked::id).toList();
-          database.rowCache().evict(ids);
-          after.changed(
-              new TaskReads(database).findAll(ids).stream().map(StoredTask::shown).toList());
-          return changed;
-        });
+    return database.write(() -> {
+      List<Marked> changed =
+          database.changed(
+              "update task set " + how + " and id = ? and heard_at = ?",
+              sorted,
+              (to, task) -> to.id(task.id).timestamp(task.heardAt));
+      List<UUID> ids = changed.stream().map(Marked::id).toList();
+      database.rowCache().evict(ids);
+      after.changed(new TaskReads(database).findAll(ids).stream().map(StoredTask::shown).toList());
+      return changed;
+    });
   }
 }

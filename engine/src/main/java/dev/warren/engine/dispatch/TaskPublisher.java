@@ -113,12 +113,11 @@ public final class TaskPublisher implements AutoCloseable {
     }
     FailPoint.S3_PUBLISHED.hit();
     return answered
-        .handle(
-            (outcome, failure) -> {
-              inFlight.remove(lease.id(), pending);
-              Throwable cause = failure == null ? null : Causes.unwrap(failure);
-              return new Answer(pending.lease, outcome, cause);
-            })
+        .handle((outcome, failure) -> {
+          inFlight.remove(lease.id(), pending);
+          Throwable cause = failure == null ? null : Causes.unwrap(failure);
+          return new Answer(pending.lease, outcome, cause);
+        })
         .thenCompose(this::afterRenewal);
   }
 

@@ -134,12 +134,11 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
         && isObjectOrAbsent(entry.at("/options/headers"))) {
       ObjectNode own = entry.withObjectProperty("options").withObjectProperty("headers");
       ExactJson.read(headers)
-          .forEachEntry(
-              (name, value) -> {
-                if (CustomHeaders.isFree(name)) {
-                  own.putIfAbsent(name, value);
-                }
-              });
+          .forEachEntry((name, value) -> {
+            if (CustomHeaders.isFree(name)) {
+              own.putIfAbsent(name, value);
+            }
+          });
     }
     if (parent.task().equals(PlanFormat.WORKFLOW) && isObjectOrAbsent(entry.path("options"))) {
       ofEachAttempt(parent.options())

@@ -211,12 +211,11 @@ public final class DurableTasks {
                 tables ->
                     Optional.ofNullable(
                         new PlanMachine(tables, calls, now).advance(plan, this::builds))))
-        .ifPresent(
-            end -> {
-              if (!results.apply(List.of(end), now).locked().isEmpty()) {
-                throw new IllegalStateException("another transaction has locked task " + plan);
-              }
-            });
+        .ifPresent(end -> {
+          if (!results.apply(List.of(end), now).locked().isEmpty()) {
+            throw new IllegalStateException("another transaction has locked task " + plan);
+          }
+        });
   }
 
   private List<String> builds(String queue) {

@@ -202,12 +202,9 @@ public final class PlanMachine {
         tables
             .content(carrier.task().id())
             .filter(call -> !carrier.task().state().isFinished())
-            .ifPresent(
-                call ->
-                    deliver(
-                        carrier.task(),
-                        ExactJson.read(call.args()),
-                        ExactJson.read(call.kwargs())));
+            .ifPresent(call ->
+                deliver(
+                    carrier.task(), ExactJson.read(call.args()), ExactJson.read(call.kwargs())));
       }
     }
   }
@@ -275,10 +272,9 @@ public final class PlanMachine {
     TaskGroup map =
         tables
             .group(id)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "no map has the id %s, or it finished too long ago".formatted(id)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "no map has the id %s, or it finished too long ago".formatted(id)));
     if (map.isFinished()) {
       return end(
           task, TaskStatus.SUCCESS, JsonMapper.shared().writeValueAsString(map.status()), null);
@@ -299,10 +295,8 @@ public final class PlanMachine {
         tables
             .group(id)
             .filter(found -> found.finishedAt() != null)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "group " + id + " is not known, or has not finished"));
+            .orElseThrow(() ->
+                new IllegalArgumentException("group " + id + " is not known, or has not finished"));
     if (group.parts().getOrDefault(TaskState.REVOKED, 0) > 0) {
       return end(task, TaskStatus.REVOKED, null, TaskStateMachine.CANCELLED);
     }

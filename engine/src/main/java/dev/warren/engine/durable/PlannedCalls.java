@@ -15,13 +15,13 @@ public final class PlannedCalls {
   // The resume of an undo repeats its failed calls, so none of them counts as begun.
   private static final String PLANS =
       """
-    select id, queue, submitted_at, c.args as stages,
-      case when task = '%2$s' then 0 else (select count(*) from task_step s where s.task_id = t.id) end as begun
-    from task t join task_content c on c.task_id = t.id where id = any(:ids) and task in ('%1$s', '%2$s')
-    union all
-    select id, queue, submitted_at, '[{"call":' || step_value || '}]', 0
-    from task t join task_step s on s.task_id = t.id where id = any(:ids) and s.kind = 'UNDO'
-    """
+      select id, queue, submitted_at, c.args as stages,
+        case when task = '%2$s' then 0 else (select count(*) from task_step s where s.task_id = t.id) end as begun
+      from task t join task_content c on c.task_id = t.id where id = any(:ids) and task in ('%1$s', '%2$s')
+      union all
+      select id, queue, submitted_at, '[{"call":' || step_value || '}]', 0
+      from task t join task_step s on s.task_id = t.id where id = any(:ids) and s.kind = 'UNDO'
+      """
           .formatted(PlanFormat.WORKFLOW, PlanFormat.UNDO);
 
   /**
@@ -38,21 +38,20 @@ public final class PlannedCalls {
     Set<Call> calls = new HashSet<>();
     database
         .sql(PLANS, callers)
-        .query(
-            row -> {
-              for (UnfinishedTasks.Member member :
-                  UnfinishedTasks.members(
-                      ExactJson.read(TaskRows.text(row, "stages")),
-                      TaskRows.text(row, "queue"),
-                      row.getInt("begun"))) {
-                calls.add(
-                    new Call(
-                        TaskRows.uuid(row, "id"),
-                        TaskRows.instant(row, "submitted_at"),
-                        member.task(),
-                        member.queue()));
-              }
-            });
+        .query(row -> {
+          for (UnfinishedTasks.Member member :
+              UnfinishedTasks.members(
+                  ExactJson.read(TaskRows.text(row, "stages")),
+                  TaskRows.text(row, "queue"),
+                  row.getInt("begun"))) {
+            calls.add(
+                new Call(
+                    TaskRows.uuid(row, "id"),
+                    TaskRows.instant(row, "submitted_at"),
+                    member.task(),
+                    member.queue()));
+          }
+        });
     return calls;
   }
 }

@@ -239,10 +239,8 @@ public final class Repairs {
   public List<Retrying> retrying() {
     return database
         .standalone(RETRYING)
-        .query(
-            (row, index) ->
-                new Retrying(
-                    TaskRows.text(row, "task"), row.getLong("tasks"), row.getLong("failures")))
+        .query((row, index) ->
+            new Retrying(TaskRows.text(row, "task"), row.getLong("tasks"), row.getLong("failures")))
         .list();
   }
 
@@ -252,25 +250,24 @@ public final class Repairs {
    */
   public int fail(Collection<UUID> tasks, boolean undo, Instant time) {
     Instant now = DatabaseTime.micros(time);
-    return database.write(
-        () -> {
-          List<TaskUpdate> ends = new ArrayList<>();
-          int count =
-              store.write(
-                  now,
-                  tables -> {
-                    List<StoredTask> held = held(tables, tasks);
-                    held.stream()
-                        .filter(task -> !defersEnd(tables, task, undo, now))
-                        .map(Repairs::failure)
-                        .forEach(ends::add);
-                    return held.size();
-                  });
-          if (!ends.isEmpty()) {
-            results.applyNow(ends, now, false);
-          }
-          return count;
-        });
+    return database.write(() -> {
+      List<TaskUpdate> ends = new ArrayList<>();
+      int count =
+          store.write(
+              now,
+              tables -> {
+                List<StoredTask> held = held(tables, tasks);
+                held.stream()
+                    .filter(task -> !defersEnd(tables, task, undo, now))
+                    .map(Repairs::failure)
+                    .forEach(ends::add);
+                return held.size();
+              });
+      if (!ends.isEmpty()) {
+        results.applyNow(ends, now, false);
+      }
+      return count;
+    });
   }
 
   /** Prepares the end of a held task, and returns whether an undo replay brings it. */
@@ -398,9 +395,8 @@ public final class Repairs {
                 + limit)
         .param("since", SqlValues.time(since))
         .param("id", id)
-        .query(
-            (row, index) ->
-                new HeldTask(TaskRows.task(row, index), TaskRows.instant(row, "repair_since")))
+        .query((row, index) ->
+            new HeldTask(TaskRows.task(row, index), TaskRows.instant(row, "repair_since")))
         .list();
   }
 
@@ -419,13 +415,12 @@ public final class Repairs {
                 + ")) group by task, shown order by since")
         .param("before", SqlValues.time(Instant.EPOCH))
         .param("now", SqlValues.time(now))
-        .query(
-            (row, index) ->
-                new Needed(
-                    TaskRows.text(row, "task"),
-                    TaskRows.text(row, "shown"),
-                    row.getLong("tasks"),
-                    TaskRows.instant(row, "since")))
+        .query((row, index) ->
+            new Needed(
+                TaskRows.text(row, "task"),
+                TaskRows.text(row, "shown"),
+                row.getLong("tasks"),
+                TaskRows.instant(row, "since")))
         .list();
   }
 }

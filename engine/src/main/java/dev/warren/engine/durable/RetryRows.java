@@ -128,9 +128,8 @@ public record RetryRows(
     return database
         .sql("select id, retried_as from task where id = any(:ids) order by id for update")
         .param("ids", SqlValues.ids(tasks.stream().map(StoredTask::id).toList()))
-        .query(
-            (row, index) ->
-                Map.entry(TaskRows.uuid(row, "id"), row.getObject("retried_as") == null))
+        .query((row, index) ->
+            Map.entry(TaskRows.uuid(row, "id"), row.getObject("retried_as") == null))
         .list()
         .stream()
         .filter(Map.Entry::getValue)

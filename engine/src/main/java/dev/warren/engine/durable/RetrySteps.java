@@ -86,13 +86,12 @@ record RetrySteps(StoredTask earlier, List<StepRecord> outline, int before) {
     Set<String> kept = names(leading(), this::isFinal);
     Set<String> repeated = names(outline, step -> step.hasSucceeded() || isChosen(step));
     return outline.stream()
-        .filter(
-            step -> {
-              String owner = step.undoOf();
-              return owner == null
-                  ? kept.contains(step.name())
-                  : kept.contains(owner) || (!isUndone() && !repeated.contains(owner));
-            })
+        .filter(step -> {
+          String owner = step.undoOf();
+          return owner == null
+              ? kept.contains(step.name())
+              : kept.contains(owner) || (!isUndone() && !repeated.contains(owner));
+        })
         .toList();
   }
 

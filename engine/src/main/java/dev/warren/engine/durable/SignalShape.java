@@ -28,9 +28,8 @@ final class SignalShape {
         .path("properties")
         .propertyStream()
         .filter(member -> value.has(member.getKey()))
-        .map(
-            member ->
-                misfit(member.getValue(), value.get(member.getKey()), path + "/" + member.getKey()))
+        .map(member ->
+            misfit(member.getValue(), value.get(member.getKey()), path + "/" + member.getKey()))
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);

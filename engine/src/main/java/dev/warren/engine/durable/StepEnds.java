@@ -415,9 +415,8 @@ public final class StepEnds {
   private boolean isSameCall(StoredTask earlier, NewRow retry) {
     return tables
         .content(earlier.id())
-        .filter(
-            content ->
-                content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
+        .filter(content ->
+            content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
         .isPresent();
   }
 

@@ -143,14 +143,13 @@ public final class StepMachine {
     DurableState durable = task.steps().durable();
     List<FailedTries> stamped =
         tries.stream()
-            .map(
-                one ->
-                    new FailedTries(
-                        one.step(),
-                        one.count(),
-                        now.minus(Duration.between(one.since(), one.until()).abs()),
-                        one.until(),
-                        one.error()))
+            .map(one ->
+                new FailedTries(
+                    one.step(),
+                    one.count(),
+                    now.minus(Duration.between(one.since(), one.until()).abs()),
+                    one.until(),
+                    one.error()))
             .toList();
     return noted(task, task.steps().with(durable.with(durable.story().failed(stamped))));
   }

@@ -211,36 +211,30 @@ public final class StepStore implements Relatives {
    */
   public Timeline timeline(StoredTask task, int after, int limit, boolean withValues) {
 
-    return database.read(
-        () -> {
-          StepTables rows = rows(Instant.EPOCH);
-          List<StepRecord> all =
-              rows.outline(task.id()).stream().filter(step -> step.number() > after).toList();
-          List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
-          if (withValues) {
-            steps = valued(rows, task.id(), steps);
-          }
-          Map<UUID, StoredTask> children = new HashMap<>();
-          List<UUID> ids = steps.stream().map(StepRecord::child).filter(Objects::nonNull).toList();
-          new TaskReads(database).findBrief(ids).forEach(child -> children.put(child.id(), child));
-          Map<String, StepRecord> undone = new HashMap<>();
-          StepRecord undo =
-              all.stream()
-                  .filter(step -> step.name().equals(PlanFormat.UNDO))
-                  .findFirst()
-                  .orElse(null);
-          if (undo != null && undo.child() != null) {
-            rows.outline(undo.child()).forEach(step -> undone.put(step.name(), step));
-          }
-          return new Timeline(
-              steps.stream()
-                  .map(step -> step.isFailedTryOfChild() ? step.asChild() : step)
-                  .toList(),
-              children,
-              undone,
-              undo,
-              steps.size() < all.size());
-        });
+    return database.read(() -> {
+      StepTables rows = rows(Instant.EPOCH);
+      List<StepRecord> all =
+          rows.outline(task.id()).stream().filter(step -> step.number() > after).toList();
+      List<StepRecord> steps = all.subList(0, Math.min(limit, all.size()));
+      if (withValues) {
+        steps = valued(rows, task.id(), steps);
+      }
+      Map<UUID, StoredTask> children = new HashMap<>();
+      List<UUID> ids = steps.stream().map(StepRecord::child).filter(Objects::nonNull).toList();
+      new TaskReads(database).findBrief(ids).forEach(child -> children.put(child.id(), child));
+      Map<String, StepRecord> undone = new HashMap<>();
+      StepRecord undo =
+          all.stream().filter(step -> step.name().equals(PlanFormat.UNDO)).findFirst().orElse(null);
+      if (undo != null && undo.child() != null) {
+        rows.outline(undo.child()).forEach(step -> undone.put(step.name(), step));
+      }
+      return new Timeline(
+          steps.stream().map(step -> step.isFailedTryOfChild() ? step.asChild() : step).toList(),
+          children,
+          undone,
+          undo,
+          steps.size() < all.size());
+    });
   }
 
   /** All steps of a task by their numbers, without values. */

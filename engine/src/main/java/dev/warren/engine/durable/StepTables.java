@@ -183,10 +183,8 @@ public final class StepTables {
         database,
         inTurn.stream()
             .filter(task -> task.dueAt() != null)
-            .map(
-                task ->
-                    TurnRequests.Request.of(
-                        task.id(), TurnRequests.Kind.TURN, task.shown().dueAt()))
+            .map(task ->
+                TurnRequests.Request.of(task.id(), TurnRequests.Kind.TURN, task.shown().dueAt()))
             .toList());
     if (!inTurn.isEmpty()) {
       after.wakeAdmission(inTurn.stream().allMatch(task -> task.state() == TaskState.STARTED));
@@ -239,14 +237,12 @@ public final class StepTables {
               .id(one.task)
               .text(one.step.name());
         });
-    loosened.forEach(
-        (task, names) ->
-            database
-                .sql(
-                    "update task_step set loose = true where task_id = :task and name = any(:names)")
-                .param("task", task)
-                .param("names", SqlValues.texts(names))
-                .update());
+    loosened.forEach((task, names) ->
+        database
+            .sql("update task_step set loose = true where task_id = :task and name = any(:names)")
+            .param("task", task)
+            .param("names", SqlValues.texts(names))
+            .update());
     added.clear();
     ended.clear();
     loosened.clear();
@@ -482,10 +478,8 @@ public final class StepTables {
             .param("task", task)
             .param("after", after)
             .param("limit", PAGE)
-            .query(
-                (row, index) ->
-                    new Size(
-                        TaskRows.text(row, "name"), row.getInt("bytes"), row.getBoolean("loose")))
+            .query((row, index) ->
+                new Size(TaskRows.text(row, "name"), row.getInt("bytes"), row.getBoolean("loose")))
             .list();
     int fitting =
         SqlValues.fitting(
@@ -663,9 +657,8 @@ public final class StepTables {
                 + " from task_signal where task_id = :task")
         .param("task", task)
         .param("key", key)
-        .query(
-            (row, index) ->
-                new Inbox(row.getInt(1), row.getInt(4), row.getLong(2), row.getInt(3) > 0))
+        .query((row, index) ->
+            new Inbox(row.getInt(1), row.getInt(4), row.getLong(2), row.getInt(3) > 0))
         .single();
   }
 
@@ -687,24 +680,22 @@ public final class StepTables {
                     + " and signal_value is not null order by arrival limit 1")
             .param("task", task)
             .param("names", SqlValues.texts(names))
-            .query(
-                (row, index) ->
-                    Map.entry(
-                        TaskRows.uuid(row, "signal_key"),
-                        new Received(
-                            TaskRows.text(row, "name"),
-                            TaskRows.text(row, "signal_value"),
-                            null,
-                            row.getBoolean("from_java"))))
+            .query((row, index) ->
+                Map.entry(
+                    TaskRows.uuid(row, "signal_key"),
+                    new Received(
+                        TaskRows.text(row, "name"),
+                        TaskRows.text(row, "signal_value"),
+                        null,
+                        row.getBoolean("from_java"))))
             .optional();
-    oldest.ifPresent(
-        signal ->
-            database
-                .sql(
-                    "update task_signal set signal_value = null where task_id = :task and signal_key = :key")
-                .param("task", task)
-                .param("key", signal.getKey())
-                .update());
+    oldest.ifPresent(signal ->
+        database
+            .sql(
+                "update task_signal set signal_value = null where task_id = :task and signal_key = :key")
+            .param("task", task)
+            .param("key", signal.getKey())
+            .update());
     return oldest.map(Map.Entry::getValue).orElse(null);
   }
 
@@ -761,9 +752,8 @@ public final class StepTables {
                 + " and (signal_value is not null or reason is not null) order by arrival limit :limit")
         .param("task", task)
         .param("limit", limit)
-        .query(
-            (row, index) ->
-                new StepStore.Untaken(TaskRows.text(row, "name"), row.getString("reason")))
+        .query((row, index) ->
+            new StepStore.Untaken(TaskRows.text(row, "name"), row.getString("reason")))
         .list();
   }
 }

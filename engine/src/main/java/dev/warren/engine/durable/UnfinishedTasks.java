@@ -277,17 +277,16 @@ public final class UnfinishedTasks {
         .sql(
             "select task_id, name, kind, error_type, ended_at is null as is_open, bytes = 0 as is_empty from task_step where task_id = any(:ids)",
             ids)
-        .query(
-            row -> {
-              steps
-                  .computeIfAbsent(TaskRows.uuid(row, "task_id"), first -> new TreeSet<>())
-                  .add(
-                      NUMBER.matcher(TaskRows.text(row, "name")).replaceAll("0")
-                          + row.getString("kind")
-                          + row.getString("error_type")
-                          + row.getBoolean("is_open")
-                          + row.getBoolean("is_empty"));
-            });
+        .query(row -> {
+          steps
+              .computeIfAbsent(TaskRows.uuid(row, "task_id"), first -> new TreeSet<>())
+              .add(
+                  NUMBER.matcher(TaskRows.text(row, "name")).replaceAll("0")
+                      + row.getString("kind")
+                      + row.getString("error_type")
+                      + row.getBoolean("is_open")
+                      + row.getBoolean("is_empty"));
+        });
     return steps;
   }
 
@@ -297,27 +296,26 @@ public final class UnfinishedTasks {
    * @throws IllegalArgumentException for any other verb
    */
   public StepAnswer read(StepRequest request) {
-    return database.read(
-        () -> {
-          StepTables tables = store.rows(Instant.EPOCH);
-          StoredTask task = tables.findOne(request.task());
-          return task == null || task.state().isFinished()
-              ? StepAnswer.of(Verdict.RELEASED)
-              : switch (request.verb()) {
-                case PAGE ->
-                    StepPages.paged(
-                        Verdict.GO_ON,
-                        RunClaims.grant(task),
-                        tables.page(task.id(), request.names().get(0)));
-                case SLICE ->
-                    StepPages.slice(
-                        Verdict.GO_ON,
-                        request.names().get(0).isEmpty()
-                            ? both(task, tables.content(task.id()).orElse(null))
-                            : StepPages.value(tables, task, request),
-                        request);
-                default -> throw new IllegalArgumentException("a rehearsal only reads");
-              };
-        });
+    return database.read(() -> {
+      StepTables tables = store.rows(Instant.EPOCH);
+      StoredTask task = tables.findOne(request.task());
+      return task == null || task.state().isFinished()
+          ? StepAnswer.of(Verdict.RELEASED)
+          : switch (request.verb()) {
+            case PAGE ->
+                StepPages.paged(
+                    Verdict.GO_ON,
+                    RunClaims.grant(task),
+                    tables.page(task.id(), request.names().get(0)));
+            case SLICE ->
+                StepPages.slice(
+                    Verdict.GO_ON,
+                    request.names().get(0).isEmpty()
+                        ? both(task, tables.content(task.id()).orElse(null))
+                        : StepPages.value(tables, task, request),
+                    request);
+            default -> throw new IllegalArgumentException("a rehearsal only reads");
+          };
+    });
   }
 }

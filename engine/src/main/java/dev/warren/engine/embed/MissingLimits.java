@@ -18,16 +18,12 @@ final class MissingLimits {
 
   static void report(Map<String, TurnRule> declared, FlowRules engine) {
     try {
-      declared.forEach(
-          (task, rule) ->
-              rule.limits().stream()
-                  .filter(limit -> !engine.hasLimit(limit))
-                  .forEach(
-                      limit ->
-                          log.error(
-                              "Each call of task {} is refused: {}",
-                              task,
-                              FlowRules.unknown(limit))));
+      declared.forEach((task, rule) ->
+          rule.limits().stream()
+              .filter(limit -> !engine.hasLimit(limit))
+              .forEach(limit ->
+                  log.error(
+                      "Each call of task {} is refused: {}", task, FlowRules.unknown(limit))));
     } catch (StoreUnavailableException e) {
       log.warn("Cannot check the limits of the tasks: {}", e.getMessage());
     }

@@ -142,24 +142,22 @@ public final class SteppedEngine implements AutoCloseable {
   /** Lets the next step try again what the broker or a queue has not taken. */
   public void retry() {
     admission.wake(false);
-    database.write(
-        () ->
-            atNow("update task set publish_at = :now where publish_at > :now and " + POSTPONED)
-                .update());
+    database.write(() ->
+        atNow("update task set publish_at = :now where publish_at > :now and " + POSTPONED)
+            .update());
   }
 
   /** The next time at which a step has work, unless tasks change before. */
   public Optional<Instant> nextDue() {
-    return database.read(
-        () ->
-            Stream.of(
-                    time(NEXT_TASK),
-                    time(NEXT_TICK).filter(tick -> schedules.isEnabled()),
-                    Optional.of(admission.next())
-                        .filter(next -> next.isAfter(clock.instant()))
-                        .filter(next -> database.sql(HAS_TURNS).query(Boolean.class).single()))
-                .flatMap(Optional::stream)
-                .min(Comparator.naturalOrder()));
+    return database.read(() ->
+        Stream.of(
+                time(NEXT_TASK),
+                time(NEXT_TICK).filter(tick -> schedules.isEnabled()),
+                Optional.of(admission.next())
+                    .filter(next -> next.isAfter(clock.instant()))
+                    .filter(next -> database.sql(HAS_TURNS).query(Boolean.class).single()))
+            .flatMap(Optional::stream)
+            .min(Comparator.naturalOrder()));
   }
 
   private Optional<Instant> time(String query) {

@@ -36,10 +36,8 @@ public class WarrenEngineAutoConfiguration {
       ApplicationContext context, EmbeddedEngine engine, ObjectProvider<DeclaredTurns> worker) {
     return event -> {
       if (event.getApplicationContext().equals(context) && engine.isRunning()) {
-        worker.ifAvailable(
-            turns ->
-                MissingLimits.report(
-                    turns.rules().get(), engine.context().getBean(FlowRules.class)));
+        worker.ifAvailable(turns ->
+            MissingLimits.report(turns.rules().get(), engine.context().getBean(FlowRules.class)));
       }
     };
   }

@@ -115,76 +115,73 @@ public final class AdmissionRound {
     if (database.idle().isIdle()) {
       return now.plus(NEVER);
     }
-    return database.read(
-        () ->
-            database.exists(
-                    "select 1 from admission_lock where exists (select 1 from lane_set) or exists (select 1 from turn where admitted = true)")
-                ? now
-                : timers(now).first());
+    return database.read(() ->
+        database.exists(
+                "select 1 from admission_lock where exists (select 1 from lane_set) or exists (select 1 from turn where admitted = true)")
+            ? now
+            : timers(now).first());
   }
 
   private Timers timers(Instant now) {
     return database
         .sql(NEXT)
         .param("never", SqlValues.time(now.plus(NEVER)))
-        .query(
-            (row, index) ->
-                new Timers(
-                    row.getObject(1, OffsetDateTime.class).toInstant(),
-                    row.getObject(2, OffsetDateTime.class).toInstant()))
+        .query((row, index) ->
+            new Timers(
+                row.getObject(1, OffsetDateTime.class).toInstant(),
+                row.getObject(2, OffsetDateTime.class).toInstant()))
         .single();
   }
 
   /** Runs a round. */
   public Admitted run(Clock clock, Queues queues) {
-    return database.write(
-        () -> {
-          lock(database);
-          Instant now = DatabaseTime.micros(clock.instant());
-          // First, so that the permit of a task that asks again is seen as free.
-          List<Request> requests = TurnRequests.due(database, now, MOST_REQUESTS);
-          Gates gates = limits.gates(now);
-          LaneRows lanes = new LaneRows(database);
-          TurnChanges changes = new TurnChanges(database, lanes, gates, now);
-          changes.countPermits();
-          // After the permits, because a task that has just ended may close its limit.
-          Timers timers = timers(now);
-          if (!changes.freed().isEmpty() && !timers.request.isAfter(TurnRequests.FIRST)) {
-            requests = TurnRequests.withClosings(database, requests, MOST_REQUESTS);
-          }
-          changes.take(requests);
-          if (!timers.lane.isAfter(now)) {
-            lanes.wake(now);
-          }
-          boolean hasDue = changes.write();
-          TurnRequests.delete(database, requests);
+    return database.write(() -> {
+      lock(database);
+      Instant now = DatabaseTime.micros(clock.instant());
+      // First, so that the permit of a task that asks again is seen as free.
+      List<Request> requests = TurnRequests.due(database, now, MOST_REQUESTS);
+      Gates gates = limits.gates(now);
+      LaneRows lanes = new LaneRows(database);
+      TurnChanges changes = new TurnChanges(database, lanes, gates, now);
+      changes.countPermits();
+      // After the permits, because a task that has just ended may close its limit.
+      Timers timers = timers(now);
+      if (!changes.freed().isEmpty() && !timers.request.isAfter(TurnRequests.FIRST)) {
+        requests = TurnRequests.withClosings(database, requests, MOST_REQUESTS);
+      }
+      changes.take(requests);
+      if (!timers.lane.isAfter(now)) {
+        lanes.wake(now);
+      }
+      boolean hasDue = changes.write();
+      TurnRequests.delete(database, requests);
 
-          Choice choice =
-              new Choice(
-                  gates,
-                  lanes::ready,
-                  queue -> queues.window.applyAsInt(queue) - changes.unstarted(queue));
-          List<UUID> admitted = heads(choice.of(lanes.sets(), MOST_ADMITTED));
-          turns.admit(admitted);
-          lanes.write();
-          lanes.writeSets();
-          limits.write(gates);
-          List<Parked> parked = lockParked(admitted);
-          List<Claim> claims = publish(parked, queues, now);
-          if (hasDue || claims.size() < parked.size()) {
-            after.wakeRelay();
-          }
-          if (!timers.first().isAfter(now) || changes.hasSetTimers()) {
-            timers = timers(now);
-          }
-          Instant next = choice.hasMore() || parked.size() < admitted.size() ? now : timers.first();
-          FailPoint.ADMISSION_BEFORE_COMMIT.hit();
-          return new Admitted(
-              claims,
-              changes.freed(),
-              choice.next() != null && choice.next().isBefore(next) ? choice.next() : next,
-              choice.awaitsStarts());
-        });
+      Choice choice =
+          new Choice(
+              gates,
+              lanes::ready,
+              queue -> queues.window.applyAsInt(queue) - changes.unstarted(queue));
+      List<UUID> admitted = heads(choice.of(lanes.sets(), MOST_ADMITTED));
+      turns.admit(admitted);
+      lanes.write();
+      lanes.writeSets();
+      limits.write(gates);
+      List<Parked> parked = lockParked(admitted);
+      List<Claim> claims = publish(parked, queues, now);
+      if (hasDue || claims.size() < parked.size()) {
+        after.wakeRelay();
+      }
+      if (!timers.first().isAfter(now) || changes.hasSetTimers()) {
+        timers = timers(now);
+      }
+      Instant next = choice.hasMore() || parked.size() < admitted.size() ? now : timers.first();
+      FailPoint.ADMISSION_BEFORE_COMMIT.hit();
+      return new Admitted(
+          claims,
+          changes.freed(),
+          choice.next() != null && choice.next().isBefore(next) ? choice.next() : next,
+          choice.awaitsStarts());
+    });
   }
 
   private List<UUID> heads(Map<Lane, Integer> chosen) {
@@ -196,17 +193,16 @@ public final class AdmissionRound {
                 .toList(),
             "task_id");
     List<UUID> heads = new ArrayList<>();
-    chosen.forEach(
-        (lane, count) -> {
-          List<UUID> its =
-              count > 1
-                  ? turns.heads(lane.id, count)
-                  : Stream.ofNullable(firsts.get(lane.id)).map(UUID::fromString).toList();
-          heads.addAll(its);
-          if (lane.isOrdered && !its.isEmpty()) {
-            lane.holder = its.get(0);
-          }
-        });
+    chosen.forEach((lane, count) -> {
+      List<UUID> its =
+          count > 1
+              ? turns.heads(lane.id, count)
+              : Stream.ofNullable(firsts.get(lane.id)).map(UUID::fromString).toList();
+      heads.addAll(its);
+      if (lane.isOrdered && !its.isEmpty()) {
+        lane.holder = its.get(0);
+      }
+    });
     return heads;
   }
 
@@ -219,15 +215,13 @@ public final class AdmissionRound {
               "select id, queue, content_bytes, finished_at is null and %s as parked from task where id = any(:ids) order by id for update"
                   .formatted(TaskRows.PARKED))
           .param("ids", SqlValues.ids(ids))
-          .query(
-              row -> {
-                UUID id = TaskRows.uuid(row, "id");
-                if (row.getBoolean("parked")) {
-                  parked.put(
-                      id,
-                      new Parked(id, TaskRows.text(row, "queue"), row.getLong("content_bytes")));
-                }
-              });
+          .query(row -> {
+            UUID id = TaskRows.uuid(row, "id");
+            if (row.getBoolean("parked")) {
+              parked.put(
+                  id, new Parked(id, TaskRows.text(row, "queue"), row.getLong("content_bytes")));
+            }
+          });
     }
     return ids.stream().map(parked::get).filter(Objects::nonNull).toList();
   }
@@ -248,16 +242,15 @@ public final class AdmissionRound {
 
   /** Lets the ordered key of a failed task go on. Returns whether that task had stopped it. */
   public boolean skip(UUID failed, Instant now) {
-    return database.write(
-        () -> {
-          lock(database);
-          LaneRows lanes = new LaneRows(database);
-          TurnChanges changes = new TurnChanges(database, lanes, limits.gates(now), now);
-          boolean hadStopped = changes.skip(failed);
-          changes.write();
-          lanes.writeSets();
-          after.wakeAdmission(false);
-          return hadStopped;
-        });
+    return database.write(() -> {
+      lock(database);
+      LaneRows lanes = new LaneRows(database);
+      TurnChanges changes = new TurnChanges(database, lanes, limits.gates(now), now);
+      boolean hadStopped = changes.skip(failed);
+      changes.write();
+      lanes.writeSets();
+      after.wakeAdmission(false);
+      return hadStopped;
+    });
   }
 }

@@ -96,22 +96,20 @@ public final class FlowReads {
   public Held held(StoredTask task, Instant now) {
     Flow flow = task.options().flow();
     UUID lane = Lane.id(task.queue(), flow);
-    return database.read(
-        () ->
-            new Held(
-                flow.key(),
-                gates(now).of(flow.limits(), flow.key()).stream()
-                    .filter(gate -> gate.block() != null)
-                    .toList(),
-                database
-                    .sql("select holder from lane where id = ? and holder <> ?")
-                    .params(lane, task.id())
-                    .query(UUID.class)
-                    .optional()
-                    .flatMap(new TaskReads(database)::find)
-                    .orElse(null),
-                Math.floorMod(
-                    turns.heads(lane, MOST_COUNTED).indexOf(task.id()), MOST_COUNTED + 1)));
+    return database.read(() ->
+        new Held(
+            flow.key(),
+            gates(now).of(flow.limits(), flow.key()).stream()
+                .filter(gate -> gate.block() != null)
+                .toList(),
+            database
+                .sql("select holder from lane where id = ? and holder <> ?")
+                .params(lane, task.id())
+                .query(UUID.class)
+                .optional()
+                .flatMap(new TaskReads(database)::find)
+                .orElse(null),
+            Math.floorMod(turns.heads(lane, MOST_COUNTED).indexOf(task.id()), MOST_COUNTED + 1)));
   }
 
   /** By queue, the waiting tasks that only slots are missing for; counted up to 10,000. */
@@ -120,45 +118,42 @@ public final class FlowReads {
     Map<String, Long> counts = new HashMap<>();
     Map<String, List<LaneSet>> byQueue =
         lanes.sets().stream().collect(Collectors.groupingBy(set -> set.queue));
-    byQueue.forEach(
-        (queue, sets) ->
-            new Choice(gates(now), lanes::ready, any -> MOST_COUNTED)
-                .of(sets, MOST_COUNTED)
-                .values()
-                .forEach(count -> counts.merge(queue, (long) count, Long::sum)));
+    byQueue.forEach((queue, sets) ->
+        new Choice(gates(now), lanes::ready, any -> MOST_COUNTED)
+            .of(sets, MOST_COUNTED)
+            .values()
+            .forEach(count -> counts.merge(queue, (long) count, Long::sum)));
     return counts;
   }
 
   /** The use of each limit, by name. Reads all lanes. */
   public SortedMap<String, Use> uses(Instant now) {
-    return database.read(
-        () -> {
-          SortedMap<String, Limit> all = limits.read();
-          SortedMap<String, Use> uses = new TreeMap<>();
-          if (all.isEmpty()) {
-            return uses;
-          }
-          Map<String, Long> waiting = new HashMap<>();
-          database
-              .sql("select limits, sum(waiting) as tasks from lane group by limits")
-              .query(
-                  row -> {
-                    long tasks = row.getLong("tasks");
-                    Turn.names(TaskRows.text(row, "limits"))
-                        .forEach(name -> waiting.merge(name, tasks, Long::sum));
-                  });
-          for (Gate gate : gates(now).of(List.copyOf(all.keySet()), null)) {
-            String name = gate.id().limit();
-            uses.put(
-                name,
-                new Use(
-                    Objects.requireNonNull(all.get(name)),
-                    gate.admitted(),
-                    waiting.getOrDefault(name, 0L),
-                    gate.openAt().isAfter(now) ? gate.openAt() : null));
-          }
-          return uses;
-        });
+    return database.read(() -> {
+      SortedMap<String, Limit> all = limits.read();
+      SortedMap<String, Use> uses = new TreeMap<>();
+      if (all.isEmpty()) {
+        return uses;
+      }
+      Map<String, Long> waiting = new HashMap<>();
+      database
+          .sql("select limits, sum(waiting) as tasks from lane group by limits")
+          .query(row -> {
+            long tasks = row.getLong("tasks");
+            Turn.names(TaskRows.text(row, "limits"))
+                .forEach(name -> waiting.merge(name, tasks, Long::sum));
+          });
+      for (Gate gate : gates(now).of(List.copyOf(all.keySet()), null)) {
+        String name = gate.id().limit();
+        uses.put(
+            name,
+            new Use(
+                Objects.requireNonNull(all.get(name)),
+                gate.admitted(),
+                waiting.getOrDefault(name, 0L),
+                gate.openAt().isAfter(now) ? gate.openAt() : null));
+      }
+      return uses;
+    });
   }
 
   /**
@@ -173,61 +168,57 @@ public final class FlowReads {
     return database
         .standalone(
             """
-                    select l.*, %s as stopped_at
-                    from (select * from lane where %s order by waiting desc, id limit :most) l
-                    order by waiting desc, id
-                    """
+            select l.*, %s as stopped_at
+            from (select * from lane where %s order by waiting desc, id limit :most) l
+            order by waiting desc, id
+            """
                 .formatted(STOPPED_AT, condition))
         .param("name", "," + limit + ",")
         .param("most", most)
-        .query(
-            (row, index) -> {
-              Lane lane = LaneRows.lane(row, index);
-              Instant stoppedAt = TaskRows.timestamp(row, "stopped_at");
-              return new KeyBacklog(
-                  lane.queue,
-                  lane.key,
-                  lane.limits,
-                  lane.isOrdered,
-                  lane.waiting,
-                  stoppedAt == null ? null : lane.holder,
-                  stoppedAt);
-            })
+        .query((row, index) -> {
+          Lane lane = LaneRows.lane(row, index);
+          Instant stoppedAt = TaskRows.timestamp(row, "stopped_at");
+          return new KeyBacklog(
+              lane.queue,
+              lane.key,
+              lane.limits,
+              lane.isOrdered,
+              lane.waiting,
+              stoppedAt == null ? null : lane.holder,
+              stoppedAt);
+        })
         .list();
   }
 
   /** The limits of 0 that tasks wait behind, and up to so many such keys. */
   public List<Paused> paused(Instant now, int mostKeys) {
-    return database.read(
-        () -> {
-          Gates gates = limits.gates(now);
-          List<String> closed =
-              limits.read().keySet().stream()
-                  .filter(
-                      name ->
-                          gates.pauseKeys(List.of(name))
-                              || gates.of(List.of(name), null).stream()
-                                  .anyMatch(gate -> gate.block() == Gate.Block.PAUSED))
-                  .toList();
-          List<Paused> paused = new ArrayList<>();
-          if (!closed.isEmpty()) {
-            uses(now)
-                .forEach(
-                    (name, use) -> {
-                      if (closed.contains(name) && use.waiting() > 0) {
-                        paused.add(new Paused(name, null, use.waiting()));
-                      }
-                    });
-          }
-          for (Lane lane : resting(now, mostKeys)) {
-            gates.of(lane.limits, lane.key).stream()
-                .filter(gate -> gate.block() == Gate.Block.PAUSED)
-                .map(gate -> gate.id().limit())
-                .filter(name -> !closed.contains(name))
-                .forEach(name -> paused.add(new Paused(name, lane.key, lane.waiting)));
-          }
-          return paused;
-        });
+    return database.read(() -> {
+      Gates gates = limits.gates(now);
+      List<String> closed =
+          limits.read().keySet().stream()
+              .filter(name ->
+                  gates.pauseKeys(List.of(name))
+                      || gates.of(List.of(name), null).stream()
+                          .anyMatch(gate -> gate.block() == Gate.Block.PAUSED))
+              .toList();
+      List<Paused> paused = new ArrayList<>();
+      if (!closed.isEmpty()) {
+        uses(now)
+            .forEach((name, use) -> {
+              if (closed.contains(name) && use.waiting() > 0) {
+                paused.add(new Paused(name, null, use.waiting()));
+              }
+            });
+      }
+      for (Lane lane : resting(now, mostKeys)) {
+        gates.of(lane.limits, lane.key).stream()
+            .filter(gate -> gate.block() == Gate.Block.PAUSED)
+            .map(gate -> gate.id().limit())
+            .filter(name -> !closed.contains(name))
+            .forEach(name -> paused.add(new Paused(name, lane.key, lane.waiting)));
+      }
+      return paused;
+    });
   }
 
   /**

@@ -26,31 +26,29 @@ public record KeyLimits(Database database, AfterCommit after) {
 
   /** Stores the numbers of a key. Returns false if no limit has the name. */
   public boolean put(String name, String key, Limit.Rule rule) {
-    return database.write(
-        () -> {
-          AdmissionRound.lock(database);
-          if (!database.exists("select 1 from flow_limit where name = ?", name)) {
-            return false;
-          }
-          Limit.Rule before = findNow(name, key).orElse(Limit.Rule.NONE);
-          remove(name, key, before.perSecond() != rule.perSecond());
-          database
-              .sql("insert into key_limit (limit_name, limit_key, definition) values (?, ?, ?)")
-              .params(name, key, JsonMapper.shared().writeValueAsString(rule))
-              .update();
-          return true;
-        });
+    return database.write(() -> {
+      AdmissionRound.lock(database);
+      if (!database.exists("select 1 from flow_limit where name = ?", name)) {
+        return false;
+      }
+      Limit.Rule before = findNow(name, key).orElse(Limit.Rule.NONE);
+      remove(name, key, before.perSecond() != rule.perSecond());
+      database
+          .sql("insert into key_limit (limit_name, limit_key, definition) values (?, ?, ?)")
+          .params(name, key, JsonMapper.shared().writeValueAsString(rule))
+          .update();
+      return true;
+    });
   }
 
   /** Takes the numbers of a key away. Returns whether it had any. */
   public boolean delete(String name, String key) {
-    return database.write(
-        () -> {
-          AdmissionRound.lock(database);
-          Optional<Limit.Rule> before = findNow(name, key);
-          before.ifPresent(rule -> remove(name, key, rule.rate() != null));
-          return before.isPresent();
-        });
+    return database.write(() -> {
+      AdmissionRound.lock(database);
+      Optional<Limit.Rule> before = findNow(name, key);
+      before.ifPresent(rule -> remove(name, key, rule.rate() != null));
+      return before.isPresent();
+    });
   }
 
   /**
@@ -102,19 +100,16 @@ public record KeyLimits(Database database, AfterCommit after) {
     Map<Gate.Id, Limit.Rule> rules = new HashMap<>();
     gates.stream()
         .collect(Collectors.groupingBy(Gate.Id::limit))
-        .forEach(
-            (name, its) ->
-                database
-                    .sql(
-                        "select * from key_limit where limit_name = :name and limit_key = any(:keys)")
-                    .param("name", name)
-                    .param(
-                        "keys",
-                        SqlValues.texts(its.stream().map(id -> String.valueOf(id.key())).toList()))
-                    .query(
-                        row -> {
-                          rules.put(new Gate.Id(name, TaskRows.text(row, "limit_key")), rule(row));
-                        }));
+        .forEach((name, its) ->
+            database
+                .sql("select * from key_limit where limit_name = :name and limit_key = any(:keys)")
+                .param("name", name)
+                .param(
+                    "keys",
+                    SqlValues.texts(its.stream().map(id -> String.valueOf(id.key())).toList()))
+                .query(row -> {
+                  rules.put(new Gate.Id(name, TaskRows.text(row, "limit_key")), rule(row));
+                }));
     return rules;
   }
 

@@ -66,14 +66,13 @@ final class LaneRows {
     this.database = database;
     database
         .sql("select name, pass, served from lane_set")
-        .query(
-            row -> {
-              LaneSet set = new LaneSet(TaskRows.text(row, "name"));
-              set.pass = row.getDouble("pass");
-              set.served = row.getLong("served");
-              sets.put(set.name, set);
-              servedOfRows.put(set.name, set.served);
-            });
+        .query(row -> {
+          LaneSet set = new LaneSet(TaskRows.text(row, "name"));
+          set.pass = row.getDouble("pass");
+          set.served = row.getLong("served");
+          sets.put(set.name, set);
+          servedOfRows.put(set.name, set.served);
+        });
   }
 
   List<LaneSet> sets() {
@@ -138,14 +137,13 @@ final class LaneRows {
 
   private List<Lane> known(JdbcClient.StatementSpec query) {
     return query.query(LaneRows::lane).list().stream()
-        .map(
-            read ->
-                lanes.computeIfAbsent(
-                    read.id,
-                    id -> {
-                      rows.put(id, Row.of(read));
-                      return read;
-                    }))
+        .map(read ->
+            lanes.computeIfAbsent(
+                read.id,
+                id -> {
+                  rows.put(id, Row.of(read));
+                  return read;
+                }))
         .toList();
   }
 

@@ -46,22 +46,20 @@ public final class LimitRows implements OldRows {
     SortedMap<String, Limit> all = new TreeMap<>();
     database
         .sql("select name, definition from flow_limit")
-        .query(
-            row -> {
-              all.put(TaskRows.text(row, "name"), Limit.read(TaskRows.text(row, "definition")));
-            });
+        .query(row -> {
+          all.put(TaskRows.text(row, "name"), Limit.read(TaskRows.text(row, "definition")));
+        });
     return all;
   }
 
   /** Creates or replaces a limit, and returns whether it is new. */
   public boolean put(String name, Limit limit, Precondition expected) {
-    return database.write(
-        () -> {
-          AdmissionRound.lock(database);
-          Limit before = read().get(name);
-          expected.require("limit", before == null ? null : before.entityTag());
-          return putNow(name, limit);
-        });
+    return database.write(() -> {
+      AdmissionRound.lock(database);
+      Limit before = read().get(name);
+      expected.require("limit", before == null ? null : before.entityTag());
+      return putNow(name, limit);
+    });
   }
 
   private boolean putNow(String name, Limit given) {
@@ -99,11 +97,10 @@ public final class LimitRows implements OldRows {
 
   /** Stores the limits of the settings that differ from what the settings said before. */
   public void declare(Map<String, Limit> limits) {
-    database.write(
-        () -> {
-          AdmissionRound.lock(database);
-          limits.forEach(this::declare);
-        });
+    database.write(() -> {
+      AdmissionRound.lock(database);
+      limits.forEach(this::declare);
+    });
   }
 
   private void declare(String name, Limit limit) {
@@ -125,12 +122,11 @@ public final class LimitRows implements OldRows {
 
   /** Deletes a limit, which frees its tasks. Returns whether it existed. */
   public boolean delete(String name) {
-    return database.write(
-        () -> {
-          AdmissionRound.lock(database);
-          changed(name, true);
-          return database.sql("delete from flow_limit where name = ?").param(name).update() > 0;
-        });
+    return database.write(() -> {
+      AdmissionRound.lock(database);
+      changed(name, true);
+      return database.sql("delete from flow_limit where name = ?").param(name).update() > 0;
+    });
   }
 
   /** The gates of all limits, which have admitted nothing. */
@@ -141,14 +137,13 @@ public final class LimitRows implements OldRows {
     database
         .sql(
             "select name, definition, (select limit_key from key_limit where limit_name = name order by limit_name, limit_key limit 1) as own, (select min(gate_key) from gate) as bucket from flow_limit")
-        .query(
-            row -> {
-              limits.put(TaskRows.text(row, "name"), Limit.read(TaskRows.text(row, "definition")));
-              hasBuckets.set(row.getString("bucket") != null);
-              if (row.getString("own") != null) {
-                withOwnKeys.add(TaskRows.text(row, "name"));
-              }
-            });
+        .query(row -> {
+          limits.put(TaskRows.text(row, "name"), Limit.read(TaskRows.text(row, "definition")));
+          hasBuckets.set(row.getString("bucket") != null);
+          if (row.getString("own") != null) {
+            withOwnKeys.add(TaskRows.text(row, "name"));
+          }
+        });
     return new Gates(
         limits,
         hasBuckets.get() ? this::buckets : ids -> Map.of(),
@@ -161,15 +156,13 @@ public final class LimitRows implements OldRows {
     database
         .sql("select * from gate where gate_key = any(:keys)")
         .param("keys", SqlValues.texts(ids.stream().map(LimitRows::key).distinct().toList()))
-        .query(
-            row -> {
-              String key = TaskRows.text(row, "gate_key");
-              buckets.put(
-                  new Gate.Id(
-                      TaskRows.text(row, "limit_name"),
-                      key.equals(TOTAL) ? null : key.substring(1)),
-                  new Gate.Bucket(TaskRows.instant(row, "open_at"), row.getInt("unstarted")));
-            });
+        .query(row -> {
+          String key = TaskRows.text(row, "gate_key");
+          buckets.put(
+              new Gate.Id(
+                  TaskRows.text(row, "limit_name"), key.equals(TOTAL) ? null : key.substring(1)),
+              new Gate.Bucket(TaskRows.instant(row, "open_at"), row.getInt("unstarted")));
+        });
     return buckets;
   }
 

@@ -39,15 +39,14 @@ public record LimitSettings(
             new NoUnboundElementsBindHandler(
                 BindHandler.DEFAULT, new UnboundElementsSourceFilter()))
         .orElseGet(Map::of)
-        .forEach(
-            (name, limit) -> {
-              try {
-                declared.put(name, read(name, limit, binder.get()));
-              } catch (RefusalException e) {
-                throw new ConfigurationException(
-                    "%s.%s: %s".formatted(PREFIX, name, e.getMessage()), e);
-              }
-            });
+        .forEach((name, limit) -> {
+          try {
+            declared.put(name, read(name, limit, binder.get()));
+          } catch (RefusalException e) {
+            throw new ConfigurationException(
+                "%s.%s: %s".formatted(PREFIX, name, e.getMessage()), e);
+          }
+        });
     return declared;
   }
 

@@ -86,12 +86,11 @@ public final class Limits implements FlowRules {
       workers.all().stream()
           .filter(KnownWorker::isOnline)
           .sorted(Comparator.comparingLong(worker -> -worker.event().warren("uptime").asLong(0)))
-          .forEach(
-              worker ->
-                  worker
-                      .event()
-                      .warren(TurnRule.MEMBER)
-                      .forEachEntry((name, rule) -> all.put(name, TurnRule.read(rule))));
+          .forEach(worker ->
+              worker
+                  .event()
+                  .warren(TurnRule.MEMBER)
+                  .forEachEntry((name, rule) -> all.put(name, TurnRule.read(rule))));
       rules = new Read<>(all, Duration.ZERO);
     }
     return rules.value.get(task);

@@ -103,14 +103,13 @@ final class TurnChanges {
   void countPermits() {
     List<TurnOf> admitted = new ArrayList<>();
     Map<UUID, Whereabouts> tasks = new HashMap<>();
-    rows.admittedWithTasks(
-        row -> {
-          TurnOf turn = TurnRows.turn(row, 0);
-          admitted.add(turn);
-          if (row.getString("state") != null) {
-            tasks.put(turn.task(), whereabouts(row));
-          }
-        });
+    rows.admittedWithTasks(row -> {
+      TurnOf turn = TurnRows.turn(row, 0);
+      admitted.add(turn);
+      if (row.getString("state") != null) {
+        tasks.put(turn.task(), whereabouts(row));
+      }
+    });
     gates.load(admitted.stream().map(TurnOf::turn).toList());
     List<TurnOf> ended = new ArrayList<>();
     for (TurnOf turn : admitted) {
@@ -218,12 +217,11 @@ final class TurnChanges {
             "select %s, heard_at, %s as parked from task where id = any(:ids)"
                 .formatted(TaskRows.BRIEF, TaskRows.PARKED))
         .param("ids", SqlValues.ids(ids))
-        .query(
-            row -> {
-              StoredTask task = TaskRows.task(row, 0);
-              tasks.put(task.id(), task);
-              places.put(task.id(), whereabouts(row));
-            });
+        .query(row -> {
+          StoredTask task = TaskRows.task(row, 0);
+          tasks.put(task.id(), task);
+          places.put(task.id(), whereabouts(row));
+        });
     load(ids, tasks.values());
     for (Request request : requests) {
       StoredTask task = tasks.get(request.task());

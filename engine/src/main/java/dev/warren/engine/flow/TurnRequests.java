@@ -99,14 +99,13 @@ public final class TurnRequests {
         .sql("select * from turn_request where due_at <= :now order by due_at, seq limit :most")
         .param("now", SqlValues.time(now))
         .param("most", most)
-        .query(
-            (row, index) ->
-                new Request(
-                    row.getLong("seq"),
-                    TaskRows.uuid(row, "task_id"),
-                    Kind.valueOf(TaskRows.text(row, "kind")),
-                    TaskRows.instant(row, "due_at"),
-                    row.getString("closing")))
+        .query((row, index) ->
+            new Request(
+                row.getLong("seq"),
+                TaskRows.uuid(row, "task_id"),
+                Kind.valueOf(TaskRows.text(row, "kind")),
+                TaskRows.instant(row, "due_at"),
+                row.getString("closing")))
         .list();
   }
 

@@ -105,13 +105,12 @@ public final class TurnRows {
               "select id, (%s) as head from lane where id = any(:ids)"
                   .formatted(HEAD.formatted(column, "lane.id", 1)))
           .param("ids", SqlValues.ids(lanes))
-          .query(
-              row -> {
-                String head = row.getString("head");
-                if (head != null) {
-                  heads.put(TaskRows.uuid(row, "id"), head);
-                }
-              });
+          .query(row -> {
+            String head = row.getString("head");
+            if (head != null) {
+              heads.put(TaskRows.uuid(row, "id"), head);
+            }
+          });
     }
     return heads;
   }
@@ -133,14 +132,13 @@ public final class TurnRows {
         .query(UUID.class)
         .list()
         .stream()
-        .flatMap(
-            lane ->
-                database
-                    .sql(ahead.formatted("?"))
-                    .param(lane)
-                    .query((row, index) -> TaskRows.uuid(row, "task_id"))
-                    .list()
-                    .stream())
+        .flatMap(lane ->
+            database
+                .sql(ahead.formatted("?"))
+                .param(lane)
+                .query((row, index) -> TaskRows.uuid(row, "task_id"))
+                .list()
+                .stream())
         .toList();
   }
 

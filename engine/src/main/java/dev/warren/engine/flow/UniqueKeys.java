@@ -110,45 +110,44 @@ public final class UniqueKeys {
     Map<UUID, UUID> duplicates = new HashMap<>();
     Map<UUID, Holder> taken = new HashMap<>();
     List<Orphan> orphans = new ArrayList<>();
-    byKey.forEach(
-        (key, calls) -> {
-          NewRow newest = calls.get(calls.size() - 1);
-          StoredTask task = holding(holders.get(key.shared), tasks, newest);
-          boolean isFree = task == null && !taken.containsKey(key.shared);
-          if (key.context != null
-              && (task == null || !key.context.equals(CallerContext.of(task.options())))) {
-            task = holding(holders.get(key.own()), tasks, newest);
-          }
-          StoredTask first = calls.get(0).task();
-          boolean isHeld = task != null;
-          StoredTask target = task != null ? task : first;
-          if (isFree || !isHeld) {
-            taken.put(isFree ? key.shared : key.own(), holder(target.id(), target));
-          }
-          UUID winner = target.id();
-          NewRow staying =
-              first.options().flow().debounce() != null ? newest : isHeld ? null : calls.get(0);
-          calls.stream()
-              // A call that meets its own task is no duplicate.
-              .filter(call -> !isHeld || !call.task().id().equals(winner))
-              .forEach(call -> orphans.addAll(orphans(call, staying, target, id -> id)));
-          for (NewRow call : calls.subList(isHeld ? 0 : 1, calls.size())) {
-            kept.remove(call.task().id());
-            duplicates.put(call.task().id(), winner);
-          }
-          if (!isHeld && first.options().flow().debounce() != null) {
-            kept.computeIfPresent(
-                winner,
-                (id, row) ->
-                    new NewRow(
-                        joined(row.task(), newest),
-                        newest.args(),
-                        newest.kwargs(),
-                        row.publishAt(),
-                        row.accepted(),
-                        row.idempotency()));
-          }
-        });
+    byKey.forEach((key, calls) -> {
+      NewRow newest = calls.get(calls.size() - 1);
+      StoredTask task = holding(holders.get(key.shared), tasks, newest);
+      boolean isFree = task == null && !taken.containsKey(key.shared);
+      if (key.context != null
+          && (task == null || !key.context.equals(CallerContext.of(task.options())))) {
+        task = holding(holders.get(key.own()), tasks, newest);
+      }
+      StoredTask first = calls.get(0).task();
+      boolean isHeld = task != null;
+      StoredTask target = task != null ? task : first;
+      if (isFree || !isHeld) {
+        taken.put(isFree ? key.shared : key.own(), holder(target.id(), target));
+      }
+      UUID winner = target.id();
+      NewRow staying =
+          first.options().flow().debounce() != null ? newest : isHeld ? null : calls.get(0);
+      calls.stream()
+          // A call that meets its own task is no duplicate.
+          .filter(call -> !isHeld || !call.task().id().equals(winner))
+          .forEach(call -> orphans.addAll(orphans(call, staying, target, id -> id)));
+      for (NewRow call : calls.subList(isHeld ? 0 : 1, calls.size())) {
+        kept.remove(call.task().id());
+        duplicates.put(call.task().id(), winner);
+      }
+      if (!isHeld && first.options().flow().debounce() != null) {
+        kept.computeIfPresent(
+            winner,
+            (id, row) ->
+                new NewRow(
+                    joined(row.task(), newest),
+                    newest.args(),
+                    newest.kwargs(),
+                    row.publishAt(),
+                    row.accepted(),
+                    row.idempotency()));
+      }
+    });
     insert(taken.keySet().stream().filter(hash -> !holders.containsKey(hash)).toList());
     take(taken);
     return new Sifted(List.copyOf(kept.values()), duplicates, orphans);
@@ -161,10 +160,8 @@ public final class UniqueKeys {
   private static List<Orphan> orphans(
       NewRow dropped, @Nullable NewRow staying, StoredTask holder, UnaryOperator<UUID> ownId) {
     return OrphanedBlobs.blobsOf(dropped).stream()
-        .filter(
-            blob ->
-                blob.storedTask() != null
-                    && ownId.apply(blob.storedTask()).equals(dropped.task().id()))
+        .filter(blob ->
+            blob.storedTask() != null && ownId.apply(blob.storedTask()).equals(dropped.task().id()))
         .filter(blob -> staying == null || !OrphanedBlobs.blobsOf(staying).contains(blob))
         .map(blob -> new Orphan(blob.text(), holder.id(), holder.queue()))
         .toList();

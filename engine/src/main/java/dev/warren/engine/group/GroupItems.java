@@ -114,10 +114,9 @@ public record GroupItems(QueryStore store) {
     String args =
         store
             .content(part.id())
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "its items are removed, by an erasure or for warren.producer.max-finished-bytes"))
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "its items are removed, by an erasure or for warren.producer.max-finished-bytes"))
             .args();
     JsonNode items = ExactJson.read(args);
     List<String> outcomes = outcomes(part);

@@ -96,29 +96,28 @@ public final class GroupLifecycle {
   public @Nullable EarlierGroup seal(
       UUID id, int items, @Nullable Idempotency key, @Nullable NewRow follower, Instant now) {
     EarlierGroup earlier =
-        database.write(
-            () -> {
-              EarlierGroup known = key == null ? null : intake.claim(key, id);
-              known = known == null ? duplicated(id) : known;
-              if (known == null) {
-                int sealed =
-                    database
-                        .sql(
-                            "update task_group set stage = 'SEALED', items = :items,"
-                                + " submitted_at = :now where id = :id and stage = 'OPEN'")
-                        .param("items", items)
-                        .param("now", SqlValues.time(now))
-                        .param("id", id)
-                        .update();
-                if (sealed == 0) {
-                  throw new IllegalStateException("group " + id + " is not open");
-                }
-                if (follower != null) {
-                  intake.insert(List.of(follower));
-                }
-              }
-              return known;
-            });
+        database.write(() -> {
+          EarlierGroup known = key == null ? null : intake.claim(key, id);
+          known = known == null ? duplicated(id) : known;
+          if (known == null) {
+            int sealed =
+                database
+                    .sql(
+                        "update task_group set stage = 'SEALED', items = :items,"
+                            + " submitted_at = :now where id = :id and stage = 'OPEN'")
+                    .param("items", items)
+                    .param("now", SqlValues.time(now))
+                    .param("id", id)
+                    .update();
+            if (sealed == 0) {
+              throw new IllegalStateException("group " + id + " is not open");
+            }
+            if (follower != null) {
+              intake.insert(List.of(follower));
+            }
+          }
+          return known;
+        });
     if (earlier == null) {
       releaseSealed(id, now);
     } else {
@@ -143,23 +142,22 @@ public final class GroupLifecycle {
 
   /** Runs what adds the parts of a page in one transaction, unless the group has them. */
   void addPage(UUID id, NewGroup group, int first, int count, Instant now, Runnable adding) {
-    database.write(
-        () -> {
-          if (first == 0) {
-            open(id, group.task(), group.queue(), group.chunkSize(), now);
-          }
-          Integer stored = openItems(id);
-          if (stored == null || stored < first) {
-            throw new IllegalArgumentException(NOT_OPEN);
-          }
-          if (stored == first) {
-            database
-                .sql("update task_group set items = ?, submitted_at = ? where id = ?")
-                .params(Math.addExact(first, count), SqlValues.time(now), id)
-                .update();
-            adding.run();
-          }
-        });
+    database.write(() -> {
+      if (first == 0) {
+        open(id, group.task(), group.queue(), group.chunkSize(), now);
+      }
+      Integer stored = openItems(id);
+      if (stored == null || stored < first) {
+        throw new IllegalArgumentException(NOT_OPEN);
+      }
+      if (stored == first) {
+        database
+            .sql("update task_group set items = ?, submitted_at = ? where id = ?")
+            .params(Math.addExact(first, count), SqlValues.time(now), id)
+            .update();
+        adding.run();
+      }
+    });
   }
 
   /**
@@ -201,22 +199,21 @@ public final class GroupLifecycle {
     return database
         .standalone("select task_id, fingerprint, context from idempotency where request_key = ?")
         .param(key.key())
-        .query(
-            (row, index) -> {
-              UUID map = TaskRows.uuid(row, "task_id");
-              if (key.hasOtherContext(row.getString("context"))) {
-                throw new NotAcceptedException(
-                    NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
-                    "its idempotency key is that of a map with other arguments, other headers or another key. All callers share these keys, so put the tenant into it; and give a repeat the same context as the first call");
-              }
-              if (key.hasOtherItems(TaskRows.text(row, "fingerprint"))) {
-                throw new NotAcceptedException(
-                    NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
-                    "its idempotency key is that of map %s, which has other items; give these a key of their own, or get that map with findMap"
-                        .formatted(map));
-              }
-              return map;
-            })
+        .query((row, index) -> {
+          UUID map = TaskRows.uuid(row, "task_id");
+          if (key.hasOtherContext(row.getString("context"))) {
+            throw new NotAcceptedException(
+                NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
+                "its idempotency key is that of a map with other arguments, other headers or another key. All callers share these keys, so put the tenant into it; and give a repeat the same context as the first call");
+          }
+          if (key.hasOtherItems(TaskRows.text(row, "fingerprint"))) {
+            throw new NotAcceptedException(
+                NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
+                "its idempotency key is that of map %s, which has other items; give these a key of their own, or get that map with findMap"
+                    .formatted(map));
+          }
+          return map;
+        })
         .optional();
   }
 

@@ -256,11 +256,10 @@ public final class GroupUpload implements AutoCloseable {
     TaskGroup group =
         queries
             .findGroup(earlier.id())
-            .orElseThrow(
-                () ->
-                    new NotAcceptedException(
-                        Reason.IN_PROGRESS,
-                        "the group of this Idempotency-Key is being deleted; try again"));
+            .orElseThrow(() ->
+                new NotAcceptedException(
+                    Reason.IN_PROGRESS,
+                    "the group of this Idempotency-Key is being deleted; try again"));
     return accepted(group, true);
   }
 

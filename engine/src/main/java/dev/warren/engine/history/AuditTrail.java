@@ -40,20 +40,19 @@ public final class AuditTrail implements OldRows {
 
   /** Adds entries. A repetition has no effect. */
   public void add(List<AuditEntry> entries) {
-    database.write(
-        () ->
-            database.batch(
-                INSERT,
-                entries,
-                (to, entry) ->
-                    to.id(entry.id())
-                        .timestamp(entry.at())
-                        .text(entry.caller())
-                        .text(entry.action())
-                        .text(entry.subject())
-                        .text(entry.parameters())
-                        .number(entry.count())
-                        .count(entry.status())));
+    database.write(() ->
+        database.batch(
+            INSERT,
+            entries,
+            (to, entry) ->
+                to.id(entry.id())
+                    .timestamp(entry.at())
+                    .text(entry.caller())
+                    .text(entry.action())
+                    .text(entry.subject())
+                    .text(entry.parameters())
+                    .number(entry.count())
+                    .count(entry.status())));
   }
 
   /**

@@ -210,9 +210,9 @@ public final class ErrorGroups {
         .sql(
             DELETE_UNUSED
                 + """
-            status = 'OPEN' and fingerprint not in (
-                select distinct error_fingerprint from observed_task where error_fingerprint is not null)
-            """)
+                status = 'OPEN' and fingerprint not in (
+                    select distinct error_fingerprint from observed_task where error_fingerprint is not null)
+                """)
         .update();
   }
 

@@ -85,25 +85,22 @@ final class GroupFailures {
     fingerprints.forEach(fingerprint -> groups.put(fingerprint, new GroupFailures()));
     if (!groups.isEmpty()) {
       ofEach(database, LATEST, List.copyOf(groups.keySet()), NEWEST, now)
-          .query(
-              row -> {
-                of(groups, row).add(row);
-              });
+          .query(row -> {
+            of(groups, row).add(row);
+          });
     }
     List<String> large = new ArrayList<>();
-    groups.forEach(
-        (fingerprint, group) -> {
-          if (group.read >= NEWEST) {
-            group.byHour.clear(); // the next statement counts them all
-            large.add(fingerprint);
-          }
-        });
+    groups.forEach((fingerprint, group) -> {
+      if (group.read >= NEWEST) {
+        group.byHour.clear(); // the next statement counts them all
+        large.add(fingerprint);
+      }
+    });
     for (List<String> some : SqlValues.slices(large, BATCH)) {
       ofEach(database, BY_HOUR, some, Failures.MOST_COUNTED, now)
-          .query(
-              row -> {
-                of(groups, row).count(row);
-              });
+          .query(row -> {
+            of(groups, row).count(row);
+          });
     }
     return groups.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, group -> group.getValue().sum()));

@@ -203,10 +203,8 @@ public final class TaskSeries implements OldRows {
                     rows -> "select task, outcome, tasks from task_series" + rows));
     return database
         .standalone(sql)
-        .query(
-            (row, index) ->
-                new Ends(
-                    TaskRows.text(row, "task"), row.getLong("failed"), row.getLong("succeeded")))
+        .query((row, index) ->
+            new Ends(TaskRows.text(row, "task"), row.getLong("failed"), row.getLong("succeeded")))
         .list();
   }
 
@@ -281,11 +279,10 @@ public final class TaskSeries implements OldRows {
     List<Count> counts = new ArrayList<>();
     database
         .sql(MERGED.formatted(rows))
-        .query(
-            row -> {
-              merged[0] += row.getLong("merged");
-              counts.add(merged(row));
-            });
+        .query(row -> {
+          merged[0] += row.getLong("merged");
+          counts.add(merged(row));
+        });
     if (database.sql("update task_series set summed = true" + rows).update() != merged[0]) {
       throw Database.lostRace("another producer has summed up these rows");
     }

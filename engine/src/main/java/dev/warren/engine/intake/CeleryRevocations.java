@@ -33,14 +33,13 @@ record CeleryRevocations(
           queries
               .intakePassed()
               .thenRunAsync(() -> ids.forEach(id -> cancel(id, interrupts)), blockingExecutor)
-              .exceptionally(
-                  failure -> {
-                    log.warn(
-                        "Failed to cancel {} tasks that Celery has revoked; only the workers know of it: {}",
-                        ids.size(),
-                        failure.toString());
-                    return null;
-                  });
+              .exceptionally(failure -> {
+                log.warn(
+                    "Failed to cancel {} tasks that Celery has revoked; only the workers know of it: {}",
+                    ids.size(),
+                    failure.toString());
+                return null;
+              });
     }
   }
 

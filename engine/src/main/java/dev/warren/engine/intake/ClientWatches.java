@@ -44,11 +44,10 @@ record ClientWatches(
     Set<UUID> unknown = watch(to, ids, UnaryOperator.identity(), seen);
     store
         .aliases(unknown)
-        .forEach(
-            (alias, task) -> {
-              unknown.remove(alias);
-              watch(to, List.of(task), own -> alias, seen);
-            });
+        .forEach((alias, task) -> {
+          unknown.remove(alias);
+          watch(to, List.of(task), own -> alias, seen);
+        });
     answers.answer(to, Map.of("watched", ids));
     if (!unknown.isEmpty()) {
       var unused =

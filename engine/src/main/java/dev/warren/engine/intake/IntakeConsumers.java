@@ -173,10 +173,9 @@ public final class IntakeConsumers implements AutoCloseable {
     String store = owner;
     if (store != null && running.isEmpty() && !isClosed) {
       running = consumers.apply(store);
-      running.forEach(
-          consumer -> {
-            var unused = consumer.start(); // it tries again by itself
-          });
+      running.forEach(consumer -> {
+        var unused = consumer.start(); // it tries again by itself
+      });
     }
   }
 

@@ -51,10 +51,9 @@ record IntakeWriter(
    */
   void take(Offer change) {
     changeSchedule(change)
-        .ifPresent(
-            why -> {
-              throw new IllegalArgumentException(why);
-            });
+        .ifPresent(why -> {
+          throw new IllegalArgumentException(why);
+        });
   }
 
   /** Returns why the change is refused. Only then does it leave a task. */

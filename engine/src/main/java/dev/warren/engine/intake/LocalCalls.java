@@ -121,18 +121,16 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
     CompletableFuture<Boolean> over = new CompletableFuture<>();
     try {
       return new RetryLoop(RETRY_PAUSE, RETRY_PAUSE)
-          .on(
-              e ->
-                  e instanceof StoreUnavailableException
-                      || e instanceof BrokerUnavailableException
-                      || e instanceof NotAcceptedException)
-          .onFirstRetry(
-              e -> {
-                requests.barrier().include(over);
-                if (logLimit.tryAcquire("waiting")) {
-                  log.warn("New tasks wait for the store: {}", e.getMessage());
-                }
-              })
+          .on(e ->
+              e instanceof StoreUnavailableException
+                  || e instanceof BrokerUnavailableException
+                  || e instanceof NotAcceptedException)
+          .onFirstRetry(e -> {
+            requests.barrier().include(over);
+            if (logLimit.tryAcquire("waiting")) {
+              log.warn("New tasks wait for the store: {}", e.getMessage());
+            }
+          })
           .pausingWith(pause -> !isClosed && Threads.sleep(pause))
           .call(() -> requests.helpers().writer().store(offers));
     } finally {

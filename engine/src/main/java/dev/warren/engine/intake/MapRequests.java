@@ -78,13 +78,12 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
   private static Optional<Idempotency> key(JsonNode request) {
     return Optional.of(request.path("key").asString(""))
         .filter(key -> !key.isEmpty())
-        .map(
-            key ->
-                Idempotency.ofMap(
-                    key,
-                    request.path("fingerprint").asString(""),
-                    request.path("arguments").asString("")
-                        + CallerContext.of(request.path("options"))));
+        .map(key ->
+            Idempotency.ofMap(
+                key,
+                request.path("fingerprint").asString(""),
+                request.path("arguments").asString("")
+                    + CallerContext.of(request.path("options"))));
   }
 
   /** Sums up the parts only at the end, where a group that is gone has no parts either. */

@@ -113,15 +113,14 @@ record OutputRequests(
                 }
               });
       var unused =
-          change.thenAccept(
-              now -> {
-                registration.cancel();
-                if (now == null) {
-                  send(empty);
-                } else {
-                  look(now);
-                }
-              });
+          change.thenAccept(now -> {
+            registration.cancel();
+            if (now == null) {
+              send(empty);
+            } else {
+              look(now);
+            }
+          });
       outputs.states(List.of(seen.task())).forEach(registration::offer);
     }
 

@@ -45,32 +45,30 @@ public final class Recipients {
     if (database.idle().isIdle()) {
       return List.of();
     }
-    return database.write(
-        () -> {
-          List<UUID> ids = new ArrayList<>();
-          long[] bytes = {0};
-          database
-              .sql(DUE)
-              .param("now", SqlValues.time(now))
-              .param("limit", limit)
-              .query(
-                  row -> {
-                    if (bytes[0] < MOST_BYTES) {
-                      ids.add(TaskRows.uuid(row, "id"));
-                      bytes[0] += row.getLong("bytes");
-                    }
-                  });
-          database.batch(MOVE, ids, (to, id) -> to.timestamp(leaseUntil).id(id));
-          return ids.isEmpty()
-              ? List.of()
-              : database
-                  .sql(
-                      "select %s, reply_to, correlation_id, python_error from task join task_recipient on task_id = id where id = any(:ids)"
-                          .formatted(TaskRows.COLUMNS))
-                  .param("ids", SqlValues.ids(ids))
-                  .query(Recipients::due)
-                  .list();
-        });
+    return database.write(() -> {
+      List<UUID> ids = new ArrayList<>();
+      long[] bytes = {0};
+      database
+          .sql(DUE)
+          .param("now", SqlValues.time(now))
+          .param("limit", limit)
+          .query(row -> {
+            if (bytes[0] < MOST_BYTES) {
+              ids.add(TaskRows.uuid(row, "id"));
+              bytes[0] += row.getLong("bytes");
+            }
+          });
+      database.batch(MOVE, ids, (to, id) -> to.timestamp(leaseUntil).id(id));
+      return ids.isEmpty()
+          ? List.of()
+          : database
+              .sql(
+                  "select %s, reply_to, correlation_id, python_error from task join task_recipient on task_id = id where id = any(:ids)"
+                      .formatted(TaskRows.COLUMNS))
+              .param("ids", SqlValues.ids(ids))
+              .query(Recipients::due)
+              .list();
+    });
   }
 
   private static Due due(ResultSet row, int index) throws SQLException {
@@ -86,11 +84,10 @@ public final class Recipients {
    * recipient since its lease began stays due.
    */
   public void sent(Collection<UUID> ids, Instant leaseUntil) {
-    database.write(
-        () ->
-            database.batch(
-                "update task set reply_at = null where id = ? and reply_at = ?",
-                ids.stream().sorted().toList(),
-                (to, id) -> to.id(id).timestamp(leaseUntil)));
+    database.write(() ->
+        database.batch(
+            "update task set reply_at = null where id = ? and reply_at = ?",
+            ids.stream().sorted().toList(),
+            (to, id) -> to.id(id).timestamp(leaseUntil)));
   }
 }

@@ -28,11 +28,10 @@ public final class RequestThreads implements AutoCloseable {
   void run(Recipient from, Runnable request) {
     open.incrementAndGet();
     try {
-      threads.execute(
-          () -> {
-            Threads.guarded("warren-request", request).run();
-            open.decrementAndGet();
-          });
+      threads.execute(() -> {
+        Threads.guarded("warren-request", request).run();
+        open.decrementAndGet();
+      });
     } catch (RejectedExecutionException e) {
       open.decrementAndGet();
       answers.fail(

@@ -64,13 +64,10 @@ record ScheduleActions(SchedulesApi schedules, RequestAudit audit) {
     }
     ObjectNode definition = JsonNodeFactory.instance.objectNode();
     times.forEachEntry(definition::set);
-    call.forEachEntry(
-        (name, value) ->
-            definition.set(
-                name,
-                name.equals("args") || name.equals("kwargs")
-                    ? Placeholders.escaped(value)
-                    : value));
+    call.forEachEntry((name, value) ->
+        definition.set(
+            name,
+            name.equals("args") || name.equals("kwargs") ? Placeholders.escaped(value) : value));
     return definition;
   }
 

@@ -78,12 +78,11 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
     }
     try {
       List<StepAnswer> all = tasks.answer(open.stream().map(Call::request).toList());
-      answers.together(
-          () -> {
-            for (int i = 0; i < all.size(); i++) {
-              open.get(i).answer.complete(all.get(i));
-            }
-          });
+      answers.together(() -> {
+        for (int i = 0; i < all.size(); i++) {
+          open.get(i).answer.complete(all.get(i));
+        }
+      });
     } catch (StoreUnavailableException | BrokerUnavailableException e) {
       open.forEach(call -> call.answer.completeExceptionally(e));
     }

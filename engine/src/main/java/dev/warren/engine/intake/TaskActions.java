@@ -46,31 +46,30 @@ record TaskActions(
     }
     return queries
         .find(id)
-        .map(
-            task ->
-                switch (operation) {
-                  case FIND -> reports.of(task);
-                  case RESUME -> Map.of("held", tasks.resume(by, task, choice(request)));
-                  case FAIL ->
-                      Map.of("held", tasks.fail(by, task, request.path("undo").asBoolean(false)));
-                  case SIGNAL ->
-                      Map.of(
-                          "new",
-                          tasks.signal(
-                              by,
-                              task.id(),
-                              ClientRequests.id(request.path("key")),
-                              request.path("name").asString(""),
-                              request.path("value").asString("")));
-                  default ->
-                      Map.of(
-                          "retried",
-                          retry(
-                              by,
-                              task,
-                              ClientRequests.id(request.path("as")),
-                              operation != Operation.RETRY));
-                });
+        .map(task ->
+            switch (operation) {
+              case FIND -> reports.of(task);
+              case RESUME -> Map.of("held", tasks.resume(by, task, choice(request)));
+              case FAIL ->
+                  Map.of("held", tasks.fail(by, task, request.path("undo").asBoolean(false)));
+              case SIGNAL ->
+                  Map.of(
+                      "new",
+                      tasks.signal(
+                          by,
+                          task.id(),
+                          ClientRequests.id(request.path("key")),
+                          request.path("name").asString(""),
+                          request.path("value").asString("")));
+              default ->
+                  Map.of(
+                      "retried",
+                      retry(
+                          by,
+                          task,
+                          ClientRequests.id(request.path("as")),
+                          operation != Operation.RETRY));
+            });
   }
 
   private static @Nullable RepairChoice choice(JsonNode request) {

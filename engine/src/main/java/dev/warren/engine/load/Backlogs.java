@@ -98,10 +98,9 @@ public final class Backlogs {
               .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
               .param("waited", SqlValues.time(now.minus(WAITED)))
               .param("soon", SqlValues.time(now.plus(SOON)))
-              .query(
-                  row -> {
-                    backlogs.put(TaskRows.text(row, "queue"), backlog(row));
-                  });
+              .query(row -> {
+                backlogs.put(TaskRows.text(row, "queue"), backlog(row));
+              });
           addTurns(backlogs, now);
           return Map.copyOf(backlogs);
         });
@@ -127,16 +126,15 @@ public final class Backlogs {
         .sql(DELAYED_TURNS)
         .param("now", SqlValues.time(now))
         .param("soon", SqlValues.time(now.plus(SOON)))
-        .query(
-            row -> {
-              String queue = row.getString("queue");
-              if (queue != null) {
-                backlogs.merge(
-                    queue,
-                    new Backlog(0, row.getLong("soon"), row.getLong("later"), null),
-                    Backlog::plus);
-              }
-            });
+        .query(row -> {
+          String queue = row.getString("queue");
+          if (queue != null) {
+            backlogs.merge(
+                queue,
+                new Backlog(0, row.getLong("soon"), row.getLong("later"), null),
+                Backlog::plus);
+          }
+        });
     new FlowReads(database)
         .admissible(now)
         .forEach(

@@ -167,11 +167,10 @@ public final class QueueLoads implements AutoCloseable {
         .filter(one -> !commands.reaches(one.name()))
         .flatMap(one -> one.event().queues().keySet().stream())
         .filter(queue -> !broker.knownQueues().accepts(queue))
-        .forEach(
-            queue -> {
-              broker.declare(queue);
-              broker.knownQueues().learn(queue);
-            });
+        .forEach(queue -> {
+          broker.declare(queue);
+          broker.knownQueues().learn(queue);
+        });
   }
 
   // --- readings ----------------------------------------------------------------------------------
@@ -211,13 +210,12 @@ public final class QueueLoads implements AutoCloseable {
     // Due rows are in their queue, and so in its status.
     Map<String, Backlog> outside = new HashMap<>(backlogs.turns(clock.instant()));
     rows.byQueue()
-        .forEach(
-            (queue, its) -> {
-              outside.merge(queue, new Backlog(0, its.soon(), its.later(), null), Backlog::plus);
-              if (its.oldest() != null) {
-                oldest.merge(queue, its.oldest(), BinaryOperator.minBy(Comparator.naturalOrder()));
-              }
-            });
+        .forEach((queue, its) -> {
+          outside.merge(queue, new Backlog(0, its.soon(), its.later(), null), Backlog::plus);
+          if (its.oldest() != null) {
+            oldest.merge(queue, its.oldest(), BinaryOperator.minBy(Comparator.naturalOrder()));
+          }
+        });
     return new Stored(outside, oldest);
   }
 

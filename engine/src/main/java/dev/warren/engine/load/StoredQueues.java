@@ -92,10 +92,9 @@ public final class StoredQueues implements AutoCloseable {
         .sql(COUNTS)
         .param("now", SqlValues.time(now))
         .param("soon", SqlValues.time(now.plus(Backlogs.SOON)))
-        .query(
-            row -> {
-              backlogs.put(TaskRows.text(row, "queue"), Backlogs.backlog(row));
-            });
+        .query(row -> {
+          backlogs.put(TaskRows.text(row, "queue"), Backlogs.backlog(row));
+        });
     return Map.copyOf(backlogs);
   }
 

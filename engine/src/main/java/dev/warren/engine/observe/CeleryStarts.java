@@ -26,16 +26,15 @@ record CeleryStarts(Database database, Predicate<String> isCelerys) {
             .sorted(Comparator.comparing(event -> event.id().toString())) // as replies lock rows
             .toList();
     if (!starts.isEmpty()) {
-      database.write(
-          () ->
-              database.batch(
-                  NOTE,
-                  starts,
-                  (to, start) ->
-                      to.text(start.step().worker())
-                          .timestamp(start.startedAt())
-                          .id(StoreIds.inStore(start.id()))
-                          .timestamp(start.startedAt())));
+      database.write(() ->
+          database.batch(
+              NOTE,
+              starts,
+              (to, start) ->
+                  to.text(start.step().worker())
+                      .timestamp(start.startedAt())
+                      .id(StoreIds.inStore(start.id()))
+                      .timestamp(start.startedAt())));
     }
   }
 }

@@ -180,11 +180,10 @@ public final class ObservedTasks implements OldRows {
     return database
         .standalone("select args, kwargs from observed_task where id = :id")
         .param("id", id)
-        .query(
-            (row, index) ->
-                new Content(
-                    Objects.requireNonNullElse(row.getString("args"), ""),
-                    Objects.requireNonNullElse(row.getString("kwargs"), "")))
+        .query((row, index) ->
+            new Content(
+                Objects.requireNonNullElse(row.getString("args"), ""),
+                Objects.requireNonNullElse(row.getString("kwargs"), "")))
         .optional();
   }
 
@@ -209,14 +208,13 @@ public final class ObservedTasks implements OldRows {
   /** The workflow of a task; its lists are empty if the task is unknown. */
   public Workflow workflow(UUID id) {
     String sameRoot = "root_id = (select root_id from observed_task where id = :id)";
-    return database.read(
-        () ->
-            new Workflow(
-                where("id = (select parent_id from observed_task where id = :id)", id, 1).stream()
-                    .findFirst()
-                    .orElse(null),
-                where(sameRoot + " and parent_id = :id", id, 20),
-                where(sameRoot, id, 79)));
+    return database.read(() ->
+        new Workflow(
+            where("id = (select parent_id from observed_task where id = :id)", id, 1).stream()
+                .findFirst()
+                .orElse(null),
+            where(sameRoot + " and parent_id = :id", id, 20),
+            where(sameRoot, id, 79)));
   }
 
   private List<StoredTask> where(String condition, UUID id, int limit) {

@@ -88,17 +88,16 @@ public final class OutputWrites {
         .sql(
             "select is_stream, name, last_offset, bytes, run_id, run_request from task_output where task_id = ?")
         .param(task)
-        .query(
-            row -> {
-              Head head = new Head();
-              head.lastOffset = row.getLong("last_offset");
-              head.bytes = row.getLong("bytes");
-              head.isStored = true;
-              head.isAhead =
-                  run.equals(row.getObject("run_id", UUID.class))
-                      && row.getInt("run_request") > writing.number();
-              heads.put(new Key(row.getBoolean("is_stream"), TaskRows.text(row, "name")), head);
-            });
+        .query(row -> {
+          Head head = new Head();
+          head.lastOffset = row.getLong("last_offset");
+          head.bytes = row.getLong("bytes");
+          head.isStored = true;
+          head.isAhead =
+              run.equals(row.getObject("run_id", UUID.class))
+                  && row.getInt("run_request") > writing.number();
+          heads.put(new Key(row.getBoolean("is_stream"), TaskRows.text(row, "name")), head);
+        });
     long before = bytes(true) + bytes(false);
     Receipt receipt = applyAll();
     heads.forEach(this::store);
@@ -226,26 +225,19 @@ public final class OutputWrites {
   private void retract(Head head, Piece piece, int kept) {
     List<Row> retractions = new ArrayList<>();
     ofOrigin("select chunk_offset, bytes" + OF_ORIGIN + " order by place", piece, kept)
-        .query(
-            row -> {
-              long offset = row.getLong("chunk_offset");
-              head.bytes -= row.getInt("bytes");
-              Row last = retractions.isEmpty() ? null : retractions.get(retractions.size() - 1);
-              if (last != null && Objects.equals(last.to, offset - 1)) {
-                retractions.set(
-                    retractions.size() - 1,
-                    new Row(last.offset, null, null, null, last.from, offset));
-              } else {
-                retractions.add(
-                    new Row(
-                        head.lastOffset + retractions.size() + 1,
-                        null,
-                        null,
-                        null,
-                        offset,
-                        offset));
-              }
-            });
+        .query(row -> {
+          long offset = row.getLong("chunk_offset");
+          head.bytes -= row.getInt("bytes");
+          Row last = retractions.isEmpty() ? null : retractions.get(retractions.size() - 1);
+          if (last != null && Objects.equals(last.to, offset - 1)) {
+            retractions.set(
+                retractions.size() - 1, new Row(last.offset, null, null, null, last.from, offset));
+          } else {
+            retractions.add(
+                new Row(
+                    head.lastOffset + retractions.size() + 1, null, null, null, offset, offset));
+          }
+        });
     if (!retractions.isEmpty()) {
       ofOrigin("delete" + OF_ORIGIN, piece, kept).update();
       add(head, piece.stream(), retractions);

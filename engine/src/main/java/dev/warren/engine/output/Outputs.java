@@ -62,27 +62,24 @@ public final class Outputs {
   public Optional<State> state(UUID id) {
     return states(List.of(id)).stream()
         .findFirst()
-        .or(
-            () ->
-                database.read(() -> states(List.of(new Identity(database).own(id)))).stream()
-                    .findFirst());
+        .or(() ->
+            database.read(() -> states(List.of(new Identity(database).own(id)))).stream()
+                .findFirst());
   }
 
   /** The states of those of these tasks that exist. */
   public List<State> states(Collection<UUID> tasks) {
-    return database.read(
-        () ->
-            database
-                .sql(
-                    "select id, finished_at, (select coalesce(sum(last_offset), 0) from task_output where task_id = task.id) as changes from task where id = any(:ids)",
-                    tasks)
-                .query(
-                    (row, index) ->
-                        new State(
-                            TaskRows.uuid(row, "id"),
-                            row.getLong("changes"),
-                            row.getObject("finished_at") != null))
-                .list());
+    return database.read(() ->
+        database
+            .sql(
+                "select id, finished_at, (select coalesce(sum(last_offset), 0) from task_output where task_id = task.id) as changes from task where id = any(:ids)",
+                tasks)
+            .query((row, index) ->
+                new State(
+                    TaskRows.uuid(row, "id"),
+                    row.getLong("changes"),
+                    row.getObject("finished_at") != null))
+            .list());
   }
 
   public Outline outline(UUID task) {
@@ -93,18 +90,17 @@ public final class Outputs {
             .standalone(
                 "select is_stream, name, output_value, last_offset, bytes from task_output where task_id = ?")
             .param(task)
-            .query(
-                (row, index) -> {
-                  if (row.getLong("bytes") == 0) {
-                    return true;
-                  }
-                  if (row.getBoolean("is_stream")) {
-                    streams.put(TaskRows.text(row, "name"), row.getLong("last_offset"));
-                  } else {
-                    values.put(TaskRows.text(row, "name"), TaskRows.text(row, "output_value"));
-                  }
-                  return false;
-                })
+            .query((row, index) -> {
+              if (row.getLong("bytes") == 0) {
+                return true;
+              }
+              if (row.getBoolean("is_stream")) {
+                streams.put(TaskRows.text(row, "name"), row.getLong("last_offset"));
+              } else {
+                values.put(TaskRows.text(row, "name"), TaskRows.text(row, "output_value"));
+              }
+              return false;
+            })
             .list();
     return new Outline(values, streams, removed.contains(true));
   }
@@ -164,10 +160,9 @@ public final class Outputs {
                         + " and chunk_offset <= ?"
                         + inOrder)
                 .params(state.task, name, after, next)
-                .query(
-                    (row, index) ->
-                        new OutputPage.Entry(
-                            row.getLong(1), row.getString(2), row.getLong(3), row.getLong(4)))
+                .query((row, index) ->
+                    new OutputPage.Entry(
+                        row.getLong(1), row.getString(2), row.getLong(3), row.getLong(4)))
                 .list();
     if (state.isFinished && isRemoved(state.task, name)) {
       throw new RemovedException();

@@ -64,10 +64,10 @@ final class CensusWalk {
       "select id, bytes from ("
           + inEachState(
               """
-    select id, case when task in ('%s', '%s') then coalesce(content_bytes, 0) when dispatch is not null then
-      (select sum(s.bytes) from task_step s where s.task_id = id and s.kind = 'UNDO') end as bytes
-    from task where state = '{state}' and submitted_at > :from and submitted_at <= :to
-    """
+              select id, case when task in ('%s', '%s') then coalesce(content_bytes, 0) when dispatch is not null then
+                (select sum(s.bytes) from task_step s where s.task_id = id and s.kind = 'UNDO') end as bytes
+              from task where state = '{state}' and submitted_at > :from and submitted_at <= :to
+              """
                   .formatted(PlanFormat.WORKFLOW, PlanFormat.UNDO))
           + ") callers where bytes is not null";
 

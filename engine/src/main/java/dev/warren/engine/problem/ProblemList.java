@@ -126,17 +126,15 @@ public final class ProblemList implements AutoCloseable {
     }
     declarations
         .faults()
-        .forEach(
-            (id, fault) ->
-                known.add(
-                    new FoundProblem(Cause.SCHEDULE_BROKEN, id, 1, fault.detail(), fault.since())));
+        .forEach((id, fault) ->
+            known.add(
+                new FoundProblem(Cause.SCHEDULE_BROKEN, id, 1, fault.detail(), fault.since())));
     Map<String, String> stalled = new HashMap<>(database.jobs().stalled());
     stalled.putAll(situations.broker().consuming().leaderless().problems());
-    stalled.forEach(
-        (job, why) ->
-            known.add(
-                new FoundProblem(
-                    Cause.JOB_STALLED, job, 1, "It does not advance in this engine: " + why, now)));
+    stalled.forEach((job, why) ->
+        known.add(
+            new FoundProblem(
+                Cause.JOB_STALLED, job, 1, "It does not advance in this engine: " + why, now)));
     return situations.read(
         now,
         new Situation.Store(situations.loads().outbox(), writes.refusal().get(), census, known));
@@ -182,15 +180,14 @@ public final class ProblemList implements AutoCloseable {
     for (StoredSchedule one : schedules) {
       ScheduleHealth.ofUnknownTask(one, workers, names)
           .map(ScheduleHealth::problem)
-          .ifPresent(
-              detail ->
-                  found.add(
-                      new FoundProblem(
-                          Cause.SCHEDULE_TASK_UNKNOWN,
-                          one.id(),
-                          1,
-                          detail,
-                          one.revision().updatedAt())));
+          .ifPresent(detail ->
+              found.add(
+                  new FoundProblem(
+                      Cause.SCHEDULE_TASK_UNKNOWN,
+                      one.id(),
+                      1,
+                      detail,
+                      one.revision().updatedAt())));
     }
     List<FoundProblem> before = unknownScheduledTasks;
     unknownScheduledTasks = found;

@@ -215,14 +215,13 @@ final class ProblemWatch {
       Map<String, Map<String, Long>> waiting = new HashMap<>(); // by queue and task
       census
           .counts()
-          .forEach(
-              (kind, count) -> {
-                if (count.waiting() > 0 && !BUILT_IN.matcher(kind.task()).matches()) {
-                  waiting
-                      .computeIfAbsent(kind.queue(), first -> new TreeMap<>())
-                      .merge(kind.task(), count.waiting(), Long::sum);
-                }
-              });
+          .forEach((kind, count) -> {
+            if (count.waiting() > 0 && !BUILT_IN.matcher(kind.task()).matches()) {
+              waiting
+                  .computeIfAbsent(kind.queue(), first -> new TreeMap<>())
+                  .merge(kind.task(), count.waiting(), Long::sum);
+            }
+          });
       Map<String, Census.Turns> turns = census.turns();
       for (QueueSituation queue : is.queues()) {
         if (queue.pause() == null) {
@@ -255,16 +254,14 @@ final class ProblemWatch {
         }
         return;
       }
-      waiting.forEach(
-          (task, tasks) -> {
-            if (WorkerTasks.isUnknown(task, name, is.workers().all(), is.workers().tasks())) {
-              String detail =
-                  "%s, and no worker of queue %s has this name"
-                      .formatted(
-                          counted(tasks, "task sleeps or waits", "tasks sleep or wait"), name);
-              present(Cause.TASK_UNKNOWN, task, tasks, detail);
-            }
-          });
+      waiting.forEach((task, tasks) -> {
+        if (WorkerTasks.isUnknown(task, name, is.workers().all(), is.workers().tasks())) {
+          String detail =
+              "%s, and no worker of queue %s has this name"
+                  .formatted(counted(tasks, "task sleeps or waits", "tasks sleep or wait"), name);
+          present(Cause.TASK_UNKNOWN, task, tasks, detail);
+        }
+      });
     }
 
     private void workers() {
@@ -307,16 +304,15 @@ final class ProblemWatch {
       worker
           .event()
           .warren(FailingJobs.ANNOUNCED)
-          .forEachEntry(
-              (job, why) -> {
-                if (!stillThere.containsKey(key(Cause.JOB_STALLED, job))) {
-                  present(
-                      Cause.JOB_STALLED,
-                      job,
-                      1,
-                      "It does not advance on worker %s: %s".formatted(name, why.asString("")));
-                }
-              });
+          .forEachEntry((job, why) -> {
+            if (!stillThere.containsKey(key(Cause.JOB_STALLED, job))) {
+              present(
+                  Cause.JOB_STALLED,
+                  job,
+                  1,
+                  "It does not advance on worker %s: %s".formatted(name, why.asString("")));
+            }
+          });
       long dropped = worker.event().warren("eventsDropped").asLong(0);
       rising(Cause.EVENTS_DROPPED, name, "It has dropped events for monitors", dropped);
     }

@@ -94,11 +94,10 @@ record StoredProblems(
             .stream()
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum));
     return ends.stream()
-        .map(
-            one -> {
-              long count = Math.min(one.failed(), excused.getOrDefault(one.task(), 0L));
-              return new TaskSeries.Ends(one.task(), one.failed() - count, one.succeeded() + count);
-            })
+        .map(one -> {
+          long count = Math.min(one.failed(), excused.getOrDefault(one.task(), 0L));
+          return new TaskSeries.Ends(one.task(), one.failed() - count, one.succeeded() + count);
+        })
         .toList();
   }
 
@@ -194,20 +193,17 @@ record StoredProblems(
     int most = ProblemList.MOST_OF_A_CAUSE;
     schedules
         .missed(now.minus(MISSED_WITHIN), most)
-        .forEach(
-            (id, since) ->
-                found.add(
-                    new FoundProblem(Cause.SCHEDULE_MISSED, id, 1, "It missed a tick", since)));
+        .forEach((id, since) ->
+            found.add(new FoundProblem(Cause.SCHEDULE_MISSED, id, 1, "It missed a tick", since)));
     schedules
         .standings(schedules.failing(most))
-        .forEach(
-            (id, standing) -> {
-              ScheduleHealth health = ScheduleHealth.of(standing, now);
-              if (health.level() == ScheduleHealth.Level.FAILING) {
-                String detail = Objects.requireNonNull(health.problem());
-                found.add(new FoundProblem(Cause.SCHEDULE_FAILING, id, 1, detail, now));
-              }
-            });
+        .forEach((id, standing) -> {
+          ScheduleHealth health = ScheduleHealth.of(standing, now);
+          if (health.level() == ScheduleHealth.Level.FAILING) {
+            String detail = Objects.requireNonNull(health.problem());
+            found.add(new FoundProblem(Cause.SCHEDULE_FAILING, id, 1, detail, now));
+          }
+        });
     for (StoredSchedule late : schedules.late(now.minus(LATE), most)) {
       Instant due = Objects.requireNonNull(late.progress().nextAt());
       found.add(new FoundProblem(Cause.SCHEDULE_LATE, late.id(), 1, "Its tick has not fired", due));

@@ -128,35 +128,34 @@ public final class Pauses {
       @Nullable String by,
       @Nullable Instant until,
       Instant now) {
-    return database.write(
-        () -> {
+    return database.write(() -> {
+      database
+          .sql(
+              "insert into queue_pause"
+                  + " (queue, paused, since, version, announced_version, celery_workers)"
+                  + " values (:queue, false, :now, 0, 0, '') on conflict do nothing")
+          .param("queue", queue)
+          .param("now", SqlValues.time(now))
+          .update();
+      QueuePause last =
           database
-              .sql(
-                  "insert into queue_pause"
-                      + " (queue, paused, since, version, announced_version, celery_workers)"
-                      + " values (:queue, false, :now, 0, 0, '') on conflict do nothing")
+              .sql("select * from queue_pause where queue = :queue for update")
               .param("queue", queue)
-              .param("now", SqlValues.time(now))
-              .update();
-          QueuePause last =
-              database
-                  .sql("select * from queue_pause where queue = :queue for update")
-                  .param("queue", queue)
-                  .query(Pauses::row)
-                  .single();
-          QueuePause next =
-              new QueuePause(
-                  queue,
-                  paused,
-                  reason,
-                  by,
-                  DatabaseTime.micros(last.pausesAt(now) && paused ? last.since() : now),
-                  until == null ? null : DatabaseTime.micros(until),
-                  Math.max(last.version() + 1, now.toEpochMilli()), // also after a restored backup
-                  false);
-          write(next);
-          return next;
-        });
+              .query(Pauses::row)
+              .single();
+      QueuePause next =
+          new QueuePause(
+              queue,
+              paused,
+              reason,
+              by,
+              DatabaseTime.micros(last.pausesAt(now) && paused ? last.since() : now),
+              until == null ? null : DatabaseTime.micros(until),
+              Math.max(last.version() + 1, now.toEpochMilli()), // also after a restored backup
+              false);
+      write(next);
+      return next;
+    });
   }
 
   private void write(QueuePause pause) {

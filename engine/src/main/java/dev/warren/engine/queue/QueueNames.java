@@ -22,17 +22,16 @@ public final class QueueNames {
   /** Notes that workers consume queues now. */
   public void heard(Collection<String> queues, Instant now) {
     List<String> sorted = queues.stream().sorted().toList();
-    database.write(
-        () -> {
-          database.batch(
-              "insert into known_queue (heard_at, name) values (?, ?) on conflict do nothing",
-              sorted,
-              (to, name) -> to.timestamp(now).text(name));
-          database.batch(
-              "update known_queue set heard_at = ? where name = ?",
-              sorted,
-              (to, name) -> to.timestamp(now).text(name));
-        });
+    database.write(() -> {
+      database.batch(
+          "insert into known_queue (heard_at, name) values (?, ?) on conflict do nothing",
+          sorted,
+          (to, name) -> to.timestamp(now).text(name));
+      database.batch(
+          "update known_queue set heard_at = ? where name = ?",
+          sorted,
+          (to, name) -> to.timestamp(now).text(name));
+    });
   }
 
   public List<String> all() {

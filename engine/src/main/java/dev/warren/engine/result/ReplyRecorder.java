@@ -103,11 +103,10 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
     throw new ReplyBatches.PostponedException(
         replies.stream()
             .filter(reply -> reply.status() != TaskStatus.PROGRESS) // they would fill the prefetch
-            .filter(
-                reply -> {
-                  UUID id = UpdateReader.id(reply.taskId());
-                  return id != null && locked.contains(StoreIds.inStore(id));
-                })
+            .filter(reply -> {
+              UUID id = UpdateReader.id(reply.taskId());
+              return id != null && locked.contains(StoreIds.inStore(id));
+            })
             .toList());
   }
 
@@ -156,9 +155,8 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
   private void stopRevoked(List<TaskUpdate> updates, List<StoredTask> late) {
     Set<UUID> running =
         updates.stream()
-            .filter(
-                update ->
-                    update.status() == TaskStatus.STARTED || update.status() == TaskStatus.PROGRESS)
+            .filter(update ->
+                update.status() == TaskStatus.STARTED || update.status() == TaskStatus.PROGRESS)
             .map(TaskUpdate::id)
             .collect(Collectors.toSet());
     revocations.revokeAll(

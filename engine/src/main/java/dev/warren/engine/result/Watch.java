@@ -258,9 +258,8 @@ public abstract class Watch<V> implements SmartLifecycle {
         value ->
             pending
                 .remove(id(value))
-                .forEach(
-                    registration ->
-                        registration.deliver(value, changes.getOrDefault(registration, 0))));
+                .forEach(registration ->
+                    registration.deliver(value, changes.getOrDefault(registration, 0))));
     pending.values().stream()
         .flatMap(List::stream)
         // Without a change, it may not be stored yet.

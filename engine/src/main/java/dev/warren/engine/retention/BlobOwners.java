@@ -77,20 +77,18 @@ public final class BlobOwners {
    * deadline.
    */
   public Found search(Collection<UUID> owners, UUID from, Deadline deadline) {
-    return database.read(
-        () -> {
-          Set<UUID> unneeded = new HashSet<>(owners);
-          unneeded.removeAll(stored(owners));
-          unneeded.removeAll(new Identity(database).aliases(owners).keySet());
-          UUID next = from;
-          do {
-            UUID to = unneeded.isEmpty() ? LAST : dropMentioned(unneeded, next);
-            next = to.equals(LAST) ? null : to;
-          } while (next != null && !deadline.hasPassed());
-          return new Found(
-              owners.stream().filter(id -> !unneeded.contains(id)).collect(Collectors.toSet()),
-              next);
-        });
+    return database.read(() -> {
+      Set<UUID> unneeded = new HashSet<>(owners);
+      unneeded.removeAll(stored(owners));
+      unneeded.removeAll(new Identity(database).aliases(owners).keySet());
+      UUID next = from;
+      do {
+        UUID to = unneeded.isEmpty() ? LAST : dropMentioned(unneeded, next);
+        next = to.equals(LAST) ? null : to;
+      } while (next != null && !deadline.hasPassed());
+      return new Found(
+          owners.stream().filter(id -> !unneeded.contains(id)).collect(Collectors.toSet()), next);
+    });
   }
 
   private UUID endOfSlice(UUID from) {
@@ -130,16 +128,15 @@ public final class BlobOwners {
         .param("anyTask", hasShared)
         .param("schedules", hasShared && from.equals(FIRST))
         .param("name", "%" + BlobName.PREFIX + "%")
-        .query(
-            row -> {
-              String all =
-                  row.getString("args") + row.getString("kwargs") + row.getString("on_failure");
-              for (BlobName blob : BlobName.mentionedIn(all)) {
-                if (blob.storedTask() != null) {
-                  owners.remove(blob.storedTask());
-                }
-              }
-            });
+        .query(row -> {
+          String all =
+              row.getString("args") + row.getString("kwargs") + row.getString("on_failure");
+          for (BlobName blob : BlobName.mentionedIn(all)) {
+            if (blob.storedTask() != null) {
+              owners.remove(blob.storedTask());
+            }
+          }
+        });
     return to;
   }
 }

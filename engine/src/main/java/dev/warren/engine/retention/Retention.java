@@ -187,11 +187,10 @@ public final class Retention {
                 + " order by finished_at limit :limit for update skip locked")
         .param("from", emptyBefore)
         .param("limit", limit)
-        .query(
-            row -> {
-              ends.add(row.getObject("finished_at", OffsetDateTime.class));
-              oldest.put(TaskRows.uuid(row, "id"), row.getLong("bytes"));
-            });
+        .query(row -> {
+          ends.add(row.getObject("finished_at", OffsetDateTime.class));
+          oldest.put(TaskRows.uuid(row, "id"), row.getLong("bytes"));
+        });
     emptyBefore = ends.isEmpty() ? emptyBefore : ends.get(0);
     ToLongFunction<UUID> size = id -> oldest.getOrDefault(id, 0L);
     List<UUID> ids = SqlValues.reaching(List.copyOf(oldest.keySet()), size, bytes);
@@ -290,11 +289,10 @@ public final class Retention {
             .param("time", SqlValues.time(after.submittedAt()))
             .param("after", after.id())
             .param("limit", GROUPS)
-            .query(
-                (row, index) ->
-                    new OldGroup(
-                        new Place(TaskRows.instant(row, "submitted_at"), TaskRows.uuid(row, "id")),
-                        row.getInt("parts")))
+            .query((row, index) ->
+                new OldGroup(
+                    new Place(TaskRows.instant(row, "submitted_at"), TaskRows.uuid(row, "id")),
+                    row.getInt("parts")))
             .list();
     if (next.isEmpty()) {
       return null;

@@ -333,13 +333,12 @@ class TaskConfiguration {
   TaskRevoker revocations(
       ControlSender control, AfterCommit after, TaskWatch watch, EngineLease lease) {
     TaskRevoker workers = control::revoke;
-    after.onStop(
-        tasks -> {
-          workers.revokeAll(tasks);
-          if (!tasks.isEmpty()) {
-            lease.cancelled();
-          }
-        });
+    after.onStop(tasks -> {
+      workers.revokeAll(tasks);
+      if (!tasks.isEmpty()) {
+        lease.cancelled();
+      }
+    });
     after.onChanged(watch::changed);
     return workers;
   }

@@ -69,9 +69,8 @@ public final class Placeholders {
         check(value.get(i), pointer + "/" + i, errors);
       }
     } else {
-      value.forEachEntry(
-          (name, member) ->
-              check(member, pointer + "/" + name.replace("~", "~0").replace("/", "~1"), errors));
+      value.forEachEntry((name, member) ->
+          check(member, pointer + "/" + name.replace("~", "~0").replace("/", "~1"), errors));
     }
   }
 
@@ -114,11 +113,8 @@ public final class Placeholders {
     return NODES.stringNode(
         PLACEHOLDER
             .matcher(text)
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(
-                        found.group(1) == null
-                            ? "${"
-                            : values.getOrDefault(found.group(1), "null"))));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(
+                    found.group(1) == null ? "${" : values.getOrDefault(found.group(1), "null"))));
   }
 }

@@ -74,18 +74,17 @@ final class ScheduleChanges {
   }
 
   int change(String id, Function<@Nullable LockedSchedule, @Nullable ScheduleChange> decide) {
-    return database.write(
-        () -> {
-          List<StoredSchedule> found =
-              database
-                  .sql("select * from schedule where id = :id for update")
-                  .param("id", id)
-                  .query(ScheduleRows::schedule)
-                  .list();
-          LockedSchedule locked = found.isEmpty() ? null : situations.of(found).get(0);
-          ScheduleChange change = decide.apply(locked);
-          return change == null ? 0 : write(id, locked != null, change);
-        });
+    return database.write(() -> {
+      List<StoredSchedule> found =
+          database
+              .sql("select * from schedule where id = :id for update")
+              .param("id", id)
+              .query(ScheduleRows::schedule)
+              .list();
+      LockedSchedule locked = found.isEmpty() ? null : situations.of(found).get(0);
+      ScheduleChange change = decide.apply(locked);
+      return change == null ? 0 : write(id, locked != null, change);
+    });
   }
 
   private int write(String id, boolean exists, ScheduleChange change) {
@@ -111,19 +110,18 @@ final class ScheduleChanges {
       return new Fired(0, 0, 0);
     }
     Fired fired =
-        database.write(
-            () -> {
-              Map<String, StoredSchedule> found = new LinkedHashMap<>();
-              lock(DUE.formatted("null"), now, limit, found);
-              if (found.size() < limit) { // those that wait for room must not crowd out the others
-                lock(DUE.formatted("not null"), now, limit - found.size(), found);
-              }
-              lock(WAITING, now, limit, found);
-              lock(BACKFILLED, now, limit, found);
-              return found.isEmpty()
-                  ? new Fired(0, 0, 0)
-                  : fire(now, List.copyOf(found.values()), decide);
-            });
+        database.write(() -> {
+          Map<String, StoredSchedule> found = new LinkedHashMap<>();
+          lock(DUE.formatted("null"), now, limit, found);
+          if (found.size() < limit) { // those that wait for room must not crowd out the others
+            lock(DUE.formatted("not null"), now, limit - found.size(), found);
+          }
+          lock(WAITING, now, limit, found);
+          lock(BACKFILLED, now, limit, found);
+          return found.isEmpty()
+              ? new Fired(0, 0, 0)
+              : fire(now, List.copyOf(found.values()), decide);
+        });
     if (fired.found() > 0) {
       FailPoint.S0_COMMITTED.hit();
     }
@@ -180,12 +178,11 @@ final class ScheduleChanges {
     List<RunKeyOf> replaced = new ArrayList<>();
     List<RunOf> runs = new ArrayList<>();
     List<NewRow> tasks = new ArrayList<>();
-    changes.forEach(
-        (id, change) -> {
-          change.replaced().forEach(key -> replaced.add(new RunKeyOf(id, key)));
-          change.runs().forEach(run -> runs.add(new RunOf(id, run)));
-          tasks.addAll(change.tasks());
-        });
+    changes.forEach((id, change) -> {
+      change.replaced().forEach(key -> replaced.add(new RunKeyOf(id, key)));
+      change.runs().forEach(run -> runs.add(new RunOf(id, run)));
+      tasks.addAll(change.tasks());
+    });
     database.batch(
         "delete from schedule_run where schedule_id = ? and tick = ? and kind = ?",
         replaced,
@@ -219,16 +216,14 @@ final class ScheduleChanges {
         .param("ids", SqlValues.texts(runs.stream().map(RunOf::schedule).distinct().toList()))
         .param("first", SqlValues.time(Collections.min(ticks(runs))))
         .param("last", SqlValues.time(Collections.max(ticks(runs))))
-        .query(
-            row -> {
-              ran.add(row.getObject("task_id", UUID.class));
-              known.add(
-                  new RunKeyOf(
-                      TaskRows.text(row, "schedule_id"),
-                      new RunKey(
-                          TaskRows.instant(row, "tick"),
-                          Kind.valueOf(TaskRows.text(row, "kind")))));
-            });
+        .query(row -> {
+          ran.add(row.getObject("task_id", UUID.class));
+          known.add(
+              new RunKeyOf(
+                  TaskRows.text(row, "schedule_id"),
+                  new RunKey(
+                      TaskRows.instant(row, "tick"), Kind.valueOf(TaskRows.text(row, "kind")))));
+        });
     List<RunOf> added =
         runs.stream()
             .filter(of -> !known.contains(new RunKeyOf(of.schedule, of.run.key())))
@@ -259,14 +254,13 @@ final class ScheduleChanges {
   }
 
   @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task) {
-    return database.write(
-        () -> {
-          Earlier earlier = inserts.addNow(List.of(task)).get(0);
-          if (earlier == null) {
-            addRuns(List.of(new RunOf(schedule, run)), new HashSet<>());
-          }
-          return earlier;
-        });
+    return database.write(() -> {
+      Earlier earlier = inserts.addNow(List.of(task)).get(0);
+      if (earlier == null) {
+        addRuns(List.of(new RunOf(schedule, run)), new HashSet<>());
+      }
+      return earlier;
+    });
   }
 
   private void trimRuns(List<String> schedules) {

@@ -41,12 +41,11 @@ public record ScheduleForecast(ScheduleStore store, ScheduleReader reader) {
 
     List<TickView> next =
         schedule.ticks().next(now, ticks).stream()
-            .map(
-                tick ->
-                    new TickView(
-                        tick,
-                        schedule.ticks().fireTime(tick),
-                        LocalDateTime.ofInstant(tick, schedule.ticks().zoneOf(tick)).toString()))
+            .map(tick ->
+                new TickView(
+                    tick,
+                    schedule.ticks().fireTime(tick),
+                    LocalDateTime.ofInstant(tick, schedule.ticks().zoneOf(tick)).toString()))
             .toList();
     return new PreviewView(
         next, TicksInWords.of(id, schedule.fields()), warnings(schedule, next, now));

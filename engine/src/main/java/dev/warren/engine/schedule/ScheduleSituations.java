@@ -43,13 +43,12 @@ record ScheduleSituations(Database database) {
             : Map.of();
     Map<String, ScheduleRun> backfills = backfills(ids);
     return schedules.stream()
-        .map(
-            schedule ->
-                new LockedSchedule(
-                    schedule,
-                    running.contains(schedule.id()),
-                    buffered.getOrDefault(schedule.id(), List.of()),
-                    backfills.get(schedule.id())))
+        .map(schedule ->
+            new LockedSchedule(
+                schedule,
+                running.contains(schedule.id()),
+                buffered.getOrDefault(schedule.id(), List.of()),
+                backfills.get(schedule.id())))
         .toList();
   }
 
@@ -71,12 +70,11 @@ record ScheduleSituations(Database database) {
             "select schedule_id, tick from schedule_run where schedule_id = any(:ids)"
                 + " and outcome = 'BUFFERED' and kind = 'TICK' order by tick")
         .param("ids", SqlValues.texts(ids))
-        .query(
-            row -> {
-              buffered
-                  .computeIfAbsent(TaskRows.text(row, "schedule_id"), id -> new ArrayList<>())
-                  .add(TaskRows.instant(row, "tick"));
-            });
+        .query(row -> {
+          buffered
+              .computeIfAbsent(TaskRows.text(row, "schedule_id"), id -> new ArrayList<>())
+              .add(TaskRows.instant(row, "tick"));
+        });
     return buffered;
   }
 }

@@ -230,10 +230,9 @@ public final class ScheduleStore {
         .param("id", schedule)
         .param("first", SqlValues.time(Collections.min(ticks.values())))
         .param("last", SqlValues.time(Collections.max(ticks.values())))
-        .query(
-            row -> {
-              handled.add(TaskRows.instant(row, "tick"));
-            });
+        .query(row -> {
+          handled.add(TaskRows.instant(row, "tick"));
+        });
     return handled;
   }
 
@@ -267,10 +266,8 @@ public final class ScheduleStore {
             .param("schedule", schedule)
             .param("since", SqlValues.time(since))
             .param("limit", failures)
-            .query(
-                (row, index) ->
-                    new Ended(
-                        TaskRows.uuid(row, "id"), TaskState.valueOf(TaskRows.text(row, "state"))))
+            .query((row, index) ->
+                new Ended(TaskRows.uuid(row, "id"), TaskState.valueOf(TaskRows.text(row, "state"))))
             .list();
     return last.size() == failures
             && last.stream().allMatch(task -> task.state() == TaskState.FAILED)
@@ -331,10 +328,9 @@ public final class ScheduleStore {
                 + " group by schedule_id order by schedule_id limit :limit")
         .param("since", SqlValues.time(since))
         .param("limit", limit)
-        .query(
-            row -> {
-              missed.put(TaskRows.text(row, "schedule_id"), TaskRows.instant(row, "noticed_at"));
-            });
+        .query(row -> {
+          missed.put(TaskRows.text(row, "schedule_id"), TaskRows.instant(row, "noticed_at"));
+        });
     return missed;
   }
 

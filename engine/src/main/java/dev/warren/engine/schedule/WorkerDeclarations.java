@@ -204,9 +204,8 @@ public final class WorkerDeclarations implements AutoCloseable {
     }
     noted.keySet().retainAll(newest.keySet());
     faults.keySet().retainAll(newest.keySet());
-    newest.forEach(
-        (id, declared) ->
-            note(id, declared, List.copyOf(live.getOrDefault(declared.hash, Set.of()))));
+    newest.forEach((id, declared) ->
+        note(id, declared, List.copyOf(live.getOrDefault(declared.hash, Set.of()))));
     if (online.isEmpty() || knownUntil.equals(Instant.MIN)) {
       return;
     }

@@ -201,12 +201,11 @@ final class Migration implements DisposableBean {
   private void migrateAroundLocks(Flyway flyway) {
     new RetryLoop(LONGEST_PAUSE, LONGEST_PAUSE)
         .on(e -> e instanceof FlywayException failure && isLocked(sqlCause(failure)))
-        .pausingWith(
-            time -> {
-              log.warn(
-                  "An open transaction keeps a table of the store from being migrated; trying again. pg_stat_activity shows it");
-              return !closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
-            })
+        .pausingWith(time -> {
+          log.warn(
+              "An open transaction keeps a table of the store from being migrated; trying again. pg_stat_activity shows it");
+          return !closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
+        })
         .run(flyway::migrate);
   }
 

@@ -78,12 +78,11 @@ final class V22__sizes_and_error_groups extends BaseJavaMigration {
             "select id, error_type, error_message, error_trace,"
                 + " coalesce(finished_at, submitted_at) as failed_at from task where id in (:ids)")
         .param("ids", ids)
-        .query(
-            (row, index) ->
-                new Failure(
-                    TaskRows.uuid(row, "id"),
-                    ErrorFingerprint.of(TaskRows.present(TaskRows.error(row))),
-                    row.getObject("failed_at", OffsetDateTime.class)))
+        .query((row, index) ->
+            new Failure(
+                TaskRows.uuid(row, "id"),
+                ErrorFingerprint.of(TaskRows.present(TaskRows.error(row))),
+                row.getObject("failed_at", OffsetDateTime.class)))
         .list();
   }
 

@@ -29,14 +29,13 @@ final class V38__hashes_of_named_keys extends BaseJavaMigration {
               and (t.task = 'warren.workflow' or t.flow like '%"debounce":{%')
             order by t.submitted_at desc
             """)
-        .query(
-            (row, index) ->
-                new Key(
-                    TaskRows.uuid(row, "hash"),
-                    TaskRows.uuid(row, "id"),
-                    TaskRows.text(row, "task"),
-                    TaskRows.text(row, "queue"),
-                    Flow.read(row.getString("flow"))))
+        .query((row, index) ->
+            new Key(
+                TaskRows.uuid(row, "hash"),
+                TaskRows.uuid(row, "id"),
+                TaskRows.text(row, "task"),
+                TaskRows.text(row, "queue"),
+                Flow.read(row.getString("flow"))))
         .list()
         .stream()
         .filter(key -> UniqueKeys.hasNamedKey(key.flow))

@@ -98,16 +98,15 @@ final class V42__steps_without_suffixes extends BaseJavaMigration {
               "select name, step_number, kind, child_id, error_type, loose, case when kind = 'ATTEMPT'"
                   + " then step_value end as tried from task_step where task_id = ? order by step_number")
           .param(task)
-          .query(
-              (row, index) ->
-                  new Row(
-                      TaskRows.text(row, "name"),
-                      row.getInt("step_number"),
-                      TaskRows.text(row, "kind"),
-                      row.getObject("child_id", UUID.class),
-                      row.getString("error_type"),
-                      row.getString("tried"),
-                      row.getBoolean("loose")))
+          .query((row, index) ->
+              new Row(
+                  TaskRows.text(row, "name"),
+                  row.getInt("step_number"),
+                  TaskRows.text(row, "kind"),
+                  row.getObject("child_id", UUID.class),
+                  row.getString("error_type"),
+                  row.getString("tried"),
+                  row.getBoolean("loose")))
           .list();
     }
 
@@ -206,12 +205,11 @@ final class V42__steps_without_suffixes extends BaseJavaMigration {
           .query((row, index) -> DurableState.read(row.getString("durable_state")))
           .optional()
           .filter(state -> !later.isEmpty())
-          .ifPresent(
-              state ->
-                  jdbc.sql("update task set durable_state = ? where id = ?")
-                      .param(state.with(state.story().repaired(undecided)).text())
-                      .param(task)
-                      .update());
+          .ifPresent(state ->
+              jdbc.sql("update task set durable_state = ? where id = ?")
+                  .param(state.with(state.story().repaired(undecided)).text())
+                  .param(task)
+                  .update());
     }
   }
 

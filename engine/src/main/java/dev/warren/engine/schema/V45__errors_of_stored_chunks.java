@@ -53,9 +53,8 @@ final class V45__errors_of_stored_chunks extends BaseJavaMigration {
   private static void regroup(JdbcClient jdbc, UUID id) {
     jdbc.sql("select result, finished_at from task where id = ? for update")
         .param(id)
-        .query(
-            (row, index) ->
-                new Chunk(ItemError.in(row.getString(1)), row.getObject(2, OffsetDateTime.class)))
+        .query((row, index) ->
+            new Chunk(ItemError.in(row.getString(1)), row.getObject(2, OffsetDateTime.class)))
         .optional()
         .ifPresent(chunk -> chunk.errors.forEach(items -> add(jdbc, id, items, chunk.finishedAt)));
     jdbc.sql("update task set error_fingerprint = null where id = ?").param(id).update();

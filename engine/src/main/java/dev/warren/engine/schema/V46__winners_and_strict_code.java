@@ -34,13 +34,12 @@ final class V46__winners_and_strict_code extends BaseJavaMigration {
             "select task_id, name, kind, step_value from task_step where bytes < 2000 and"
                 + " ((kind = 'STEP' and step_value like '\"% (try %)\"')"
                 + " or (kind = 'SIGNAL' and step_value like '{\"child\":\"% (try %)\"}'))")
-        .query(
-            (row, index) ->
-                new Choice(
-                    TaskRows.uuid(row, "task_id"),
-                    TaskRows.text(row, "name"),
-                    TaskRows.text(row, "kind").equals("SIGNAL"),
-                    TaskRows.text(row, "step_value")))
+        .query((row, index) ->
+            new Choice(
+                TaskRows.uuid(row, "task_id"),
+                TaskRows.text(row, "name"),
+                TaskRows.text(row, "kind").equals("SIGNAL"),
+                TaskRows.text(row, "step_value")))
         .list()
         .forEach(choice -> rename(jdbc, choice));
   }

@@ -70,17 +70,16 @@ public final class ArgumentSearch {
       database
           .sql("select task_id, args, kwargs from task_content where task_id = any(:ids)")
           .param("ids", SqlValues.ids(some.stream().map(StoredTask::id).toList()))
-          .query(
-              row -> {
-                StoredTask task = Objects.requireNonNull(byId.get(TaskRows.uuid(row, "task_id")));
-                Content content = TaskRows.content(row, 0);
-                Content visible = KnownSecrets.hide(secrets, task, content);
-                if (matches(visible, 0)) {
-                  found.add(task.id());
-                } else if (isOwnCall(task) && (hides(visible.args()) || hides(visible.kwargs()))) {
-                  hidden.add(task.id());
-                }
-              });
+          .query(row -> {
+            StoredTask task = Objects.requireNonNull(byId.get(TaskRows.uuid(row, "task_id")));
+            Content content = TaskRows.content(row, 0);
+            Content visible = KnownSecrets.hide(secrets, task, content);
+            if (matches(visible, 0)) {
+              found.add(task.id());
+            } else if (isOwnCall(task) && (hides(visible.args()) || hides(visible.kwargs()))) {
+              hidden.add(task.id());
+            }
+          });
       for (StoredTask task : some) {
         unsearchable += hidden.contains(task.id()) ? 1 : 0;
         if (found.contains(task.id()) && matching.add(task) && matching.size() == limit) {
@@ -133,16 +132,15 @@ public final class ArgumentSearch {
     JsonNode all = read(condition.field() == Field.ARGS ? content.args() : content.kwargs());
     return condition.values().stream()
         .map(Argument.class::cast)
-        .anyMatch(
-            argument -> {
-              JsonNode at = all;
-              int first = offset;
-              for (String step : argument.path()) {
-                at = at.isArray() ? at.path(index(step) - first) : at.path(step);
-                first = 0;
-              }
-              return at.isValueNode() && matches(at, argument.text());
-            });
+        .anyMatch(argument -> {
+          JsonNode at = all;
+          int first = offset;
+          for (String step : argument.path()) {
+            at = at.isArray() ? at.path(index(step) - first) : at.path(step);
+            first = 0;
+          }
+          return at.isValueNode() && matches(at, argument.text());
+        });
   }
 
   /** Whether a value at any depth matches. */

@@ -52,16 +52,15 @@ public final class BriefArguments {
 
   /** Up to 100 characters for each task that has its arguments, also for observed tasks. */
   public Map<UUID, String> of(Collection<UUID> tasks) {
-    return database.read(
-        () -> {
-          SecretCalls secrets = KnownSecrets.read(database);
-          return database
-              .sql(BEGINNINGS)
-              .param("ids", SqlValues.ids(tasks))
-              .query(
-                  TaskRows.mapBy(
-                      "id", UUID.class, (row, index) -> ShortText.of(text(row, secrets), LONGEST)));
-        });
+    return database.read(() -> {
+      SecretCalls secrets = KnownSecrets.read(database);
+      return database
+          .sql(BEGINNINGS)
+          .param("ids", SqlValues.ids(tasks))
+          .query(
+              TaskRows.mapBy(
+                  "id", UUID.class, (row, index) -> ShortText.of(text(row, secrets), LONGEST)));
+    });
   }
 
   private static String text(ResultSet row, SecretCalls secrets) throws SQLException {

@@ -48,12 +48,11 @@ public final class KnownSecrets {
     Map<String, SecretPlaces> all = new HashMap<>();
     database
         .sql("select task, places from task_secret")
-        .query(
-            row -> {
-              all.put(
-                  TaskRows.text(row, "task"),
-                  new SecretPlaces(JsonMapper.shared().readTree(TaskRows.text(row, "places"))));
-            });
+        .query(row -> {
+          all.put(
+              TaskRows.text(row, "task"),
+              new SecretPlaces(JsonMapper.shared().readTree(TaskRows.text(row, "places"))));
+        });
     return new SecretCalls(Map.copyOf(all));
   }
 
@@ -80,19 +79,18 @@ public final class KnownSecrets {
    *     a later call has saved them
    */
   public synchronized void announce(JsonNode byTask) {
-    byTask.forEachEntry(
-        (task, places) -> {
-          Map<String, SecretPlaces> known = calls().byTask();
-          if (Json.isName(task)
-              && places.isObject()
-              && !places.equals(calls().of(task).json())
-              && (known.size() < MOST_TASKS || known.containsKey(task))) {
-            Map<String, SecretPlaces> more = new HashMap<>(known);
-            more.put(task, new SecretPlaces(places));
-            calls = new SecretCalls(Map.copyOf(more));
-            unsaved.add(task);
-          }
-        });
+    byTask.forEachEntry((task, places) -> {
+      Map<String, SecretPlaces> known = calls().byTask();
+      if (Json.isName(task)
+          && places.isObject()
+          && !places.equals(calls().of(task).json())
+          && (known.size() < MOST_TASKS || known.containsKey(task))) {
+        Map<String, SecretPlaces> more = new HashMap<>(known);
+        more.put(task, new SecretPlaces(places));
+        calls = new SecretCalls(Map.copyOf(more));
+        unsaved.add(task);
+      }
+    });
     if (!byTask.isEmpty() && !unsaved.isEmpty()) {
       database.write(() -> unsaved.stream().sorted().forEach(this::save));
       unsaved.clear();

@@ -41,20 +41,18 @@ public final class KnownValues {
           .standalone(NEWEST)
           .param("state", state.name())
           .param("limit", OF_A_STATE)
-          .query(
-              row -> {
-                add(values, "task", row.getString("task"));
-                add(values, "queue", row.getString("queue"));
-                add(values, "worker", row.getString("worker"));
-                add(values, "error", row.getString("error_type"));
-                add(values, "schedule", row.getString("schedule_id"));
-                TaskRows.labels(row.getString("labels"))
-                    .forEach(
-                        (name, value) -> {
-                          add(values, "label", name);
-                          add(values, "label." + name, value);
-                        });
-              });
+          .query(row -> {
+            add(values, "task", row.getString("task"));
+            add(values, "queue", row.getString("queue"));
+            add(values, "worker", row.getString("worker"));
+            add(values, "error", row.getString("error_type"));
+            add(values, "schedule", row.getString("schedule_id"));
+            TaskRows.labels(row.getString("labels"))
+                .forEach((name, value) -> {
+                  add(values, "label", name);
+                  add(values, "label." + name, value);
+                });
+          });
     }
     return values;
   }

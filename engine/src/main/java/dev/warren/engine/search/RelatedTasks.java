@@ -58,13 +58,12 @@ public final class RelatedTasks {
     return database
         .standalone("select retry_of, group_id, schedule_id, trace_parent from task where id = :id")
         .param("id", task)
-        .query(
-            (row, index) ->
-                new Links(
-                    row.getObject("retry_of", UUID.class),
-                    row.getObject("group_id", UUID.class),
-                    row.getString("schedule_id"),
-                    row.getString("trace_parent")))
+        .query((row, index) ->
+            new Links(
+                row.getObject("retry_of", UUID.class),
+                row.getObject("group_id", UUID.class),
+                row.getString("schedule_id"),
+                row.getString("trace_parent")))
         .optional()
         .map(links -> database.read(() -> related(task, links)));
   }

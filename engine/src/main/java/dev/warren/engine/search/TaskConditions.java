@@ -29,7 +29,8 @@ public final class TaskConditions {
         when due_at is not null then 'delay'
         when queue in (select p.queue from queue_pause p where p.paused) then 'pause'
         when state in ('SCHEDULED', 'QUEUED', 'RETRYING') then 'slot'
-      end""";
+      end\
+      """;
 
   /** How many tasks above a task are asked whether they were retried. */
   private static final int ANCESTORS = 4;
@@ -118,11 +119,10 @@ public final class TaskConditions {
     String column = column(condition.field());
     String any =
         condition.values().stream()
-            .map(
-                value ->
-                    condition.field() == Field.ID
-                        ? ofId(value)
-                        : sql(column, inColumn(condition.field(), value)))
+            .map(value ->
+                condition.field() == Field.ID
+                    ? ofId(value)
+                    : sql(column, inColumn(condition.field(), value)))
             .collect(Collectors.joining(" or "));
     if (condition.field() == Field.LABEL) {
       // not IN: under NOT, PostgreSQL would read a long list of ids anew for each task

@@ -158,13 +158,12 @@ public final class TaskFilterReader {
 
   private TaskFilter filter(Map<Integer, SearchTerm> terms) {
     List<Condition> conditions = new ArrayList<>();
-    terms.forEach(
-        (position, term) -> {
-          if (!ZONE.equals(term.field())) {
-            conditions.add(
-                at(position, () -> condition(term.isNegated(), term.field(), term.values())));
-          }
-        });
+    terms.forEach((position, term) -> {
+      if (!ZONE.equals(term.field())) {
+        conditions.add(
+            at(position, () -> condition(term.isNegated(), term.field(), term.values())));
+      }
+    });
     return new TaskFilter(conditions);
   }
 
@@ -313,10 +312,9 @@ public final class TaskFilterReader {
   private static @Nullable Value states(String name) {
     Set<TaskState> states =
         Arrays.stream(TaskState.values())
-            .filter(
-                state ->
-                    state.name().equals(STATE_WORDS.getOrDefault(name, name))
-                        || name.equals(state.isFinished() ? "FINISHED" : "UNFINISHED"))
+            .filter(state ->
+                state.name().equals(STATE_WORDS.getOrDefault(name, name))
+                    || name.equals(state.isFinished() ? "FINISHED" : "UNFINISHED"))
             .collect(Collectors.toSet());
     return states.isEmpty() ? null : new TaskFilter.States(states);
   }

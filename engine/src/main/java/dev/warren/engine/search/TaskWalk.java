@@ -80,9 +80,8 @@ public record TaskWalk(
   private @Nullable Place end(TaskConditions search, Set<TaskState> states, Place before) {
     String last = " limit 1 offset " + (MOST_ROWS - 1);
     return bound(ofAll(states, "submitted_at, id", search, "", last, 1), search, before)
-        .query(
-            (row, index) ->
-                new Place(TaskRows.instant(row, "submitted_at"), TaskRows.uuid(row, "id")))
+        .query((row, index) ->
+            new Place(TaskRows.instant(row, "submitted_at"), TaskRows.uuid(row, "id")))
         .optional()
         .orElse(null);
   }

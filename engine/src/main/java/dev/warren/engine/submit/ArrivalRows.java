@@ -240,26 +240,24 @@ public final class ArrivalRows {
         .sql(
             "select id, task, error_type, worker, flow, durable_state, args, kwargs from task left join task_content on task_id = id where id = any(:ids)",
             arrivals.stream().map(Arrival::id).toList())
-        .query(
-            row -> {
-              UUID id = TaskRows.uuid(row, "id");
-              boolean hasContinued = DurableState.read(row.getString("durable_state")).round() > 0;
-              // Later calls of its series replace the arguments of a debounced task.
-              boolean mayDiffer =
-                  hasContinued || Flow.read(row.getString("flow")).debounce() != null;
-              String args = mayDiffer ? null : row.getString("args");
-              if (IntakeFormat.REFUSED.equals(row.getString("error_type"))
-                  && row.getString("worker") == null) {
-                refused.add(id);
-              } else {
-                known.put(
-                    id,
-                    new Known(
-                        hasContinued ? "" : TaskRows.text(row, "task"),
-                        args == null ? null : new Content(args, TaskRows.text(row, "kwargs")),
-                        contexts.get(id)));
-              }
-            });
+        .query(row -> {
+          UUID id = TaskRows.uuid(row, "id");
+          boolean hasContinued = DurableState.read(row.getString("durable_state")).round() > 0;
+          // Later calls of its series replace the arguments of a debounced task.
+          boolean mayDiffer = hasContinued || Flow.read(row.getString("flow")).debounce() != null;
+          String args = mayDiffer ? null : row.getString("args");
+          if (IntakeFormat.REFUSED.equals(row.getString("error_type"))
+              && row.getString("worker") == null) {
+            refused.add(id);
+          } else {
+            known.put(
+                id,
+                new Known(
+                    hasContinued ? "" : TaskRows.text(row, "task"),
+                    args == null ? null : new Content(args, TaskRows.text(row, "kwargs")),
+                    contexts.get(id)));
+          }
+        });
     if (!refused.isEmpty() && lockRefused(refused) < refused.size()) {
       throw Database.lostRace("another engine has replaced a refused call meanwhile");
     }
@@ -276,10 +274,9 @@ public final class ArrivalRows {
       database
           .sql("select request_key, context from idempotency where request_key = any(:keys)")
           .param("keys", SqlValues.texts(List.copyOf(ids.keySet())))
-          .query(
-              row -> {
-                contexts.put(ids.get(row.getString("request_key")), row.getString("context"));
-              });
+          .query(row -> {
+            contexts.put(ids.get(row.getString("request_key")), row.getString("context"));
+          });
     }
     return contexts;
   }

@@ -106,15 +106,14 @@ public final class FirstPublish implements AutoCloseable {
         timeouts.schedule(() -> accept(task, caller), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     publisher
         .publish(claim.lease(), task.queue(), message)
-        .whenComplete(
-            (answer, impossible) -> {
-              timeout.cancel(false);
-              try {
-                settle(task, answer, caller);
-              } catch (Throwable e) { // the caller must not wait forever; the relay takes over
-                caller.fail(new OutcomeUnknownException(task.id().toString(), e));
-              }
-            });
+        .whenComplete((answer, impossible) -> {
+          timeout.cancel(false);
+          try {
+            settle(task, answer, caller);
+          } catch (Throwable e) { // the caller must not wait forever; the relay takes over
+            caller.fail(new OutcomeUnknownException(task.id().toString(), e));
+          }
+        });
     return caller.answer;
   }
 
@@ -186,16 +185,15 @@ public final class FirstPublish implements AutoCloseable {
     }
     withdrawing
         .add(task.id())
-        .whenComplete(
-            (removed, failure) -> {
-              if (failure != null) {
-                caller.fail(new OutcomeUnknownException(task.id().toString(), failure));
-              } else if (removed) {
-                caller.fail(why);
-              } else {
-                caller.accepted(task);
-              }
-            });
+        .whenComplete((removed, failure) -> {
+          if (failure != null) {
+            caller.fail(new OutcomeUnknownException(task.id().toString(), failure));
+          } else if (removed) {
+            caller.fail(why);
+          } else {
+            caller.accepted(task);
+          }
+        });
   }
 
   /** If the database does not take the mark, the relay accepts the task when it finds it. */

@@ -194,15 +194,14 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
     NewRow row = isNow ? leased : due;
     created.accept(task.id());
     return add(row, System.nanoTime() + REPEATED_NANOS)
-        .thenCompose(
-            earlier -> {
-              if (earlier.isPresent()) {
-                return CompletableFuture.completedFuture(earlier.get().answer(row));
-              }
-              return isNow && message != null
-                  ? firstPublish.publish(row.claim(), message)
-                  : CompletableFuture.completedFuture(new Submitted(task, false));
-            });
+        .thenCompose(earlier -> {
+          if (earlier.isPresent()) {
+            return CompletableFuture.completedFuture(earlier.get().answer(row));
+          }
+          return isNow && message != null
+              ? firstPublish.publish(row.claim(), message)
+              : CompletableFuture.completedFuture(new Submitted(task, false));
+        });
   }
 
   private void requireBroker() {
@@ -223,13 +222,12 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
         .add(Arrival.of(row))
         .exceptionallyCompose(failure -> settled(row.task().id(), failure))
         .thenApply(StoredSubmissions::earlier)
-        .thenCompose(
-            earlier ->
-                earlier.filter(first -> isOpen(first, row)).isEmpty()
-                        || System.nanoTime() - deadline >= 0
-                    ? CompletableFuture.completedFuture(earlier)
-                    : CompletableFuture.runAsync(() -> {}, LATER)
-                        .thenCompose(ignored -> add(row, deadline)));
+        .thenCompose(earlier ->
+            earlier.filter(first -> isOpen(first, row)).isEmpty()
+                    || System.nanoTime() - deadline >= 0
+                ? CompletableFuture.completedFuture(earlier)
+                : CompletableFuture.runAsync(() -> {}, LATER)
+                    .thenCompose(ignored -> add(row, deadline)));
   }
 
   private static Optional<Earlier> earlier(Verdict verdict) {

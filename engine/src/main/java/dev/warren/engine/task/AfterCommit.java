@@ -30,14 +30,13 @@ public final class AfterCommit {
 
   /** Tells those who wait for these tasks. */
   public void changed(List<StoredTask> tasks) {
-    Database.afterCommit(
-        () -> {
-          tasks.forEach(waiters);
-          List<UUID> ended =
-              tasks.stream().filter(task -> task.state().isFinished()).map(StoredTask::id).toList();
-          ended.forEach(outputEnds);
-          engines.accept(ended);
-        });
+    Database.afterCommit(() -> {
+      tasks.forEach(waiters);
+      List<UUID> ended =
+          tasks.stream().filter(task -> task.state().isFinished()).map(StoredTask::id).toList();
+      ended.forEach(outputEnds);
+      engines.accept(ended);
+    });
   }
 
   /** Tells the readers of a task that its values and streams have had so many changes. */

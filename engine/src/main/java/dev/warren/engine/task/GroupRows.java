@@ -81,10 +81,9 @@ public final class GroupRows {
     database
         .sql(SUMS)
         .param("groups", SqlValues.ids(groups))
-        .query(
-            row -> {
-              sums.computeIfAbsent(TaskRows.uuid(row, "group_id"), id -> new Sums()).add(row);
-            });
+        .query(row -> {
+          sums.computeIfAbsent(TaskRows.uuid(row, "group_id"), id -> new Sums()).add(row);
+        });
     return sums;
   }
 

@@ -64,9 +64,8 @@ public final class ItemOutcomes {
   public static String asResult(String outcomes) {
     List<String> values =
         Objects.requireNonNull(elements(outcomes)).stream()
-            .map(
-                one ->
-                    isValue(one) ? one.substring(one.indexOf(':') + 1, one.length() - 1) : "null")
+            .map(one ->
+                isValue(one) ? one.substring(one.indexOf(':') + 1, one.length() - 1) : "null")
             .toList();
     return values.size() == 1 ? values.get(0) : "[" + String.join(",", values) + "]";
   }

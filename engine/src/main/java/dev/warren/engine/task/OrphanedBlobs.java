@@ -49,12 +49,11 @@ public record OrphanedBlobs(Database database) {
         .param("workflow", PlanFormat.WORKFLOW)
         .param("label", LABEL)
         .param("max", max)
-        .query(
-            (row, index) ->
-                new Orphan(
-                    TaskRows.text(row, "label_value"),
-                    TaskRows.uuid(row, "task_id"),
-                    TaskRows.text(row, "queue")))
+        .query((row, index) ->
+            new Orphan(
+                TaskRows.text(row, "label_value"),
+                TaskRows.uuid(row, "task_id"),
+                TaskRows.text(row, "queue")))
         .list();
   }
 

@@ -46,14 +46,12 @@ public record TaskCache(Database database) {
     List<UUID> missing = database.canWriteOptimistically() ? cache.missing(ids) : List.of();
     if (!missing.isEmpty()) {
       database
-          .read(
-              () ->
-                  database
-                      .sql(LOAD, missing)
-                      .query(
-                          (row, index) ->
-                              Map.entry(TaskRows.task(row, index), TaskRows.text(row, "xmin")))
-                      .list())
+          .read(() ->
+              database
+                  .sql(LOAD, missing)
+                  .query((row, index) ->
+                      Map.entry(TaskRows.task(row, index), TaskRows.text(row, "xmin")))
+                  .list())
           .forEach(
               row -> cache.putIfAbsent(row.getKey().id(), entry(row.getKey()), row.getValue()));
     }

@@ -183,14 +183,13 @@ public final class TaskReads {
 
   /** A random id of this database, which is part of the names of its queues. */
   public UUID storeId() {
-    return database.write(
-        () -> {
-          database
-              .sql("insert into store_identity (one, id) values (1, :id) on conflict do nothing")
-              .param("id", UUID.randomUUID())
-              .update();
-          return database.sql("select id from store_identity").query(UUID.class).single();
-        });
+    return database.write(() -> {
+      database
+          .sql("insert into store_identity (one, id) values (1, :id) on conflict do nothing")
+          .param("id", UUID.randomUUID())
+          .update();
+      return database.sql("select id from store_identity").query(UUID.class).single();
+    });
   }
 
   /** Leases tasks that this transaction has locked. */

@@ -217,10 +217,9 @@ public final class TaskRows {
     List<Label> labels =
         rows.stream()
             .map(NewRow::task)
-            .flatMap(
-                task ->
-                    task.options().labels().entrySet().stream()
-                        .map(label -> new Label(task.id(), label.getKey(), label.getValue())))
+            .flatMap(task ->
+                task.options().labels().entrySet().stream()
+                    .map(label -> new Label(task.id(), label.getKey(), label.getValue())))
             .toList();
     database.batchAtOnce(
         INSERT_LABEL,

@@ -150,12 +150,11 @@ public final class FactFinder {
         known.isEmpty() || known.values().stream().anyMatch(one -> knows(one, task.task())),
         holder(held.join(), id),
         needed
-            .map(
-                one ->
-                    new Silence(
-                        one.name(),
-                        one.silence(),
-                        isAsking && !one.isOnline() && !known.containsKey(one.name())))
+            .map(one ->
+                new Silence(
+                    one.name(),
+                    one.silence(),
+                    isAsking && !one.isOnline() && !known.containsKey(one.name())))
             .orElse(null),
         slots.busy(),
         slots.all(),
@@ -192,16 +191,14 @@ public final class FactFinder {
   private List<LongTask> longest(Map<String, JsonNode> answers) {
     List<LongTask> all = new ArrayList<>();
     Instant now = clock.instant();
-    answers.forEach(
-        (worker, tasks) ->
-            tasks.forEach(
-                task ->
-                    all.add(
-                        new LongTask(
-                            task.path("id").asString(""),
-                            task.path("name").asString(""),
-                            worker,
-                            now.toEpochMilli() / MILLIS - task.path("time_start").asDouble(0)))));
+    answers.forEach((worker, tasks) ->
+        tasks.forEach(task ->
+            all.add(
+                new LongTask(
+                    task.path("id").asString(""),
+                    task.path("name").asString(""),
+                    worker,
+                    now.toEpochMilli() / MILLIS - task.path("time_start").asDouble(0)))));
     return all.stream()
         .sorted(Comparator.comparingDouble(LongTask::seconds).reversed())
         .limit(MOST_LONG_TASKS)

@@ -67,11 +67,10 @@ public final class WorkerTasks {
             .collect(Collectors.toMap(KnownWorker::name, KnownWorker::event));
     asked
         .entrySet()
-        .removeIf(
-            one -> {
-              WorkerEvent now = online.get(one.getKey());
-              return now == null || !one.getValue().isSameProcess(now);
-            });
+        .removeIf(one -> {
+          WorkerEvent now = online.get(one.getKey());
+          return now == null || !one.getValue().isSameProcess(now);
+        });
     names.keySet().retainAll(asked.keySet());
     asked
         .entrySet()

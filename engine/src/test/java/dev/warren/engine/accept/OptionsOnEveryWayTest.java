@@ -144,10 +144,9 @@ class OptionsOnEveryWayTest {
   /** The options that the engine gives to the only member of a workflow. */
   private TaskOptions member(ObjectNode workflow, ObjectNode member) {
     StoredTask parent = stored(workflow, UUID.randomUUID());
-    STORE.database.write(
-        () ->
-            STORE.inserts.insertUnsifted(
-                List.of(NewRow.due(parent, "[{\"call\":" + member + "}]", "{}"))));
+    STORE.database.write(() ->
+        STORE.inserts.insertUnsifted(
+            List.of(NewRow.due(parent, "[{\"call\":" + member + "}]", "{}"))));
     TaskUpdate end =
         STORE.steps.write(
             clock.instant(),

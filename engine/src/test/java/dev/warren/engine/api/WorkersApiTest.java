@@ -24,7 +24,8 @@ class WorkersApiTest {
             "warren":{"slots":8,"busy":3,"draining":true,"paused":["mail"],"uptime":60,"rss":1024,
               "application":{"name":"shop","version":"2.4"},
               "queues":{"tasks":{"weight":2,"running":3,"held":5,"renewed":1,"finished":6,"seconds":1.5},
-                "mail":{}}}""");
+                "mail":{}}}\
+            """);
 
     WorkersApi.Worker view = WorkersApi.describe(worker);
 

@@ -143,11 +143,10 @@ public abstract class BulkContract {
 
     List<CompletableFuture<Void>> producers =
         Stream.of(start(Action.RETRY, "state:failed"), start(Action.RETRY, "state:failed"))
-            .map(
-                one ->
-                    CompletableFuture.runAsync(
-                        () -> operations.advance(one.id(), failed, clock.instant(), again, c -> {}),
-                        job -> new Thread(job).start()))
+            .map(one ->
+                CompletableFuture.runAsync(
+                    () -> operations.advance(one.id(), failed, clock.instant(), again, c -> {}),
+                    job -> new Thread(job).start()))
             .toList();
     producers.forEach(CompletableFuture::join);
 

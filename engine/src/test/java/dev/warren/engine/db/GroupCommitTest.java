@@ -63,13 +63,12 @@ class GroupCommitTest {
     CountDownLatch asking = new CountDownLatch(1);
     List<CompletableFuture<Integer>> asked = new ArrayList<>();
     Thread thread =
-        new Thread(
-            () -> {
-              for (int i = 0; i < 20_000; i++) {
-                asked.add(batcher.add(i));
-                asking.countDown();
-              }
-            });
+        new Thread(() -> {
+          for (int i = 0; i < 20_000; i++) {
+            asked.add(batcher.add(i));
+            asking.countDown();
+          }
+        });
     thread.start();
     assertThat(asking.await(LIMIT, TimeUnit.SECONDS)).isTrue();
     batcher.close();

@@ -29,15 +29,14 @@ class WriteTurnsTest {
       Runnable insert = () -> database.sql("insert into t values (1)").update();
       Thread second = new Thread(isInTransaction ? () -> database.write(insert) : insert);
 
-      database.write(
-          () -> {
-            insert.run();
-            second.start();
-            while (second.isAlive() && second.getState() != Thread.State.TIMED_WAITING) {
-              LockSupport.parkNanos(1_000_000);
-            }
-            assertThat(rows(database)).isEqualTo(1);
-          });
+      database.write(() -> {
+        insert.run();
+        second.start();
+        while (second.isAlive() && second.getState() != Thread.State.TIMED_WAITING) {
+          LockSupport.parkNanos(1_000_000);
+        }
+        assertThat(rows(database)).isEqualTo(1);
+      });
 
       second.join();
       assertThat(rows(database)).isEqualTo(2);

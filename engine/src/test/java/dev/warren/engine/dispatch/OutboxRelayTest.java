@@ -22,11 +22,10 @@ class OutboxRelayTest {
     AtomicInteger looks = new AtomicInteger();
     CompletableFuture<Integer> looksBeforeTheClaim = new CompletableFuture<>();
     when(store.claimDue(any(), any(), anyInt(), any()))
-        .thenAnswer(
-            call -> {
-              looksBeforeTheClaim.complete(looks.get());
-              return List.of();
-            });
+        .thenAnswer(call -> {
+          looksBeforeTheClaim.complete(looks.get());
+          return List.of();
+        });
 
     try (OutboxRelay relay =
         new OutboxRelay(

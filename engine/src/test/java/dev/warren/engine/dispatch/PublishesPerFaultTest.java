@@ -122,13 +122,12 @@ class PublishesPerFaultTest {
     publishes.merge(id, 1, Integer::sum);
     publisher
         .publish(claim.lease(), "tasks", publisher.message(claim))
-        .thenAccept(
-            answer -> {
-              if (answer.outcome() == PublishOutcome.ACCEPTED) {
-                store.sent(List.of(answer.lease()), clock.instant());
-              } else {
-                faults.merge(id, 1, Integer::sum);
-              }
-            });
+        .thenAccept(answer -> {
+          if (answer.outcome() == PublishOutcome.ACCEPTED) {
+            store.sent(List.of(answer.lease()), clock.instant());
+          } else {
+            faults.merge(id, 1, Integer::sum);
+          }
+        });
   }
 }

@@ -529,9 +529,8 @@ public abstract class AdmissionContract extends FlowFixture {
 
     store.apply(
         slow.stream()
-            .map(
-                id ->
-                    new TaskUpdate(id, 0, TaskStatus.RETRY, null, notice, "w", 1, null, null, soon))
+            .map(id ->
+                new TaskUpdate(id, 0, TaskStatus.RETRY, null, notice, "w", 1, null, null, soon))
             .toList(),
         clock.instant());
 

@@ -181,15 +181,14 @@ public abstract class FlowFixture {
     CompletableFuture<Void> other =
         CompletableFuture.runAsync(
             () ->
-                database.write(
-                    () -> {
-                      inside.accept(database);
-                      written.complete(null);
-                      ends.orTimeout(30, TimeUnit.SECONDS).join();
-                      if (!commits) {
-                        throw new IllegalStateException("rolled back");
-                      }
-                    }),
+                database.write(() -> {
+                  inside.accept(database);
+                  written.complete(null);
+                  ends.orTimeout(30, TimeUnit.SECONDS).join();
+                  if (!commits) {
+                    throw new IllegalStateException("rolled back");
+                  }
+                }),
             work -> new Thread(work).start());
     CompletableFuture.anyOf(written, other).orTimeout(30, TimeUnit.SECONDS).join();
     meanwhile.run();

@@ -38,14 +38,13 @@ public abstract class UniquenessContract extends FlowFixture {
     List<CompletableFuture<UUID>> callers =
         Stream.generate(() -> call("t", "[]", "'unique':'k'"))
             .limit(64)
-            .map(
-                row ->
-                    CompletableFuture.supplyAsync(
-                        () -> {
-                          ready.arriveAndAwaitAdvance();
-                          return submitPatiently(row);
-                        },
-                        work -> new Thread(work).start()))
+            .map(row ->
+                CompletableFuture.supplyAsync(
+                    () -> {
+                      ready.arriveAndAwaitAdvance();
+                      return submitPatiently(row);
+                    },
+                    work -> new Thread(work).start()))
             .toList();
 
     Set<UUID> ids = callers.stream().map(CompletableFuture::join).collect(Collectors.toSet());

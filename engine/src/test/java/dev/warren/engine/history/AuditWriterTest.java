@@ -62,14 +62,13 @@ class AuditWriterTest {
   void entriesThatTheDatabaseRefusesDoNotStopTheOthers() throws Exception {
     CountDownLatch refused = new CountDownLatch(1);
     try (AuditWriter writer =
-        new AuditWriter(
-            batch -> {
-              if (refused.getCount() > 0) {
-                refused.countDown();
-                throw new IllegalArgumentException("planned");
-              }
-              written.addAll(batch);
-            })) {
+        new AuditWriter(batch -> {
+          if (refused.getCount() > 0) {
+            refused.countDown();
+            throw new IllegalArgumentException("planned");
+          }
+          written.addAll(batch);
+        })) {
       writer.start();
       writer.add(entry(1));
       assertThat(refused.await(10, TimeUnit.SECONDS)).isTrue();

@@ -25,12 +25,11 @@ class RefreshedValueTest {
       CompletableFuture<Boolean> began = new CompletableFuture<>();
       CompletableFuture<Boolean> closed = new CompletableFuture<>();
       RefreshedValue<Integer> value =
-          RefreshedValue.ofStore(
-              () -> {
-                began.complete(true);
-                closed.join();
-                return jdbc.queryForList("select body from note").size();
-              });
+          RefreshedValue.ofStore(() -> {
+            began.complete(true);
+            closed.join();
+            return jdbc.queryForList("select body from note").size();
+          });
       CompletableFuture<Integer> read = value.refresh();
       assertThat(began).succeedsWithin(TIMEOUT);
 

@@ -233,10 +233,9 @@ class WatchTest {
     watch.register(
         ID,
         LONG,
-        watcher(
-            value -> {
-              throw new IllegalStateException("planned: the connection is closed");
-            }));
+        watcher(value -> {
+          throw new IllegalStateException("planned: the connection is closed");
+        }));
     register("b");
 
     watch.changed(value("end"));

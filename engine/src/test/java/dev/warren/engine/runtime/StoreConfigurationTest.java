@@ -73,12 +73,11 @@ class StoreConfigurationTest {
   @Test
   void nobodyElseCanReadTheFile() {
     inFolder("data/below")
-        .run(
-            started -> {
-              assertThat(started).hasNotFailed();
-              assertThat(permissions("data/below")).isEqualTo("rwx------");
-              assertThat(permissions("data/below/producer.mv.db")).isEqualTo("rw-------");
-            });
+        .run(started -> {
+          assertThat(started).hasNotFailed();
+          assertThat(permissions("data/below")).isEqualTo("rwx------");
+          assertThat(permissions("data/below/producer.mv.db")).isEqualTo("rw-------");
+        });
   }
 
   @Test
@@ -101,11 +100,10 @@ class StoreConfigurationTest {
     Path data = Files.createTempDirectory(here.resolve("target"), "store");
     context
         .withPropertyValues("warren.producer.data=" + here.relativize(data))
-        .run(
-            started -> {
-              assertThat(started).hasNotFailed();
-              assertThat(data.resolve("producer.mv.db")).exists();
-            });
+        .run(started -> {
+          assertThat(started).hasNotFailed();
+          assertThat(data.resolve("producer.mv.db")).exists();
+        });
   }
 
   @Test
@@ -113,13 +111,12 @@ class StoreConfigurationTest {
     StoredTask task = task();
     context
         .withPropertyValues("spring.datasource.url=jdbc:h2:file:" + folder.resolve("own/db"))
-        .run(
-            started -> {
-              store(started).add(List.of(new NewRow(task, "[]", "{}", NOW, true, null)));
-              assertThat(store(started).find(task.id())).contains(task);
-              assertThat(started.getBean(HikariDataSource.class).getJdbcUrl())
-                  .contains(";WRITE_DELAY=0");
-            });
+        .run(started -> {
+          store(started).add(List.of(new NewRow(task, "[]", "{}", NOW, true, null)));
+          assertThat(store(started).find(task.id())).contains(task);
+          assertThat(started.getBean(HikariDataSource.class).getJdbcUrl())
+              .contains(";WRITE_DELAY=0");
+        });
   }
 
   @Test
@@ -151,28 +148,26 @@ class StoreConfigurationTest {
   void anotherDatabaseStopsTheStart(String url) {
     context
         .withPropertyValues("spring.datasource.url=" + url)
-        .run(
-            failed -> {
-              assertStopped(failed, "in H2 or in PostgreSQL");
-              assertThat(failed.getStartupFailure()).message().doesNotContain("secret");
-            });
+        .run(failed -> {
+          assertStopped(failed, "in H2 or in PostgreSQL");
+          assertThat(failed.getStartupFailure()).message().doesNotContain("secret");
+        });
   }
 
   @Test
   void theFileStaysSmallWhileTheProducerRuns() {
     inFolder("data")
-        .run(
-            started -> {
-              for (int i = 0; i < 1500; i++) {
-                StoredTask task = task();
-                store(started).add(List.of(new NewRow(task, "[]", "{}", NOW, true, null)));
-                store(started).apply(List.of(Updates.success(task.id(), "1")), NOW);
-              }
-              File file = folder.resolve("data/producer.mv.db").toFile();
-              Awaitility.await()
-                  .atMost(Duration.ofSeconds(30))
-                  .untilAsserted(() -> assertThat(file.length()).isLessThan(3_000_000));
-            });
+        .run(started -> {
+          for (int i = 0; i < 1500; i++) {
+            StoredTask task = task();
+            store(started).add(List.of(new NewRow(task, "[]", "{}", NOW, true, null)));
+            store(started).apply(List.of(Updates.success(task.id(), "1")), NOW);
+          }
+          File file = folder.resolve("data/producer.mv.db").toFile();
+          Awaitility.await()
+              .atMost(Duration.ofSeconds(30))
+              .untilAsserted(() -> assertThat(file.length()).isLessThan(3_000_000));
+        });
   }
 
   @Test
@@ -185,17 +180,16 @@ class StoreConfigurationTest {
     context
         .withPropertyValues(
             "spring.datasource.url=jdbc:postgresql://127.0.0.1:" + closedPort() + "/x")
-        .run(
-            started -> {
-              assertThat(started).hasNotFailed();
-              assertThat(health(started)).isEqualTo(Status.DOWN);
-              assertThatThrownBy(() -> store(started).find(task().id()))
-                  .isInstanceOfSatisfying(
-                      StoreUnavailableException.class, e -> assertThat(e.isCertain()).isTrue());
-              assertThatThrownBy(() -> store(started).accept(List.of(task().id())))
-                  .isInstanceOfSatisfying(
-                      StoreUnavailableException.class, e -> assertThat(e.isCertain()).isTrue());
-            });
+        .run(started -> {
+          assertThat(started).hasNotFailed();
+          assertThat(health(started)).isEqualTo(Status.DOWN);
+          assertThatThrownBy(() -> store(started).find(task().id()))
+              .isInstanceOfSatisfying(
+                  StoreUnavailableException.class, e -> assertThat(e.isCertain()).isTrue());
+          assertThatThrownBy(() -> store(started).accept(List.of(task().id())))
+              .isInstanceOfSatisfying(
+                  StoreUnavailableException.class, e -> assertThat(e.isCertain()).isTrue());
+        });
   }
 
   private ApplicationContextRunner inFolder(String name) {

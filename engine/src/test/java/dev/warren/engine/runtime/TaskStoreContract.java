@@ -1573,21 +1573,20 @@ public abstract class TaskStoreContract {
             NOW, Instant.parse("2027-01-01T00:00:00Z"), Instant.parse("+10000-01-01T00:00:00Z"));
     List<StoredTask> tasks =
         IntStream.range(0, texts.size())
-            .mapToObj(
-                i ->
-                    StoredTask.submitted(
-                        id(),
-                        texts.get(i),
-                        "q",
-                        new TaskOptions(
-                            i == 0 ? null : i,
-                            null,
-                            i < times.size() ? times.get(i) : null,
-                            null,
-                            null,
-                            0),
-                        NOW,
-                        null))
+            .mapToObj(i ->
+                StoredTask.submitted(
+                    id(),
+                    texts.get(i),
+                    "q",
+                    new TaskOptions(
+                        i == 0 ? null : i,
+                        null,
+                        i < times.size() ? times.get(i) : null,
+                        null,
+                        null,
+                        0),
+                    NOW,
+                    null))
             .toList();
 
     store.add(

@@ -214,13 +214,12 @@ class FiringTest {
   /** The outcomes with the hours of their ticks: {@code MISSED 0-2 late, FIRED 3}. */
   private static String text(Decision decision) {
     return decision.runs().stream()
-        .map(
-            run ->
-                run.outcome()
-                    + " "
-                    + hour(run.tick())
-                    + (run.until().equals(run.tick()) ? "" : "-" + hour(run.until()))
-                    + suffix(run.reason()))
+        .map(run ->
+            run.outcome()
+                + " "
+                + hour(run.tick())
+                + (run.until().equals(run.tick()) ? "" : "-" + hour(run.until()))
+                + suffix(run.reason()))
         .collect(Collectors.joining(", "));
   }
 

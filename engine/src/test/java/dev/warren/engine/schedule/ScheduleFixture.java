@@ -82,11 +82,10 @@ final class ScheduleFixture {
   /** Outcomes and reasons, oldest first: {@code MISSED late x3, FIRED}. */
   String outcomes(String id) {
     return runsOf(id).stream()
-        .map(
-            run ->
-                run.outcome()
-                    + (run.reason() == null ? "" : " " + run.reason())
-                    + (Integer.valueOf(1).equals(run.count()) ? "" : " x" + run.count()))
+        .map(run ->
+            run.outcome()
+                + (run.reason() == null ? "" : " " + run.reason())
+                + (Integer.valueOf(1).equals(run.count()) ? "" : " x" + run.count()))
         .collect(Collectors.joining(", "));
   }
 

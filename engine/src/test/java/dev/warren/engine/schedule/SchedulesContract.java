@@ -104,10 +104,9 @@ public abstract class SchedulesContract {
         .isEqualTo("[\"2026-11-22T14:00:00Z\",\"2026-11-22T13:00:00Z\"]");
     assertThat(one.tasks.claimDue(clock.instant(), clock.instant().plusSeconds(4), 9, Set.of()))
         .singleElement()
-        .satisfies(
-            claim ->
-                assertThat(claim.task().options().origin().scheduled())
-                    .hasToString("ScheduledTick[schedule=hourly, tick=2026-11-22T14:00:00Z]"));
+        .satisfies(claim ->
+            assertThat(claim.task().options().origin().scheduled())
+                .hasToString("ScheduledTick[schedule=hourly, tick=2026-11-22T14:00:00Z]"));
   }
 
   @ParameterizedTest

@@ -26,10 +26,9 @@ public final class StoreFixture {
   private static final String H2 = ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;LOCK_TIMEOUT=3000";
 
   private static final SingletonSupplier<List<String>> TABLES =
-      SingletonSupplier.of(
-          () ->
-              new JdbcTemplate(migrated(memorySource()))
-                  .query("script nopasswords nosettings", (row, index) -> row.getString(1)));
+      SingletonSupplier.of(() ->
+          new JdbcTemplate(migrated(memorySource()))
+              .query("script nopasswords nosettings", (row, index) -> row.getString(1)));
 
   private StoreFixture() {}
 

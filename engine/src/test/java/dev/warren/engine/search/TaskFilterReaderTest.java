@@ -161,17 +161,17 @@ class TaskFilterReaderTest {
       delimiter = '|',
       textBlock =
           """
-    -Task:x                                     | -task:x
-    STATE:Running,cancelled                     | state:started,revoked
-    Label.Customer:7 KWARGS.userId:1            | label.Customer:7 kwargs.userId:1
-    task:a\u00a0queue:b                          | task:a queue:b
-    fingerprint:0123456789ABCDEF                | fingerprint:0123456789abcdef
-    attempts:5..2                               | attempts:2..5
-    submitted:>2026-07-01 zone:Europe/Berlin    | submitted:>2026-06-30T22:00:00Z
-    zone:-05:00 due:<2026-07-01T14:30           | due:<2026-07-01T19:30:00Z
-    finished:2026-03-29 zone:Europe/Berlin      | finished:2026-03-28T23:00:00Z..2026-03-29T22:00:00Z
-    "mail:send"                                 | task:*mail:send*
-    """)
+          -Task:x                                     | -task:x
+          STATE:Running,cancelled                     | state:started,revoked
+          Label.Customer:7 KWARGS.userId:1            | label.Customer:7 kwargs.userId:1
+          task:a\u00a0queue:b                          | task:a queue:b
+          fingerprint:0123456789ABCDEF                | fingerprint:0123456789abcdef
+          attempts:5..2                               | attempts:2..5
+          submitted:>2026-07-01 zone:Europe/Berlin    | submitted:>2026-06-30T22:00:00Z
+          zone:-05:00 due:<2026-07-01T14:30           | due:<2026-07-01T19:30:00Z
+          finished:2026-03-29 zone:Europe/Berlin      | finished:2026-03-28T23:00:00Z..2026-03-29T22:00:00Z
+          "mail:send"                                 | task:*mail:send*
+          """)
   void aSearchMeansWhatPeopleMeanByIt(String written, String meant) {
     assertThat(reader.read(written)).isEqualTo(reader.read(meant));
   }

@@ -34,7 +34,8 @@ class FactFinderTest {
   private static final String HEARTBEAT =
       """
       {"type": "worker-heartbeat", "sw_ident": "warren", "hostname": "%s", "active": %d,
-       "warren": {"slots": 2, "queues": {"tasks": {"running": %<d, "finished": %d}}}}""";
+       "warren": {"slots": 2, "queues": {"tasks": {"running": %<d, "finished": %d}}}}\
+      """;
 
   private final AtomicLong nanos = new AtomicLong();
   private final WorkerRegistry workers =

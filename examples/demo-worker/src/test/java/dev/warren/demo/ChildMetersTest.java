@@ -19,10 +19,9 @@ class ChildMetersTest {
             "warren.worker.role=" + role,
             "warren.worker.enabled=false",
             "spring.autoconfigure.exclude=dev.warren.autoconfigure.WarrenAutoConfiguration")
-        .run(
-            application -> {
-              assertThat(application).hasBean("prometheusMeterRegistry");
-              assertThat(application.containsBean("jvmGcMetrics")).isEqualTo(measuresJvm);
-            });
+        .run(application -> {
+          assertThat(application).hasBean("prometheusMeterRegistry");
+          assertThat(application.containsBean("jvmGcMetrics")).isEqualTo(measuresJvm);
+        });
   }
 }

@@ -17,13 +17,12 @@ public class ShopApplication {
   /** Anybody may order. Warren's console below /warren needs a user, like all other pages. */
   @Bean
   SecurityFilterChain security(HttpSecurity http) {
-    return http.authorizeHttpRequests(
-            rules ->
-                rules
-                    .requestMatchers("/purchases/**", "/error")
-                    .permitAll()
-                    .anyRequest()
-                    .authenticated())
+    return http.authorizeHttpRequests(rules ->
+            rules
+                .requestMatchers("/purchases/**", "/error")
+                .permitAll()
+                .anyRequest()
+                .authenticated())
         .csrf(csrf -> csrf.ignoringRequestMatchers("/purchases/**"))
         .formLogin(Customizer.withDefaults())
         .httpBasic(Customizer.withDefaults())

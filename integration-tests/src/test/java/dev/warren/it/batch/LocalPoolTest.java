@@ -210,9 +210,8 @@ class LocalPoolTest {
 
   private static long waitingForSlots() {
     return Thread.getAllStackTraces().values().stream()
-        .filter(
-            stack ->
-                Stream.of(stack).anyMatch(frame -> frame.getClassName().endsWith("SlotNumbers")))
+        .filter(stack ->
+            Stream.of(stack).anyMatch(frame -> frame.getClassName().endsWith("SlotNumbers")))
         .count();
   }
 }

@@ -492,11 +492,10 @@ class StoredMapTest {
     assertThatThrownBy(() -> tasks.map(SMALL.with().kwarg("a", 1), unread))
         .hasMessageContaining("keyword");
     assertThat(tasks.findMap(UUID.randomUUID().toString(), SMALL)).isEmpty();
-    assertThatThrownBy(
-            () ->
-                tasks
-                    .result(tasks.enqueue(StoredMap.end(UUID.randomUUID().toString())))
-                    .get(Deadline.TASK))
+    assertThatThrownBy(() ->
+            tasks
+                .result(tasks.enqueue(StoredMap.end(UUID.randomUUID().toString())))
+                .get(Deadline.TASK))
         .hasMessageContaining("no map has the id");
   }
 

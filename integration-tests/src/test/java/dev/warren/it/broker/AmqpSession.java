@@ -275,14 +275,13 @@ final class AmqpSession implements AutoCloseable {
           headers.get("x-death") instanceof List<?> all
               ? all.stream()
                   .map(one -> (Map<?, ?>) one)
-                  .map(
-                      one ->
-                          List.of(
-                                  one.get("queue"),
-                                  one.get("reason"),
-                                  one.get("count"),
-                                  one.get("routing-keys"))
-                              .toString())
+                  .map(one ->
+                      List.of(
+                              one.get("queue"),
+                              one.get("reason"),
+                              one.get("count"),
+                              one.get("routing-keys"))
+                          .toString())
                   .collect(Collectors.joining())
               : "";
       held.add(envelope.getDeliveryTag());

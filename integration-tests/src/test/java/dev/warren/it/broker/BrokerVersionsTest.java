@@ -89,13 +89,12 @@ class BrokerVersionsTest {
   @Test
   void on43AConsumerTimeOutIsNoDeletedQueueAndEndsTheDeliveries() throws Exception {
     AtomicReference<Callable<Void>> timeOut = new AtomicReference<>();
-    proxy.toClient(
-        (frame, onward) -> {
-          if (frame.is(Method.BASIC_DELIVER) && frame.shortString(4).startsWith(queue + "#")) {
-            timeOut.compareAndSet(null, () -> send(onward, frame.cancellation()));
-          }
-          onward.send(of43(frame));
-        });
+    proxy.toClient((frame, onward) -> {
+      if (frame.is(Method.BASIC_DELIVER) && frame.shortString(4).startsWith(queue + "#")) {
+        timeOut.compareAndSet(null, () -> send(onward, frame.cancellation()));
+      }
+      onward.send(of43(frame));
+    });
     try (EmbeddedWorker worker =
             worker(proxy.before(server.uri()))
                 .set("warren.queues." + queue + ".type", "quorum")

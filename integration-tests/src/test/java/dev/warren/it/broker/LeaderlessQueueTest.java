@@ -102,22 +102,21 @@ class LeaderlessQueueTest {
     CountDownLatch probeEnds = new CountDownLatch(1);
     try (AmqpProxy proxy = new AmqpProxy(broker);
         PlainAmqp amqp = PlainAmqp.to(broker.uri())) {
-      proxy.toBroker(
-          (frame, onward) -> {
-            boolean consumes = frame.is(Method.BASIC_CONSUME) && frame.text().contains("tasks");
-            if (consumes && isSwallowed.compareAndSet(false, true)) {
-              return; // the first slot's consumer of tasks.due
-            } else if (consumes && slotOpens.getCount() > 0) {
-              slotOpens.countDown();
-              probeEnds.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
-              Thread.sleep(500); // the probe's result follows its close
-            } else if (frame.text().contains("warren-leader-probe")) {
-              slotOpens.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
-            } else if (frame.is(Method.CONNECTION_CLOSE)) {
-              probeEnds.countDown();
-            }
-            onward.send(frame);
-          });
+      proxy.toBroker((frame, onward) -> {
+        boolean consumes = frame.is(Method.BASIC_CONSUME) && frame.text().contains("tasks");
+        if (consumes && isSwallowed.compareAndSet(false, true)) {
+          return; // the first slot's consumer of tasks.due
+        } else if (consumes && slotOpens.getCount() > 0) {
+          slotOpens.countDown();
+          probeEnds.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
+          Thread.sleep(500); // the probe's result follows its close
+        } else if (frame.text().contains("warren-leader-probe")) {
+          slotOpens.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
+        } else if (frame.is(Method.CONNECTION_CLOSE)) {
+          probeEnds.countDown();
+        }
+        onward.send(frame);
+      });
 
       try (EmbeddedWorker worker = WorkerProcess.on(proxy.before(broker.uri())).startEmbedded()) {
         assertThat(amqp.consumers("tasks.due")).isEqualTo(2);
@@ -223,7 +222,8 @@ class LeaderlessQueueTest {
         """
         {ok, Queue} = rabbit_amqqueue:lookup(rabbit_misc:r(<<"/">>, queue, <<"%s">>)),
         Id = maps:get(name, amqqueue:get_type_state(Queue)),
-        {ok, ok, _} = rabbit_stream_coordinator:process_command({delete_stream, Id, #{}})"""
+        {ok, ok, _} = rabbit_stream_coordinator:process_command({delete_stream, Id, #{}})\
+        """
             .formatted(stream));
   }
 

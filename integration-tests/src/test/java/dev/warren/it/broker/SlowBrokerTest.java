@@ -62,13 +62,12 @@ class SlowBrokerTest {
 
   private void assertAcceptedOnce(int tasks, int tasksPerPause) {
     AtomicInteger publishes = new AtomicInteger();
-    proxy.toBroker(
-        (frame, onward) -> {
-          if (frame.is(Method.BASIC_PUBLISH) && publishes.incrementAndGet() % tasksPerPause == 0) {
-            Thread.sleep(50);
-          }
-          onward.send(frame);
-        });
+    proxy.toBroker((frame, onward) -> {
+      if (frame.is(Method.BASIC_PUBLISH) && publishes.incrementAndGet() % tasksPerPause == 0) {
+        Thread.sleep(50);
+      }
+      onward.send(frame);
+    });
     Duration timeOut = Duration.ofSeconds(6);
     WarrenSettings settings =
         WarrenSettings.defaults().withConfirmTimeout(timeOut).withPublishTimeout(timeOut);
@@ -86,11 +85,10 @@ class SlowBrokerTest {
 
   @Test
   void closeWaitsForTheConfirmsOfTasksWhoseHandlesNobodyReads() {
-    proxy.toBroker(
-        (frame, onward) -> {
-          Thread.sleep(frame.is(Method.BASIC_PUBLISH) ? 2 : 0);
-          onward.send(frame);
-        });
+    proxy.toBroker((frame, onward) -> {
+      Thread.sleep(frame.is(Method.BASIC_PUBLISH) ? 2 : 0);
+      onward.send(frame);
+    });
     Warren warren = Warren.connect(proxy.before(server.uri()));
     for (int i = 0; i < 1_500; i++) {
       warren.pool(queue).applyAsync(LENGTH, "a");
@@ -107,13 +105,12 @@ class SlowBrokerTest {
     AtomicInteger calls = new AtomicInteger();
     try (Warren warren = Warren.connect(proxy.before(server.uri()))) {
       warren.pool(queue);
-      proxy.toBroker(
-          (frame, onward) -> {
-            if (frame.is(Method.QUEUE_DECLARE) && frame.text().contains(queue)) {
-              calls.incrementAndGet();
-            }
-            onward.send(frame);
-          });
+      proxy.toBroker((frame, onward) -> {
+        if (frame.is(Method.QUEUE_DECLARE) && frame.text().contains(queue)) {
+          calls.incrementAndGet();
+        }
+        onward.send(frame);
+      });
 
       for (int i = 0; i < 20; i++) {
         warren.pool(queue);
@@ -169,11 +166,10 @@ class SlowBrokerTest {
   void aWorkerDeletesTheQueueOfAChordAlthoughItsFirstTryHasNoAnswer() throws Exception {
     AtomicReference<String> results = new AtomicReference<>();
     proxy.toBroker(
-        AmqpProxy.changing(
-            frame ->
-                frame.is(Method.QUEUE_DELETE) && results.compareAndSet(null, frame.shortString(6))
-                    ? null
-                    : frame));
+        AmqpProxy.changing(frame ->
+            frame.is(Method.QUEUE_DELETE) && results.compareAndSet(null, frame.shortString(6))
+                ? null
+                : frame));
     TaskRef<Object> collect = TaskRef.of("celery.accumulate", Object.class);
     try (EmbeddedWorker worker =
             WorkerProcess.on(proxy.before(server.uri()))

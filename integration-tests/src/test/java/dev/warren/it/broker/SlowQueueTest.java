@@ -97,13 +97,12 @@ class SlowQueueTest {
   }
 
   private void withholdConsumersOf(String name) {
-    proxy.toBroker(
-        (frame, onward) -> {
-          if (frame.is(Method.BASIC_CONSUME) && frame.shortString(6).equals(name)) {
-            unanswered.incrementAndGet();
-          } else {
-            onward.send(frame);
-          }
-        });
+    proxy.toBroker((frame, onward) -> {
+      if (frame.is(Method.BASIC_CONSUME) && frame.shortString(6).equals(name)) {
+        unanswered.incrementAndGet();
+      } else {
+        onward.send(frame);
+      }
+    });
   }
 }

@@ -72,14 +72,13 @@ public final class SharedStack implements AutoCloseable {
    * Lets the only engine die at a fail point, to which the work leads it, and starts another one.
    */
   public void killEngineAt(String point, int hit, Runnable work) {
-    replaceEngine(
-        () -> {
-          try (ProducerProcess dying = engines().failAt(point, hit).start()) {
-            work.run();
-            assertThat(dying.awaitExit(Deadline.HEALED)).as(point).isEqualTo(137);
-          }
-          return engines().startReady();
-        });
+    replaceEngine(() -> {
+      try (ProducerProcess dying = engines().failAt(point, hit).start()) {
+        work.run();
+        assertThat(dying.awaitExit(Deadline.HEALED)).as(point).isEqualTo(137);
+      }
+      return engines().startReady();
+    });
   }
 
   /** Closes the connections of {@link TestBroker#USER}. */
@@ -94,15 +93,14 @@ public final class SharedStack implements AutoCloseable {
   }
 
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
-    untilAnswered(
-        () -> {
-          try {
-            tasks().signal(id, signal, value);
-          } catch (TaskRefusedException e) {
-            assertThat(e).hasMessageContaining("has finished"); // by a try whose answer was lost
-          }
-          return true;
-        });
+    untilAnswered(() -> {
+      try {
+        tasks().signal(id, signal, value);
+      } catch (TaskRefusedException e) {
+        assertThat(e).hasMessageContaining("has finished"); // by a try whose answer was lost
+      }
+      return true;
+    });
   }
 
   private static <T> T untilAnswered(Supplier<T> call) {

@@ -86,10 +86,9 @@ class ChordTest {
       Group<Integer> group =
           Group.of(
               IntStream.range(0, MANY)
-                  .mapToObj(
-                      i ->
-                          STEP.with(
-                              i, journal.file(), "part", ThreadLocalRandom.current().nextLong(10)))
+                  .mapToObj(i ->
+                      STEP.with(
+                          i, journal.file(), "part", ThreadLocalRandom.current().nextLong(10)))
                   .toList());
       AsyncResult<List<Integer>> chord = pool.applyAsync(Chord.of(group, callback(0)));
       Deadline.await("half of it ran", Deadline.HEALED, () -> parts() >= MANY / 2);

@@ -162,20 +162,18 @@ class CeleryWorkerTest {
 
   @Test
   void aTaskThatHasExpiredIsRevokedByPython() {
-    assertThatThrownBy(
-            () ->
-                pool.applyAsync(ADD.with(1, 1).expiresAt(Instant.now().minusSeconds(5)))
-                    .get(Deadline.TASK))
+    assertThatThrownBy(() ->
+            pool.applyAsync(ADD.with(1, 1).expiresAt(Instant.now().minusSeconds(5)))
+                .get(Deadline.TASK))
         .isInstanceOf(TaskRevokedException.class);
   }
 
   @Test
   void aTimeLimitEndsAPythonTask() {
-    assertThatThrownBy(
-            () ->
-                pool.applyAsync(
-                        SLEEP.with(journal.file(), "endless", 600).timeLimit(Duration.ofSeconds(1)))
-                    .get(Deadline.TASK))
+    assertThatThrownBy(() ->
+            pool.applyAsync(
+                    SLEEP.with(journal.file(), "endless", 600).timeLimit(Duration.ofSeconds(1)))
+                .get(Deadline.TASK))
         .isInstanceOf(TaskFailedException.class)
         .hasMessageContaining("TimeLimitExceeded");
   }

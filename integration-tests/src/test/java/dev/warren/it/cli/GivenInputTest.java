@@ -212,11 +212,10 @@ class GivenInputTest {
 
     assertThat(result.out().lines().map(JsonMapper.shared()::readTree))
         .hasSize(2)
-        .allSatisfy(
-            task -> {
-              assertThat(task.at(field).asString("")).isEqualTo(value);
-              assertThat(task.at("/options/labels/own").asString()).isEqualTo("x");
-            });
+        .allSatisfy(task -> {
+          assertThat(task.at(field).asString("")).isEqualTo(value);
+          assertThat(task.at("/options/labels/own").asString()).isEqualTo("x");
+        });
   }
 
   @Test
@@ -442,11 +441,11 @@ class GivenInputTest {
     Result result =
         shell(
             """
-        script -qec "$WARREN task submit demo.progress 4 3 --wait; $WARREN queue list" /dev/null
-        script -qec "$WARREN task submit text.word_cuont a --wait 4s" /dev/null
-        echo '{"task":"demo.sleep","chunkSize":1,"items":[0,2]}' >"$FOLDER/group"
-        script -qec "$WARREN group submit $FOLDER/group --wait" /dev/null
-        """,
+            script -qec "$WARREN task submit demo.progress 4 3 --wait; $WARREN queue list" /dev/null
+            script -qec "$WARREN task submit text.word_cuont a --wait 4s" /dev/null
+            echo '{"task":"demo.sleep","chunkSize":1,"items":[0,2]}' >"$FOLDER/group"
+            script -qec "$WARREN group submit $FOLDER/group --wait" /dev/null
+            """,
             "");
 
     assertThat(result.out())

@@ -190,14 +190,13 @@ class OnCallTest {
         Deadline.HEALED,
         () ->
             assertThat(ok("task versions -o json").json().path("tasks").values())
-                .map(
-                    row ->
-                        "%s %s: %s, runnable by %s"
-                            .formatted(
-                                row.path("task").asString(),
-                                row.path("version").asString(""),
-                                row.path("unfinished"),
-                                row.path("runnableBy")))
+                .map(row ->
+                    "%s %s: %s, runnable by %s"
+                        .formatted(
+                            row.path("task").asString(),
+                            row.path("version").asString(""),
+                            row.path("unfinished"),
+                            row.path("runnableBy")))
                 .containsExactly(rows));
   }
 

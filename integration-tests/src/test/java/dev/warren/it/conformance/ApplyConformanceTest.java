@@ -206,11 +206,10 @@ class ApplyConformanceTest {
         pool.applyAsync(
             ROOT.with(-3)
                 .onSuccess(v -> calls.add("success"))
-                .onFailure(
-                    e ->
-                        calls.add(
-                            e.getClass().getSimpleName()
-                                + (handle.join().isReady() ? " late" : " in time")))));
+                .onFailure(e ->
+                    calls.add(
+                        e.getClass().getSimpleName()
+                            + (handle.join().isReady() ? " late" : " in time")))));
 
     assertThatThrownBy(() -> handle.join().get(Deadline.TASK))
         .isInstanceOf(TaskFailedException.class);
@@ -225,11 +224,10 @@ class ApplyConformanceTest {
         pool.applyAsync(
             SQUARE
                 .with(2)
-                .onSuccess(
-                    v -> {
-                      threads.add(Thread.currentThread());
-                      awaitQuietly(go);
-                    }));
+                .onSuccess(v -> {
+                  threads.add(Thread.currentThread());
+                  awaitQuietly(go);
+                }));
     Deadline.await("the first callback is called", Deadline.TASK, () -> !threads.isEmpty());
     AsyncResult<Long> behind =
         pool.applyAsync(SQUARE.with(3).onSuccess(v -> threads.add(Thread.currentThread())));
@@ -251,17 +249,15 @@ class ApplyConformanceTest {
         pool.applyAsync(
             SQUARE
                 .with(3)
-                .onSuccess(
-                    v -> {
-                      throw new IllegalStateException("thrown by a callback, on purpose");
-                    }));
+                .onSuccess(v -> {
+                  throw new IllegalStateException("thrown by a callback, on purpose");
+                }));
     AsyncResult<Double> failure =
         pool.applyAsync(
             ROOT.with(-3)
-                .onFailure(
-                    e -> {
-                      throw new AssertionError("thrown by an error callback, on purpose");
-                    }));
+                .onFailure(e -> {
+                  throw new AssertionError("thrown by an error callback, on purpose");
+                }));
     List<Long> later = new CopyOnWriteArrayList<>();
 
     assertThat(success.get(Deadline.TASK)).isEqualTo(9);

@@ -145,13 +145,12 @@ class PoolFaultsTest {
     CompletableFuture<Void> restarted = new CompletableFuture<>();
     IntStream items =
         IntStream.range(0, 500)
-            .peek(
-                item -> {
-                  if (item == 104) {
-                    begun.countDown();
-                    restarted.join();
-                  }
-                });
+            .peek(item -> {
+              if (item == 104) {
+                begun.countDown();
+                restarted.join();
+              }
+            });
     Iterable<Integer> input = items::iterator;
     try (EmbeddedWorker running = worker.startEmbedded();
         Warren warren = Warren.connect(broker.uri());
@@ -224,13 +223,12 @@ class PoolFaultsTest {
       handle.acceptance().join();
       String replies = amqp.awaitOne(queue, Deadline.TASK).getProps().getReplyTo();
       AtomicInteger uses = new AtomicInteger();
-      proxy.toBroker(
-          (frame, onward) -> {
-            if (frame.text().contains(replies) && uses.incrementAndGet() == 2) {
-              amqp.delete(replies);
-            }
-            onward.send(frame);
-          });
+      proxy.toBroker((frame, onward) -> {
+        if (frame.text().contains(replies) && uses.incrementAndGet() == 2) {
+          amqp.delete(replies);
+        }
+        onward.send(frame);
+      });
 
       proxy.disconnect();
 

@@ -115,11 +115,10 @@ class PoolLifeCycleConformanceTest {
             () -> pool.imap(SQUARE, List.of(1)),
             () -> pool.imapUnordered(SQUARE, List.of(1)));
     assertThat(submits)
-        .allSatisfy(
-            submit ->
-                assertThatThrownBy(submit)
-                    .isInstanceOf(PoolClosedException.class)
-                    .hasMessageContainingAll(QUEUE, "not running", state));
+        .allSatisfy(submit ->
+            assertThatThrownBy(submit)
+                .isInstanceOf(PoolClosedException.class)
+                .hasMessageContainingAll(QUEUE, "not running", state));
   }
 
   @Test

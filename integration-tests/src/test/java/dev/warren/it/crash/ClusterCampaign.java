@@ -112,11 +112,10 @@ final class ClusterCampaign {
         callers.accepted(), load.accepted(), seconds(began));
     say("| fault | times | all ready again after, s |");
     say("| --- | --- | --- |");
-    healed.forEach(
-        (fault, times) ->
-            say(
-                "| %s | %d | %s |",
-                fault, times.size(), times.stream().map("%.1f"::formatted).toList()));
+    healed.forEach((fault, times) ->
+        say(
+            "| %s | %d | %s |",
+            fault, times.size(), times.stream().map("%.1f"::formatted).toList()));
     compare(first, uses(site));
   }
 
@@ -161,19 +160,18 @@ final class ClusterCampaign {
   }
 
   private void compare(Map<Long, Use> first, Map<Long, Use> last) {
-    last.forEach(
-        (pid, now) -> {
-          Use before = first.get(pid);
-          if (before == null) {
-            return; // it has replaced another
-          }
-          say(
-              "%s: %d threads, at first %d; %d descriptors, at first %d",
-              now.name, now.threads, before.threads, now.descriptors, before.descriptors);
-          if (now.threads > before.threads + MORE || now.descriptors > before.descriptors + MORE) {
-            throw new AssertionError(now + " keeps more and more: at first " + before);
-          }
-        });
+    last.forEach((pid, now) -> {
+      Use before = first.get(pid);
+      if (before == null) {
+        return; // it has replaced another
+      }
+      say(
+          "%s: %d threads, at first %d; %d descriptors, at first %d",
+          now.name, now.threads, before.threads, now.descriptors, before.descriptors);
+      if (now.threads > before.threads + MORE || now.descriptors > before.descriptors + MORE) {
+        throw new AssertionError(now + " keeps more and more: at first " + before);
+      }
+    });
   }
 
   private static double seconds(long since) {

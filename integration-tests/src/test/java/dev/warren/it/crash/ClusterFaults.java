@@ -161,11 +161,10 @@ final class ClusterFaults {
   }
 
   private void workerStopped() {
-    site.replaceWorker(
-        worker -> {
-          worker.sigterm();
-          worker.awaitExit();
-        });
+    site.replaceWorker(worker -> {
+      worker.sigterm();
+      worker.awaitExit();
+    });
   }
 
   private void childKilled() {

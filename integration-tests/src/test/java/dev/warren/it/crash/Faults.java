@@ -152,12 +152,11 @@ final class Faults {
     CountDownLatch ended = new CountDownLatch(1);
     victim
         .process()
-        .whenEnded(
-            () -> {
-              history.add(Kind.FAULT_BEGIN, victim.name(), "", "", point);
-              diedAt.set(System.nanoTime());
-              ended.countDown();
-            });
+        .whenEnded(() -> {
+          history.add(Kind.FAULT_BEGIN, victim.name(), "", "", point);
+          diedAt.set(System.nanoTime());
+          ended.countDown();
+        });
     if (!ended.await(REACHED_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError(victim.name() + " did not come to " + point + " under load");
     }

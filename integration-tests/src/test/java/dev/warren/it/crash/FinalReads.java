@@ -61,9 +61,8 @@ final class FinalReads {
           .valueStream()
           // CampaignMaps judges the items.
           .filter(task -> !task.path("task").asString().equals(CrashTasks.ITEM))
-          .forEach(
-              task ->
-                  history.add(Kind.LISTED, page.producer(), "", task.path("id").asString(), ""));
+          .forEach(task ->
+              history.add(Kind.LISTED, page.producer(), "", task.path("id").asString(), ""));
       cursor = page.json().path("next").asString("");
     } while (!cursor.isEmpty());
   }

@@ -76,11 +76,10 @@ class IdempotencyRaceTest {
     for (int i = 0; i < CALLERS; i++) {
       ProducerClient client = new ProducerClient(List.of(producer.address()));
       answers.add(
-          callers.submit(
-              () -> {
-                start.await();
-                return accepted(client, key, body);
-              }));
+          callers.submit(() -> {
+            start.await();
+            return accepted(client, key, body);
+          }));
     }
     start.countDown();
     List<String> ids = new ArrayList<>();

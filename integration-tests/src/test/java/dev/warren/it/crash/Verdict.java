@@ -76,26 +76,26 @@ record Verdict(
   /** The figures, a line each. */
   String report() {
     return """
-        | | |
-        | --- | --- |
-        | submissions | %d |
-        | accepted | %d, of which %d after a doubt |
-        | rejected | %d |
-        | indeterminate to the end | %d |
-        | executions | %d |
-        | lost | %d |
-        | stuck | %d |
-        | unexpected | %d |
-        | ghost (rejected, executed) | %d |
-        | unrun (succeeded, not executed) | %d |
-        | flip | %d |
-        | wrong | %d |
-        | twin (one key, two tasks) | %d |
-        | executed again | %d: %s |
-        | ... without a reason | %d |
-        | told of a loss that was one | %s |
-        | left in queues | %s |
-        """
+    | | |
+    | --- | --- |
+    | submissions | %d |
+    | accepted | %d, of which %d after a doubt |
+    | rejected | %d |
+    | indeterminate to the end | %d |
+    | executions | %d |
+    | lost | %d |
+    | stuck | %d |
+    | unexpected | %d |
+    | ghost (rejected, executed) | %d |
+    | unrun (succeeded, not executed) | %d |
+    | flip | %d |
+    | wrong | %d |
+    | twin (one key, two tasks) | %d |
+    | executed again | %d: %s |
+    | ... without a reason | %d |
+    | told of a loss that was one | %s |
+    | left in queues | %s |
+    """
         .formatted(
             attempted,
             accepted,

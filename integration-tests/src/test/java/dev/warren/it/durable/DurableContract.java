@@ -172,14 +172,13 @@ abstract class DurableContract {
   void stepsRunOnceOverManyRunsAndAWaitIsNoAttempt() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c -> {
-                  note("run " + c.attempt());
-                  String first = c.step("a", String.class, () -> note("a"));
-                  c.sleep("nap", MOMENT);
-                  c.step("b", () -> note("b"));
-                  return first + c.awaitSignal("go", GO) + c.apply("add", ADD.with(1, 2));
-                }));
+            durable(c -> {
+              note("run " + c.attempt());
+              String first = c.step("a", String.class, () -> note("a"));
+              c.sleep("nap", MOMENT);
+              c.step("b", () -> note("b"));
+              return first + c.awaitSignal("go", GO) + c.apply("add", ADD.with(1, 2));
+            }));
     awaitWaiting(id, "signal");
     assertThat(get(id, "").path("state").asString()).isEqualTo("SCHEDULED");
     assertThat(get(id, "/why").at("/reasons/0/code").asString()).isEqualTo("awaits-signal");
@@ -228,19 +227,18 @@ abstract class DurableContract {
   @Test
   void aTaskThatCatchesItsSuspensionNeitherSucceedsNorRunsAnotherStep() throws Exception {
     Object result =
-        run(
-            c -> {
-              try {
-                c.sleep("nap", MOMENT);
-              } catch (Throwable swallowed) {
-                try {
-                  c.step("too early", () -> note("too early"));
-                } catch (Throwable again) {
-                  return "swallowed";
-                }
-              }
-              return "slept";
-            });
+        run(c -> {
+          try {
+            c.sleep("nap", MOMENT);
+          } catch (Throwable swallowed) {
+            try {
+              c.step("too early", () -> note("too early"));
+            } catch (Throwable again) {
+              return "swallowed";
+            }
+          }
+          return "slept";
+        });
 
     assertThat(result).isEqualTo("slept");
     assertThat(journal).isEmpty();
@@ -248,15 +246,14 @@ abstract class DurableContract {
 
   @Test
   void aSuspensionInsideAFutureIsNoFailureAndFinallyRunsItsStepAfterTheWait() throws Exception {
-    run(
-        c -> {
-          try {
-            CompletableFuture.runAsync(() -> c.sleep("nap", MOMENT)).join();
-            return note("awake");
-          } finally {
-            c.step("clean", () -> note("clean"));
-          }
-        });
+    run(c -> {
+      try {
+        CompletableFuture.runAsync(() -> c.sleep("nap", MOMENT)).join();
+        return note("awake");
+      } finally {
+        c.step("clean", () -> note("clean"));
+      }
+    });
 
     assertThat(journal).containsExactly("awake", "clean");
   }
@@ -265,12 +262,11 @@ abstract class DurableContract {
   void aTimeOutStaysOneAndItsLateSignalGoesToTheNextWait() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c ->
-                    List.of(
-                        c.awaitSignal("first", GO, MOMENT).orElse("none"),
-                        c.awaitSignal("second", GO),
-                        c.awaitSignal("third", GO, MOMENT).orElse("none"))));
+            durable(c ->
+                List.of(
+                    c.awaitSignal("first", GO, MOMENT).orElse("none"),
+                    c.awaitSignal("second", GO),
+                    c.awaitSignal("third", GO, MOMENT).orElse("none"))));
     Deadline.await("the second wait", Deadline.TASK, () -> steps(id).contains("second WAITING"));
     tasks.signal(id, GO, "late");
 
@@ -295,15 +291,14 @@ abstract class DurableContract {
     CountDownLatch woken = new CountDownLatch(1);
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c -> {
-                  try {
-                    return c.awaitSignal("go", GO);
-                  } catch (Error unwinding) {
-                    woken.await();
-                    throw new IllegalStateException("the old run", unwinding);
-                  }
-                }));
+            durable(c -> {
+              try {
+                return c.awaitSignal("go", GO);
+              } catch (Error unwinding) {
+                woken.await();
+                throw new IllegalStateException("the old run", unwinding);
+              }
+            }));
     tasks.signal(awaitWaiting(id, "signal"), GO, "the new run");
     woken.countDown();
 
@@ -314,15 +309,13 @@ abstract class DurableContract {
   void laterRunsSeeTheSameWinnerOfTwoChildren() throws Exception {
     TaskCall<Object> slow = durable(c -> c.awaitSignal("go", GO));
     Object winner =
-        run(
-            c -> {
-              List<Subtask<?>> both =
-                  List.of(c.start("slow", slow), c.start("quick", ADD.with(1, 1)));
-              String first = note(c.awaitAny("race", both).name());
-              c.step("release", () -> tasks.signal(both.get(0).id(), GO, "now"));
-              c.awaitAll(both);
-              return first;
-            });
+        run(c -> {
+          List<Subtask<?>> both = List.of(c.start("slow", slow), c.start("quick", ADD.with(1, 1)));
+          String first = note(c.awaitAny("race", both).name());
+          c.step("release", () -> tasks.signal(both.get(0).id(), GO, "now"));
+          c.awaitAll(both);
+          return first;
+        });
 
     assertThat(winner).isEqualTo("quick");
     assertThat(journal).containsExactly("quick", "quick");
@@ -332,30 +325,29 @@ abstract class DurableContract {
   void failuresOfStepsAndChildrenReachTheTaskWithTheirTypesInEachRun() throws Exception {
     TaskCall<Object> broken = plain(c -> Integer.parseInt("x"));
     Object caught =
-        run(
-            c -> {
-              List<String> types = new ArrayList<>();
-              try {
-                c.step(
-                    "read",
-                    () -> {
-                      throw new IOException(note("no disk"));
-                    });
-              } catch (IOException e) {
-                types.add(e.getMessage());
-              }
-              try {
-                c.apply("child", broken);
-              } catch (TaskFailedException e) {
-                types.add(e.remoteType());
-              }
-              try {
-                c.apply("lost", ADD.with(1, 1).onQueue("nowhere"));
-              } catch (TaskRefusedException e) {
-                types.add("refused");
-              }
-              return types;
-            });
+        run(c -> {
+          List<String> types = new ArrayList<>();
+          try {
+            c.step(
+                "read",
+                () -> {
+                  throw new IOException(note("no disk"));
+                });
+          } catch (IOException e) {
+            types.add(e.getMessage());
+          }
+          try {
+            c.apply("child", broken);
+          } catch (TaskFailedException e) {
+            types.add(e.remoteType());
+          }
+          try {
+            c.apply("lost", ADD.with(1, 1).onQueue("nowhere"));
+          } catch (TaskRefusedException e) {
+            types.add("refused");
+          }
+          return types;
+        });
 
     assertThat(caught).isEqualTo(List.of("no disk", "NumberFormatException", "refused"));
     assertThat(journal).containsExactly("no disk");
@@ -364,15 +356,14 @@ abstract class DurableContract {
   @Test
   void aResumeReadsStepsThatFillSeveralPages() throws Exception {
     Object length =
-        run(
-            c -> {
-              int all = 0;
-              for (int i = 0; i < 8; i++) {
-                all += c.step("page-" + i, String.class, () -> note("x").repeat(200_000)).length();
-              }
-              c.sleep("nap", MOMENT);
-              return all;
-            });
+        run(c -> {
+          int all = 0;
+          for (int i = 0; i < 8; i++) {
+            all += c.step("page-" + i, String.class, () -> note("x").repeat(200_000)).length();
+          }
+          c.sleep("nap", MOMENT);
+          return all;
+        });
 
     assertThat(length).isEqualTo(1_600_000);
     assertThat(journal).hasSize(8);
@@ -389,16 +380,14 @@ abstract class DurableContract {
                 c -> c.step("big", String.class, () -> "x".repeat(300_000)),
             "cannot have steps or waits",
                 c -> c.step("outer", String.class, () -> c.awaitSignal("inner", GO)));
-    wrong.forEach(
-        (reason, code) -> {
-          TaskId<Object> id =
-              tasks.enqueue(
-                  durable(c -> c.step("a", String.class, () -> "kept") + code.run(c))
-                      .maxRetries(3));
-          assertThat(heldFor(id)).contains(reason);
-          assertThat(get(id, "").path("attempts").asInt()).isEqualTo(1);
-          assertThat(get(id, "/steps").at("/steps/0/value").asString()).isEqualTo("kept");
-        });
+    wrong.forEach((reason, code) -> {
+      TaskId<Object> id =
+          tasks.enqueue(
+              durable(c -> c.step("a", String.class, () -> "kept") + code.run(c)).maxRetries(3));
+      assertThat(heldFor(id)).contains(reason);
+      assertThat(get(id, "").path("attempts").asInt()).isEqualTo(1);
+      assertThat(get(id, "/steps").at("/steps/0/value").asString()).isEqualTo("kept");
+    });
   }
 
   @Test
@@ -455,21 +444,19 @@ abstract class DurableContract {
     TaskCall<Object> undo = plain(c -> note("undone"));
     CompletableFuture<TaskId<?>> grandchild = new CompletableFuture<>();
     TaskCall<Object> child =
-        durable(
-            c -> {
-              c.undoWith("undo", undo);
-              Subtask<Object> busy =
-                  c.start("busy", plain(inner -> new CountDownLatch(1).await(1, TimeUnit.MINUTES)));
-              grandchild.complete(busy.id());
-              return busy.get();
-            });
+        durable(c -> {
+          c.undoWith("undo", undo);
+          Subtask<Object> busy =
+              c.start("busy", plain(inner -> new CountDownLatch(1).await(1, TimeUnit.MINUTES)));
+          grandchild.complete(busy.id());
+          return busy.get();
+        });
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c -> {
-                  c.undoWith("undo", undo);
-                  return c.apply("child", child);
-                }));
+            durable(c -> {
+              c.undoWith("undo", undo);
+              return c.apply("child", child);
+            }));
     awaitState(grandchild.orTimeout(1, TimeUnit.MINUTES).join(), "STARTED");
 
     assertThat(tasks.cancel(id)).isTrue();
@@ -483,11 +470,10 @@ abstract class DurableContract {
   void aRetryFromAStepKeepsTheStepsBeforeIt() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c ->
-                    Stream.of("a", "b", "c")
-                        .map(name -> c.step(name, String.class, () -> note(name)))
-                        .toList()));
+            durable(c ->
+                Stream.of("a", "b", "c")
+                    .map(name -> c.step(name, String.class, () -> note(name)))
+                    .toList()));
     result(id);
 
     Rest.Answer again = post(id, "/retry", "{\"from\": \"b\"}");
@@ -637,7 +623,8 @@ abstract class DurableContract {
     String body =
         """
         {"task": "d.add", "queue": "%s", "star": true, "chunkSize": 2, "then": {"task": "d.sum", "queue": "tasks"},
-         "onFailure": {"task": "d.plain", "queue": "tasks", "args": ["%s"]}, "items": %s}"""
+         "onFailure": {"task": "d.plain", "queue": "tasks", "args": ["%s"]}, "items": %s}\
+        """
             .formatted(
                 queue,
                 plain(c -> note("failed " + c.headers().get("group_id"))).args().get(0),
@@ -695,11 +682,10 @@ abstract class DurableContract {
 
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c -> {
-                  c.undoWith("refund", undo);
-                  throw new DoNotRetry("no");
-                }));
+            durable(c -> {
+              c.undoWith("refund", undo);
+              throw new DoNotRetry("no");
+            }));
 
     assertThat(heldFor(id)).contains("cannot be unique");
   }

@@ -97,11 +97,10 @@ public final class DurableWorkload implements Workload {
             stack
                 .tasks()
                 .follow(talking, Saga.SAID, 0)
-                .map(
-                    event ->
-                        event.offset()
-                            + " "
-                            + ((StreamEvent.Chunk<String>) event).value().replace("\"", "")))
+                .map(event ->
+                    event.offset()
+                        + " "
+                        + ((StreamEvent.Chunk<String>) event).value().replace("\"", "")))
         .containsExactlyElementsOf(
             IntStream.range(0, Saga.CHUNKS).mapToObj(i -> (i + 1) + " " + i).toList());
     assertThat(Files.readAllLines(folder.resolve("halts")))

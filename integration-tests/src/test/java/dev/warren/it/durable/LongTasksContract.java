@@ -148,13 +148,12 @@ abstract class LongTasksContract extends DurableContract {
     TaskCall<Object> second = plain(c -> Integer.parseInt(note("y")));
     TaskId<Object> id =
         tasks.enqueue(
-            strict(
-                c -> {
-                  var children = List.of(c.start("first", first), c.start("second", second));
-                  c.awaitAll(children);
-                  children.forEach(child -> child.get());
-                  return "done";
-                }));
+            strict(c -> {
+              var children = List.of(c.start("first", first), c.start("second", second));
+              c.awaitAll(children);
+              children.forEach(child -> child.get());
+              return "done";
+            }));
     assertThat(heldFor(id)).contains("For input string");
 
     DurableWork.deploy(first, c -> note("first"));
@@ -216,12 +215,11 @@ abstract class LongTasksContract extends DurableContract {
     TaskCall<Object> ship = plain(c -> Integer.parseInt("x"));
     TaskId<Object> id =
         tasks.enqueue(
-            strict(
-                c -> {
-                  c.apply("charge", ordered.apply(plain(own -> note("charge"))));
-                  c.undoWith("refund", ordered.apply(plain(own -> note("refund"))));
-                  return c.apply("ship", ordered.apply(ship));
-                }));
+            strict(c -> {
+              c.apply("charge", ordered.apply(plain(own -> note("charge"))));
+              c.undoWith("refund", ordered.apply(plain(own -> note("refund"))));
+              return c.apply("ship", ordered.apply(ship));
+            }));
     heldFor(id);
     TaskId<Object> next = tasks.enqueue(ordered.apply(plain(c -> note("next"))));
     tasks.fail(id, true);
@@ -238,12 +236,11 @@ abstract class LongTasksContract extends DurableContract {
   void versionsGoByTheOldestStepAndIncludeCallsThatAreNoTasksYet() throws Exception {
     deploy("oldest");
     TaskCall<Object> order =
-        strict(
-            c -> {
-              c.undoWith("refund", TaskRef.of("planned.undo", Object.class).with());
-              c.awaitSignal("first", GO);
-              return c.awaitSignal("second", GO);
-            });
+        strict(c -> {
+          c.undoWith("refund", TaskRef.of("planned.undo", Object.class).with());
+          c.awaitSignal("first", GO);
+          return c.awaitSignal("second", GO);
+        });
     TaskId<Object> id = asleep(order);
     TaskId<Object> workflow =
         tasks.enqueue(
@@ -266,13 +263,12 @@ abstract class LongTasksContract extends DurableContract {
           assertThat(count.has("countedAt")).isTrue();
           assertThat(Instant.parse(count.path("countedAt").asString())).isAfter(resumed);
           assertThat(count.path("tasks").values())
-              .map(
-                  row ->
-                      "%s@%s %s"
-                          .formatted(
-                              row.path("task").asString(),
-                              row.path("version").asString(""),
-                              row.path("unfinished")))
+              .map(row ->
+                  "%s@%s %s"
+                      .formatted(
+                          row.path("task").asString(),
+                          row.path("version").asString(""),
+                          row.path("unfinished")))
               .contains("planned.undo@ 1", "planned.first@ 1", "planned.stage@ 1")
               .anyMatch(row -> row.startsWith(order.task().name() + "@oldest"));
         });
@@ -406,11 +402,10 @@ abstract class LongTasksContract extends DurableContract {
     CompletableFuture<Object> end = new CompletableFuture<>();
     TaskId<Object> id =
         tasks.enqueue(
-            strict(
-                c -> {
-                  note("begun");
-                  return end.join();
-                }));
+            strict(c -> {
+              note("begun");
+              return end.join();
+            }));
     try {
       Deadline.await("it runs", Deadline.TASK, () -> journal.contains("begun"));
       awaitState(id, "STARTED");
@@ -453,14 +448,13 @@ abstract class LongTasksContract extends DurableContract {
   @Test
   void theCommandLineSaysThatAFailedChildKeepsItsSteps() throws Exception {
     TaskCall<Object> child =
-        strict(
-            c -> {
-              c.step("charge", () -> note("charge"));
-              if (!journal.contains("mended")) {
-                throw new DoNotRetry("not yet");
-              }
-              return "done";
-            });
+        strict(c -> {
+          c.step("charge", () -> note("charge"));
+          if (!journal.contains("mended")) {
+            throw new DoNotRetry("not yet");
+          }
+          return "done";
+        });
     TaskId<Object> id = tasks.enqueue(strict(c -> c.apply("inner", child)));
     awaitState(id, "FAILED");
     note("mended");
@@ -504,15 +498,14 @@ abstract class LongTasksContract extends DurableContract {
   @Test
   void aListedExceptionAndAChildThatSaysNoFailATaskAtOnce() {
     TaskCall<Object> no =
-        strict(
-            c ->
-                c.step(
-                    "ask",
-                    String.class,
-                    () -> {
-                      note("ask");
-                      throw new Declined(51, new IOException());
-                    }));
+        strict(c ->
+            c.step(
+                "ask",
+                String.class,
+                () -> {
+                  note("ask");
+                  throw new Declined(51, new IOException());
+                }));
     TaskId<Object> id = tasks.enqueue(strict(order(c -> c.apply("child", no))));
     tasks.signal(id, GO, "!");
 
@@ -547,15 +540,14 @@ abstract class LongTasksContract extends DurableContract {
             },
             "is recorded as a STEP",
             c -> c.awaitSignal("charge", GO))
-        .forEach(
-            (why, code) -> {
-              TaskCall<Object> call = durable(order(c -> null));
-              TaskId<Object> id = asleep(call);
-              DurableWork.deploy(call, code);
-              tasks.signal(id, GO, "!");
-              assertThat(heldFor(id)).contains(why);
-              tasks.fail(id, false);
-            });
+        .forEach((why, code) -> {
+          TaskCall<Object> call = durable(order(c -> null));
+          TaskId<Object> id = asleep(call);
+          DurableWork.deploy(call, code);
+          tasks.signal(id, GO, "!");
+          assertThat(heldFor(id)).contains(why);
+          tasks.fail(id, false);
+        });
     assertThat(journal).containsOnly("charge");
   }
 
@@ -565,14 +557,13 @@ abstract class LongTasksContract extends DurableContract {
   void eachStepHasItsOwnTriesAndALongBackOffFreesTheSlot() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
-            strict(
-                c -> {
-                  note("run");
-                  c.step("quick", () -> failBefore(3, "quick"));
-                  c.step("slow", Retry.times(2).backoff("700ms"), () -> failBefore(2, "slow"));
-                  c.step("never", Retry.times(2).backoff("1ms"), () -> failBefore(4, "never"));
-                  return "done";
-                }));
+            strict(c -> {
+              note("run");
+              c.step("quick", () -> failBefore(3, "quick"));
+              c.step("slow", Retry.times(2).backoff("700ms"), () -> failBefore(2, "slow"));
+              c.step("never", Retry.times(2).backoff("1ms"), () -> failBefore(4, "never"));
+              return "done";
+            }));
 
     assertThat(heldFor(id)).isEqualTo("never");
     assertThat(journal)
@@ -598,22 +589,21 @@ abstract class LongTasksContract extends DurableContract {
     Retry limited = Retry.times(2).backoff("1ms").timeLimit("20ms");
     TaskId<Object> id =
         tasks.enqueue(
-            strict(
-                c -> {
-                  try {
-                    c.step(
-                        "hangs",
-                        limited,
-                        () -> {
-                          note("try");
-                          new CountDownLatch(1).await();
-                        });
-                    return "ended";
-                  } catch (StepTimeoutException e) {
-                    c.sleep("nap", MOMENT);
-                    return e.getMessage();
-                  }
-                }));
+            strict(c -> {
+              try {
+                c.step(
+                    "hangs",
+                    limited,
+                    () -> {
+                      note("try");
+                      new CountDownLatch(1).await();
+                    });
+                return "ended";
+              } catch (StepTimeoutException e) {
+                c.sleep("nap", MOMENT);
+                return e.getMessage();
+              }
+            }));
 
     assertThat(result(id)).asString().contains("ran for longer than its time limit");
     assertThat(journal).containsExactly("try", "try");
@@ -709,22 +699,21 @@ abstract class LongTasksContract extends DurableContract {
   void aCaughtExceptionComesBackWithItsClassFieldsAndCauseAfterAWait() throws Exception {
     result(
         tasks.enqueue(
-            durable(
-                c -> {
-                  try {
-                    c.step(
-                        "pay",
-                        () -> {
-                          note("pay");
-                          throw new Declined(51, new SQLException("twice", "23505", 7));
-                        });
-                  } catch (Declined e) {
-                    SQLException cause = (SQLException) e.getCause();
-                    note(e.getMessage() + e.code + cause.getSQLState() + cause.getErrorCode());
-                  }
-                  c.sleep("nap", MOMENT);
-                  return null;
-                })));
+            durable(c -> {
+              try {
+                c.step(
+                    "pay",
+                    () -> {
+                      note("pay");
+                      throw new Declined(51, new SQLException("twice", "23505", 7));
+                    });
+              } catch (Declined e) {
+                SQLException cause = (SQLException) e.getCause();
+                note(e.getMessage() + e.code + cause.getSQLState() + cause.getErrorCode());
+              }
+              c.sleep("nap", MOMENT);
+              return null;
+            })));
 
     assertThat(journal)
         .containsExactly("pay", "declined with 5151235057", "declined with 5151235057");
@@ -734,18 +723,17 @@ abstract class LongTasksContract extends DurableContract {
   void oneChoiceRepeatsTheFailuresOfStepsInSeveralThreads() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c -> {
-                  CountDownLatch failed = new CountDownLatch(1);
-                  CompletableFuture<?> first =
-                      CompletableFuture.runAsync(() -> c.step("a", () -> failOnce(c)))
-                          .whenComplete((value, error) -> failed.countDown());
-                  failed.await();
-                  CompletableFuture<?> second =
-                      CompletableFuture.runAsync(() -> c.step("b", () -> failOnce(c)));
-                  CompletableFuture.allOf(first, second).join();
-                  return c.attempt();
-                }));
+            durable(c -> {
+              CountDownLatch failed = new CountDownLatch(1);
+              CompletableFuture<?> first =
+                  CompletableFuture.runAsync(() -> c.step("a", () -> failOnce(c)))
+                      .whenComplete((value, error) -> failed.countDown());
+              failed.await();
+              CompletableFuture<?> second =
+                  CompletableFuture.runAsync(() -> c.step("b", () -> failOnce(c)));
+              CompletableFuture.allOf(first, second).join();
+              return c.attempt();
+            }));
     heldFor(id);
     tasks.resume(id, RepairChoice.keepLaterSteps());
 
@@ -762,17 +750,16 @@ abstract class LongTasksContract extends DurableContract {
   void anIdAndTheTimeAreRecordedAndACallOutsideAStepIsRefused() throws Exception {
     result(
         tasks.enqueue(
-            strict(
-                c -> {
-                  TaskId<Integer> sum =
-                      c.step(
-                          "send",
-                          new TypeReference<TaskId<Integer>>() {},
-                          () -> tasks.enqueue(ADD.with(1, 2)));
-                  note(sum + " " + c.now("then"));
-                  c.sleep("nap", MOMENT);
-                  return null;
-                })));
+            strict(c -> {
+              TaskId<Integer> sum =
+                  c.step(
+                      "send",
+                      new TypeReference<TaskId<Integer>>() {},
+                      () -> tasks.enqueue(ADD.with(1, 2)));
+              note(sum + " " + c.now("then"));
+              c.sleep("nap", MOMENT);
+              return null;
+            })));
     assertThat(journal).hasSize(2).containsOnly(journal.get(0));
 
     TaskId<Object> careless = tasks.enqueue(strict(c -> tasks.enqueue(ADD.with(1, 2))));
@@ -881,16 +868,13 @@ abstract class LongTasksContract extends DurableContract {
   void aRaceTakesTheFirstOfSignalsChildrenAndATimeOut() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
-            strict(
-                c -> {
-                  Subtask<Integer> child = c.start("child", ADD.with(1, 2));
-                  return List.of(
-                      c.awaitFirst("1", Race.of(GO).or(child)).is(child),
-                      c.awaitFirst("2", Race.of(GO).orAfter(MOMENT)).hasTimedOut(),
-                      c.awaitFirst("3", Race.of(APPROVED).or(GO).orAfter(DAY))
-                          .value(GO)
-                          .orElseThrow());
-                }));
+            strict(c -> {
+              Subtask<Integer> child = c.start("child", ADD.with(1, 2));
+              return List.of(
+                  c.awaitFirst("1", Race.of(GO).or(child)).is(child),
+                  c.awaitFirst("2", Race.of(GO).orAfter(MOMENT)).hasTimedOut(),
+                  c.awaitFirst("3", Race.of(APPROVED).or(GO).orAfter(DAY)).value(GO).orElseThrow());
+            }));
     awaitStep(id, "3 WAITING");
     tasks.signal(id, GO, "!");
 
@@ -901,13 +885,10 @@ abstract class LongTasksContract extends DurableContract {
   void aRetryKeepsTheSignalsThatNoWaitHasTaken() throws Exception {
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c -> {
-                  c.awaitSignal("ok", APPROVED);
-                  return journal.contains("mended")
-                      ? c.awaitSignal("go", GO)
-                      : Integer.parseInt("x");
-                }));
+            durable(c -> {
+              c.awaitSignal("ok", APPROVED);
+              return journal.contains("mended") ? c.awaitSignal("go", GO) : Integer.parseInt("x");
+            }));
     tasks.signal(id, GO, "early");
     assertThat(get(id, "/steps").at("/signals/0/name").asString()).isEqualTo("go");
     tasks.signal(id, APPROVED, new Approval("ops", 1));
@@ -967,11 +948,10 @@ abstract class LongTasksContract extends DurableContract {
   void anUndoThatWouldBeRefusedHoldsItsTaskBeforeItGoesOn() {
     TaskId<Object> id =
         tasks.enqueue(
-            strict(
-                c -> {
-                  c.undoWith("refund", ADD.with(1, 1).onQueue("nowhere"));
-                  return note("went on");
-                }));
+            strict(c -> {
+              c.undoWith("refund", ADD.with(1, 1).onQueue("nowhere"));
+              return note("went on");
+            }));
 
     assertThat(heldFor(id)).contains("the call of undo 'refund' is refused");
     assertThat(journal).isEmpty();
@@ -994,11 +974,10 @@ abstract class LongTasksContract extends DurableContract {
   @Test
   void aTaskContinuesUnderItsIdWithItsSignalsAndNewKeys() throws Exception {
     TaskCall<Object> last =
-        strict(
-            c -> {
-              c.step("a", () -> note(c.idempotencyKey()));
-              return c.awaitSignal("go", GO);
-            });
+        strict(c -> {
+          c.step("a", () -> note(c.idempotencyKey()));
+          return c.awaitSignal("go", GO);
+        });
     TaskId<Object> id =
         tasks.enqueue(
             strict(
@@ -1095,13 +1074,12 @@ abstract class LongTasksContract extends DurableContract {
     TaskValue<Card> card = TaskValue.of("card", Card.class);
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c -> {
-                  Card its = c.step("card", Card.class, () -> new Card("Ann", "4111111"));
-                  c.publish(card, its);
-                  c.append(Saga.SAID, "charged " + its.number());
-                  return null;
-                }));
+            durable(c -> {
+              Card its = c.step("card", Card.class, () -> new Card("Ann", "4111111"));
+              c.publish(card, its);
+              c.append(Saga.SAID, "charged " + its.number());
+              return null;
+            }));
 
     assertThat(tasks.value(id, card, Deadline.TASK)).hasValue(new Card("Ann", "4111111"));
     assertThat(tasks.follow(id, Saga.SAID, 0))
@@ -1117,15 +1095,13 @@ abstract class LongTasksContract extends DurableContract {
     TaskValue<Card> receipt = TaskValue.of("receipt", Card.class);
     TaskId<Object> id =
         tasks.enqueue(
-            durable(
-                c -> {
-                  String number =
-                      c.step("card", Card.class, () -> new Card("Ann", "4111111")).number();
-                  c.publish(receipt, new Card("owner of " + number, ""));
-                  c.publish(TaskValue.of("name", Object.class), Map.of(number, true));
-                  c.publish(TaskValue.of("number", Object.class), List.of(Long.valueOf(number)));
-                  return null;
-                }));
+            durable(c -> {
+              String number = c.step("card", Card.class, () -> new Card("Ann", "4111111")).number();
+              c.publish(receipt, new Card("owner of " + number, ""));
+              c.publish(TaskValue.of("name", Object.class), Map.of(number, true));
+              c.publish(TaskValue.of("number", Object.class), List.of(Long.valueOf(number)));
+              return null;
+            }));
     result(id);
 
     assertThat(get(id, "/output").toString()).doesNotContain("4111111");
@@ -1148,14 +1124,16 @@ abstract class LongTasksContract extends DurableContract {
                 "/api/v1/groups",
                 "application/json",
 """
-{"task": "d.sum", "options": {"headers": {"tenant": "t-77"}}, "items": [[1]]}""");
+{"task": "d.sum", "options": {"headers": {"tenant": "t-77"}}, "items": [[1]]}\
+""");
     assertThat(group.status()).as(group.body()).isEqualTo(202);
     producer
         .rest()
         .put(
             "/api/v1/schedules/of-t-77",
             """
-        {"when": [{"cron": "0 0 1 1 *"}], "task": "d.sum", "args": [[1]], "options": {"headers": {"tenant": "t-77"}}}""");
+            {"when": [{"cron": "0 0 1 1 *"}], "task": "d.sum", "args": [[1]], "options": {"headers": {"tenant": "t-77"}}}\
+            """);
     Rest.Answer run = producer.rest().post("/api/v1/schedules/of-t-77/run", Map.of());
     assertThat(run.status()).as(run.body()).isEqualTo(202);
 

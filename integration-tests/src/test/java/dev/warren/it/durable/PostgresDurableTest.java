@@ -29,19 +29,17 @@ class PostgresDurableTest extends LongTasksContract {
   void aJavaParentGetsTheResultsAndTheFailureOfChildrenOnACeleryWorker() throws Exception {
     TaskRef<Integer> add = TaskRef.of("p.add", Integer.class);
     TaskCall<Object> parent =
-        DurableWork.durable(
-            c -> {
-              List<Integer> sums =
-                  c.apply(
-                      "sums",
-                      Group.of(add.with(1, 2).onQueue("python"), add.with(3, 4).onQueue("python")));
-              try {
-                return c.apply(
-                    "fail", TaskRef.of("p.fail", Object.class).with(1).onQueue("python"));
-              } catch (TaskFailedException e) {
-                return sums + " " + e.remoteType();
-              }
-            });
+        DurableWork.durable(c -> {
+          List<Integer> sums =
+              c.apply(
+                  "sums",
+                  Group.of(add.with(1, 2).onQueue("python"), add.with(3, 4).onQueue("python")));
+          try {
+            return c.apply("fail", TaskRef.of("p.fail", Object.class).with(1).onQueue("python"));
+          } catch (TaskFailedException e) {
+            return sums + " " + e.remoteType();
+          }
+        });
     CeleryWorker celery = CeleryWorker.startReady(uri, "python", "tasks", "python@here", 1);
     try (celery) {
       assertThat(tasks.result(tasks.enqueue(parent)).get(Deadline.TASK))

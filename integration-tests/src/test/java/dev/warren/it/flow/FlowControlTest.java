@@ -220,17 +220,16 @@ class FlowControlTest {
     ids.addAll(notes(3, call -> call.key("short" + tag).limits(tag)));
     String limit = "{component=\"producer\",limit=\"" + tag + "\"} ";
 
-    awaitMetrics(
-        text ->
-            assertThat(text)
-                .contains(
-                    "warren_limit_admitted" + limit + "2.0",
-                    "warren_limit_waiting" + limit + "103.0",
-                    "warren_limit_concurrent" + limit + "2.0",
-                    "warren_key_waiting{component=\"producer\",key=\""
-                        + tag
-                        + "\",queue=\"tasks\"} 100.0")
-                .doesNotContain("short" + tag));
+    awaitMetrics(text ->
+        assertThat(text)
+            .contains(
+                "warren_limit_admitted" + limit + "2.0",
+                "warren_limit_waiting" + limit + "103.0",
+                "warren_limit_concurrent" + limit + "2.0",
+                "warren_key_waiting{component=\"producer\",key=\""
+                    + tag
+                    + "\",queue=\"tasks\"} 100.0")
+            .doesNotContain("short" + tag));
 
     rest.delete("/api/v1/limits/" + tag);
     finish(ids);
@@ -394,12 +393,11 @@ class FlowControlTest {
     ExecutorService callers = Executors.newFixedThreadPool(64);
     List<Callable<String>> calls =
         IntStream.range(0, 64)
-            .<Callable<String>>mapToObj(
-                i ->
-                    () ->
-                        i % 3 == 0
-                            ? tasks.enqueue(NOTE.with(tag, 7).unique(tag)).toString()
-                            : TaskApi.id(postNote(i % 3 == 1 ? rest : other, 7, "'unique':'TAG'")))
+            .<Callable<String>>mapToObj(i ->
+                () ->
+                    i % 3 == 0
+                        ? tasks.enqueue(NOTE.with(tag, 7).unique(tag)).toString()
+                        : TaskApi.id(postNote(i % 3 == 1 ? rest : other, 7, "'unique':'TAG'")))
             .toList();
     List<TaskId<Integer>> ids = new ArrayList<>();
     for (Future<String> id : callers.invokeAll(calls)) {
@@ -568,12 +566,11 @@ class FlowControlTest {
     finish(ids);
 
     assertThat(ids)
-        .map(
-            id ->
-                post(rest, "tasks/" + id + "/retry", "{'args':['TAGb',3]}")
-                    .json()
-                    .findValue("key")
-                    .asString())
+        .map(id ->
+            post(rest, "tasks/" + id + "/retry", "{'args':['TAGb',3]}")
+                .json()
+                .findValue("key")
+                .asString())
         .containsExactly(tag + "b", "named");
   }
 

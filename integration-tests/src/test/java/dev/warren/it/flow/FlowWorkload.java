@@ -170,11 +170,10 @@ public final class FlowWorkload implements Workload {
           .stored()
           .enqueueAll(
               IntStream.range(before, crowd)
-                  .mapToObj(
-                      i ->
-                          RUN.with(crowdJournal.toString(), "c" + i % CROWD_KEYS, i)
-                              .key("c" + i % CROWD_KEYS)
-                              .inOrder())
+                  .mapToObj(i ->
+                      RUN.with(crowdJournal.toString(), "c" + i % CROWD_KEYS, i)
+                          .key("c" + i % CROWD_KEYS)
+                          .inOrder())
                   .toList());
     }
     Deadline.await(
@@ -227,12 +226,11 @@ public final class FlowWorkload implements Workload {
             .stored()
             .enqueueAll(
                 IntStream.range(enqueued, enqueued + BACKLOG)
-                    .mapToObj(
-                        i ->
-                            RUN.with(journal.toString(), "k" + i % KEYS, i)
-                                .key("k" + i % KEYS)
-                                .strictlyInOrder()
-                                .limits("crm"))
+                    .mapToObj(i ->
+                        RUN.with(journal.toString(), "k" + i % KEYS, i)
+                            .key("k" + i % KEYS)
+                            .strictlyInOrder()
+                            .limits("crm"))
                     .toList());
       }
       enqueued += BACKLOG;

@@ -66,18 +66,16 @@ class PublishedTwiceTest {
         int unreadable = fate.equals("deferred") ? 1 : 0;
         AtomicInteger refusals = new AtomicInteger();
         ofWorker.toClient(
-            AmqpProxy.changing(
-                frame ->
-                    frame.text().contains("RELEASED") && refusals.incrementAndGet() <= unreadable
-                        ? frame.with(frame.text().replace("RELEASED", "GARBLED!"))
-                        : frame));
-        ofWorker.toBroker(
-            (frame, onward) -> {
-              onward.send(frame);
-              if (frame.text().contains("REVOKED")) {
-                refusals.incrementAndGet();
-              }
-            });
+            AmqpProxy.changing(frame ->
+                frame.text().contains("RELEASED") && refusals.incrementAndGet() <= unreadable
+                    ? frame.with(frame.text().replace("RELEASED", "GARBLED!"))
+                    : frame));
+        ofWorker.toBroker((frame, onward) -> {
+          onward.send(frame);
+          if (frame.text().contains("REVOKED")) {
+            refusals.incrementAndGet();
+          }
+        });
 
         amqp.put("tasks", after(fate, other), other.getBody());
 

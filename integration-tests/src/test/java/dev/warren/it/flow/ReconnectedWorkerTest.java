@@ -115,13 +115,12 @@ class ReconnectedWorkerTest {
         awaitLine(log, task + " still runs.*Renewed the delivery"); // so the next loss counts
       }
       Supplier<TaskStatus.State> state = () -> warren.stored().find(task).orElseThrow().state();
-      proxy.toBroker(
-          (frame, onward) -> {
-            if (frame.text().contains("tasks.delay")) {
-              Deadline.await("the store has the reply", Deadline.TASK, () -> state.get() == end);
-            }
-            onward.send(frame);
-          });
+      proxy.toBroker((frame, onward) -> {
+        if (frame.text().contains("tasks.delay")) {
+          Deadline.await("the store has the reply", Deadline.TASK, () -> state.get() == end);
+        }
+        onward.send(frame);
+      });
 
       journal.gate.countDown();
 

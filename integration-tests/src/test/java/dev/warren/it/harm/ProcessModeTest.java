@@ -106,13 +106,12 @@ class ProcessModeTest {
   @ValueSource(booleans = {false, true})
   void moreTasksThanChildrenWaitForOtherTasksAndAllEnd(boolean isIndirect) throws Exception {
     List<AsyncResult<Boolean>> all =
-        Stream.generate(
-                () ->
-                    pool.applyAsync(
-                        TaskRef.of("harm.nest", Boolean.class),
-                        TestBroker.shared().uri(),
-                        QUEUE,
-                        isIndirect))
+        Stream.generate(() ->
+                pool.applyAsync(
+                    TaskRef.of("harm.nest", Boolean.class),
+                    TestBroker.shared().uri(),
+                    QUEUE,
+                    isIndirect))
             .limit(5)
             .toList();
 
@@ -403,11 +402,10 @@ class ProcessModeTest {
     worker.kill9();
     awaitGone(file);
     Files.delete(file);
-    children.forEach(
-        pid ->
-            Deadline.await(
-                "child " + pid + " is gone",
-                Deadline.TASK,
-                () -> !ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)));
+    children.forEach(pid ->
+        Deadline.await(
+            "child " + pid + " is gone",
+            Deadline.TASK,
+            () -> !ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)));
   }
 }

@@ -91,15 +91,14 @@ public class LedgerApplication {
         if (entry > last) {
           return;
         }
-        transaction.executeWithoutResult(
-            open -> {
-              TransactionSynchronizationManager.registerSynchronization(new Points());
-              TaskId<String> id = tasks.enqueue(Ledger.TRANSFER.with(entry).maxRetries(10));
-              jdbc.update("insert into purchase values (?, ?)", entry, id.toString());
-              if (entry % 10 == 0) {
-                open.setRollbackOnly();
-              }
-            });
+        transaction.executeWithoutResult(open -> {
+          TransactionSynchronizationManager.registerSynchronization(new Points());
+          TaskId<String> id = tasks.enqueue(Ledger.TRANSFER.with(entry).maxRetries(10));
+          jdbc.update("insert into purchase values (?, ?)", entry, id.toString());
+          if (entry % 10 == 0) {
+            open.setRollbackOnly();
+          }
+        });
       } catch (DataAccessException | TransactionException | WarrenException e) {
         System.out.println("A transaction has failed: " + e); // the database is away
       } catch (InterruptedException e) {

@@ -72,11 +72,10 @@ final class LedgerContext implements AutoCloseable {
   /** Creates the application's tables. */
   LedgerContext withTables() {
     new TransactionTemplate(new DataSourceTransactionManager(pool))
-        .executeWithoutResult(
-            open -> {
-              jdbc().execute(Ledger.TABLE);
-              jdbc().execute("create table booking (entry bigint primary key)");
-            });
+        .executeWithoutResult(open -> {
+          jdbc().execute(Ledger.TABLE);
+          jdbc().execute("create table booking (entry bigint primary key)");
+        });
     return this;
   }
 

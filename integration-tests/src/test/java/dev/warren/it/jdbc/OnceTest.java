@@ -203,13 +203,10 @@ class OnceTest {
               int session = app.jdbc().queryForObject("select pg_backend_pid()", Integer.class);
               return app.ledger().runs(entry) > 1
                   || threads
-                      .submit(
-                          () ->
-                              app.jdbc()
-                                  .queryForObject(
-                                      "select pg_terminate_backend(?, 5000)",
-                                      Boolean.class,
-                                      session))
+                      .submit(() ->
+                          app.jdbc()
+                              .queryForObject(
+                                  "select pg_terminate_backend(?, 5000)", Boolean.class, session))
                       .get();
             });
 

@@ -118,19 +118,16 @@ class OutboxTest {
 
     TaskId<String> id =
         app.transaction()
-            .execute(
-                open -> {
-                  app.persist(entry);
-                  return app.note(entry);
-                });
-    assertThatThrownBy(
-            () ->
-                app.transaction()
-                    .executeWithoutResult(
-                        open -> {
-                          undone.add(app.note(-entry));
-                          app.persist(entry); // fails at the commit
-                        }))
+            .execute(open -> {
+              app.persist(entry);
+              return app.note(entry);
+            });
+    assertThatThrownBy(() ->
+            app.transaction()
+                .executeWithoutResult(open -> {
+                  undone.add(app.note(-entry));
+                  app.persist(entry); // fails at the commit
+                }))
         .isInstanceOf(DataAccessException.class);
 
     app.result(id);
@@ -193,11 +190,10 @@ class OutboxTest {
       Runnable enqueue =
           () ->
               new TransactionTemplate(new DataSourceTransactionManager(routing))
-                  .executeWithoutResult(
-                      open -> {
-                        app.note(entry);
-                        open.setRollbackOnly();
-                      });
+                  .executeWithoutResult(open -> {
+                    app.note(entry);
+                    open.setRollbackOnly();
+                  });
 
       enqueue.run();
       ofTenant.add(Thread.currentThread());
@@ -219,33 +215,30 @@ class OutboxTest {
       DSLContext jooq =
           DSL.using(new TransactionAwareDataSourceProxy(app.pool), SQLDialect.DEFAULT);
       app.transaction()
-          .executeWithoutResult(
-              open -> {
-                kept.add(app.note(entry));
-                app.transaction(TransactionDefinition.PROPAGATION_NESTED)
-                    .executeWithoutResult(
-                        nested -> {
-                          undone.add(app.note(entry));
-                          undone.add(app.tasks().afterCommit().enqueue(Ledger.NOTE.with(entry)));
-                          nested.setRollbackOnly();
-                        });
-                jooq.connection( // a savepoint of which Spring knows nothing
-                    connection -> {
-                      Savepoint savepoint = connection.setSavepoint();
-                      undone.add(app.note(entry));
-                      connection.rollback(savepoint);
-                    });
-                jooq.insertInto(DSL.table("booking")).values(entry).execute();
-              });
+          .executeWithoutResult(open -> {
+            kept.add(app.note(entry));
+            app.transaction(TransactionDefinition.PROPAGATION_NESTED)
+                .executeWithoutResult(nested -> {
+                  undone.add(app.note(entry));
+                  undone.add(app.tasks().afterCommit().enqueue(Ledger.NOTE.with(entry)));
+                  nested.setRollbackOnly();
+                });
+            jooq.connection( // a savepoint of which Spring knows nothing
+                connection -> {
+                  Savepoint savepoint = connection.setSavepoint();
+                  undone.add(app.note(entry));
+                  connection.rollback(savepoint);
+                });
+            jooq.insertInto(DSL.table("booking")).values(entry).execute();
+          });
       app.transaction()
-          .executeWithoutResult(
-              open -> {
-                undone.add(app.note(entry));
-                kept.add(
-                    app.transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
-                        .execute(inner -> app.note(entry)));
-                open.setRollbackOnly();
-              });
+          .executeWithoutResult(open -> {
+            undone.add(app.note(entry));
+            kept.add(
+                app.transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+                    .execute(inner -> app.note(entry)));
+            open.setRollbackOnly();
+          });
 
       for (TaskId<String> id : kept) {
         app.result(id);
@@ -260,12 +253,10 @@ class OutboxTest {
   void aCommitThatPostgresTurnsIntoARollbackLeavesNoTask() throws Exception {
     try (LedgerContext app = site.own(UserDatabase.POSTGRESQL.newPool()).withTables().start()) {
       app.transaction()
-          .executeWithoutResult(
-              open -> {
-                undone.add(app.note(entry));
-                assertThatThrownBy(() -> app.count("nothing"))
-                    .isInstanceOf(DataAccessException.class);
-              });
+          .executeWithoutResult(open -> {
+            undone.add(app.note(entry));
+            assertThatThrownBy(() -> app.count("nothing")).isInstanceOf(DataAccessException.class);
+          });
 
       app.assertNoSuchTasks(undone);
     }
@@ -357,10 +348,9 @@ class OutboxTest {
                 .withTables()
                 .start()) {
       app.result(app.commitNote(-entry));
-      proxy.toBroker(
-          (frame, onward) -> {
-            throw new IOException("away");
-          });
+      proxy.toBroker((frame, onward) -> {
+        throw new IOException("away");
+      });
 
       TaskId<String> waiting =
           app.transaction()
@@ -437,22 +427,19 @@ class OutboxTest {
       app.beans.registerBean("secondManager", PlatformTransactionManager.class, () -> manager);
       app.set("warren.jdbc.data-source", "second").start();
 
-      assertThatThrownBy(
-              () ->
-                  app.transaction()
-                      .execute(
-                          open -> {
-                            new JdbcTemplate(chosen).execute("select 1"); // binds a connection
-                            return app.note(entry);
-                          }))
+      assertThatThrownBy(() ->
+              app.transaction()
+                  .execute(open -> {
+                    new JdbcTemplate(chosen).execute("select 1"); // binds a connection
+                    return app.note(entry);
+                  }))
           .hasMessageContaining("warren.jdbc.data-source");
       TaskId<String> id =
           app.transaction()
-              .execute(
-                  first -> {
-                    first.setRollbackOnly();
-                    return new TransactionTemplate(manager).execute(second -> app.note(entry));
-                  });
+              .execute(first -> {
+                first.setRollbackOnly();
+                return new TransactionTemplate(manager).execute(second -> app.note(entry));
+              });
 
       app.result(id);
       assertThat(app.effects(entry)).isOne();
@@ -547,19 +534,18 @@ class OutboxTest {
     record Address(String street) {}
     LedgerContext app = site.on(UserDatabase.H2);
     app.transaction()
-        .executeWithoutResult(
-            open -> {
-              app.tasks().enqueue(Ledger.NOTE.with(new Address("High Street")));
-              byte[] row =
-                  app.jdbc()
-                      .queryForObject(
-                          "select message from warren_outbox order by due_at desc limit 1",
-                          byte[].class);
-              assertThat(new String(row, StandardCharsets.UTF_8))
-                  .contains("High Street")
-                  .doesNotContain("Address", "java.", "dev.warren");
-              open.setRollbackOnly();
-            });
+        .executeWithoutResult(open -> {
+          app.tasks().enqueue(Ledger.NOTE.with(new Address("High Street")));
+          byte[] row =
+              app.jdbc()
+                  .queryForObject(
+                      "select message from warren_outbox order by due_at desc limit 1",
+                      byte[].class);
+          assertThat(new String(row, StandardCharsets.UTF_8))
+              .contains("High Street")
+              .doesNotContain("Address", "java.", "dev.warren");
+          open.setRollbackOnly();
+        });
   }
 
   @Test
@@ -568,13 +554,11 @@ class OutboxTest {
 
     List<TaskId<String>> ids =
         app.transaction()
-            .execute(
-                open ->
-                    app.tasks()
-                        .enqueueAll(
-                            List.of(
-                                Ledger.NOTE.with(entry).onQueue("nobody"),
-                                Ledger.NOTE.with(entry))));
+            .execute(open ->
+                app.tasks()
+                    .enqueueAll(
+                        List.of(
+                            Ledger.NOTE.with(entry).onQueue("nobody"), Ledger.NOTE.with(entry))));
 
     app.result(ids.get(1));
     app.awaitEmptyOutbox();
@@ -648,20 +632,19 @@ class OutboxTest {
     try (LedgerContext app = site.own(pool).withTables().start()) {
       List<TaskId<String>> late = new ArrayList<>();
       app.transaction()
-          .executeWithoutResult(
-              open ->
-                  TransactionSynchronizationManager.registerSynchronization(
-                      new TransactionSynchronization() {
-                        @Override
-                        public void afterCommit() {
-                          late.add(app.note(entry));
-                        }
+          .executeWithoutResult(open ->
+              TransactionSynchronizationManager.registerSynchronization(
+                  new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                      late.add(app.note(entry));
+                    }
 
-                        @Override
-                        public void afterCompletion(int status) {
-                          late.add(app.note(entry));
-                        }
-                      }));
+                    @Override
+                    public void afterCompletion(int status) {
+                      late.add(app.note(entry));
+                    }
+                  }));
 
       assertThat(List.of(app.result(late.get(0)), app.result(late.get(1)))).doesNotContainNull();
     }
@@ -709,20 +692,18 @@ class OutboxTest {
           .hasMessageContainingAll("warren-jdbc-spring-boot-starter", "atOnce()", "afterCommit()");
       TaskId<String> atOnce =
           app.transaction()
-              .execute(
-                  open -> {
-                    open.setRollbackOnly();
-                    undone.add(tasks.afterCommit().enqueue(call));
-                    return tasks.atOnce().enqueue(call);
-                  });
+              .execute(open -> {
+                open.setRollbackOnly();
+                undone.add(tasks.afterCommit().enqueue(call));
+                return tasks.atOnce().enqueue(call);
+              });
       TaskId<String> afterCommit =
           app.transaction()
-              .execute(
-                  open -> {
-                    TaskId<String> id = tasks.afterCommit().enqueue(call);
-                    assertThat(tasks.find(id)).isEmpty();
-                    return id;
-                  });
+              .execute(open -> {
+                TaskId<String> id = tasks.afterCommit().enqueue(call);
+                assertThat(tasks.find(id)).isEmpty();
+                return id;
+              });
 
       app.result(atOnce);
       app.result(afterCommit);
@@ -788,14 +769,11 @@ class OutboxTest {
 
     TaskId<String> id =
         app.transaction()
-            .execute(
-                open -> {
-                  app.tasks()
-                      .enqueue(Ledger.NOTE.with(LedgerContext.newEntry()).key(key).inOrder());
-                  app.tasks()
-                      .enqueue(Ledger.NOTE.with(entry).key(key).inOrder().idempotencyKey(key));
-                  return app.tasks().enqueue(Ledger.NOTE.with(other).idempotencyKey(key));
-                });
+            .execute(open -> {
+              app.tasks().enqueue(Ledger.NOTE.with(LedgerContext.newEntry()).key(key).inOrder());
+              app.tasks().enqueue(Ledger.NOTE.with(entry).key(key).inOrder().idempotencyKey(key));
+              return app.tasks().enqueue(Ledger.NOTE.with(other).idempotencyKey(key));
+            });
 
     app.result(id);
     app.awaitEmptyOutbox();

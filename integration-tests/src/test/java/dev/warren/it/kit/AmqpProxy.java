@@ -228,10 +228,9 @@ public final class AmqpProxy implements AutoCloseable {
 
   /** Closes all connections, also new ones, until the next {@link #toBroker}. */
   public void refuseAll() throws IOException {
-    toBroker(
-        (frame, onward) -> {
-          throw new IOException("the broker is down");
-        });
+    toBroker((frame, onward) -> {
+      throw new IOException("the broker is down");
+    });
     disconnect();
   }
 

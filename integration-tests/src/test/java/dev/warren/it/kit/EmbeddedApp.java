@@ -31,14 +31,12 @@ public abstract class EmbeddedApp implements AutoCloseable {
     Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     root.getLoggerContext().getLogger("dev.warren").setLevel(Level.INFO);
     root.iteratorForAppenders()
-        .forEachRemaining(
-            appender -> {
-              if (appender
-                  instanceof
-                  OutputStreamAppender) { // a worker may have added one for its tasks' logs
-                appender.addFilter(new OwnLog(root.getLoggerContext()));
-              }
-            });
+        .forEachRemaining(appender -> {
+          if (appender
+              instanceof OutputStreamAppender) { // a worker may have added one for its tasks' logs
+            appender.addFilter(new OwnLog(root.getLoggerContext()));
+          }
+        });
     SLF4JBridgeHandler.removeHandlersForRootLogger(); // for Tomcat's lines
     SLF4JBridgeHandler.install();
   }

@@ -23,9 +23,8 @@ final class InProcessTestBroker implements TestBroker {
   private final Map<String, InProcessBroker> hosts = new ConcurrentHashMap<>();
 
   private InProcessTestBroker() {
-    StandIns.choose(
-        (factory, addresses) ->
-            addresses.isEmpty() ? factory : at(factory, addresses.get(0).getPort()));
+    StandIns.choose((factory, addresses) ->
+        addresses.isEmpty() ? factory : at(factory, addresses.get(0).getPort()));
   }
 
   /** The factory of the broker that has this port. */

@@ -17,11 +17,10 @@ final class InstalledProgram {
         .filter(Files::isExecutable)
         .map(Path::toString)
         .findFirst()
-        .orElseGet(
-            () -> {
-              System.err.println("[kit] " + missing);
-              Assumptions.assumeTrue("true".equals(System.getenv("CI")), missing);
-              throw new IllegalStateException(missing);
-            });
+        .orElseGet(() -> {
+          System.err.println("[kit] " + missing);
+          Assumptions.assumeTrue("true".equals(System.getenv("CI")), missing);
+          throw new IllegalStateException(missing);
+        });
   }
 }

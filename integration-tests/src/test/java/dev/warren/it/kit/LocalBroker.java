@@ -149,15 +149,15 @@ final class LocalBroker implements TestBroker {
 
   private String configuration() {
     return """
-        listeners.tcp.1 = 127.0.0.1:%d
-        default_user = %s
-        default_pass = %s
-        vm_memory_high_watermark.absolute = 512MB
-        disk_free_limit.absolute = 50MB
-        log.console = true
-        log.console.level = info
-        log.file = false
-        """
+    listeners.tcp.1 = 127.0.0.1:%d
+    default_user = %s
+    default_pass = %s
+    vm_memory_high_watermark.absolute = 512MB
+    disk_free_limit.absolute = 50MB
+    log.console = true
+    log.console.level = info
+    log.file = false
+    """
         .formatted(port, USER, PASSWORD);
   }
 

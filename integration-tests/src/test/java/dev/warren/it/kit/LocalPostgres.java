@@ -196,10 +196,9 @@ final class LocalPostgres implements TestPostgres {
   private void signalAll(String signal) {
     if (server != null) {
       ProcessHandle.of(server.pid())
-          .ifPresent(
-              main ->
-                  Stream.concat(Stream.of(main), main.descendants())
-                      .forEach(process -> Signals.send(signal, process.pid())));
+          .ifPresent(main ->
+              Stream.concat(Stream.of(main), main.descendants())
+                  .forEach(process -> Signals.send(signal, process.pid())));
     }
   }
 

@@ -11,13 +11,12 @@ public final class StatementCounter implements AutoCloseable {
   private final AtomicInteger statements = new AtomicInteger();
 
   public StatementCounter() {
-    driver.setFilter(
-        line -> {
-          if (line.getMessage().contains("<=BE CommandStatus")) {
-            statements.incrementAndGet();
-          }
-          return false;
-        });
+    driver.setFilter(line -> {
+      if (line.getMessage().contains("<=BE CommandStatus")) {
+        statements.incrementAndGet();
+      }
+      return false;
+    });
     driver.setLevel(Level.FINEST);
   }
 

@@ -31,11 +31,10 @@ public final class StoredText {
               String.class)) {
         if (sql.queryForList("select * from \"" + table + "\"").stream()
             .flatMap(row -> row.values().stream())
-            .map(
-                value ->
-                    value instanceof byte[] bytes
-                        ? new String(bytes, StandardCharsets.UTF_8)
-                        : String.valueOf(value))
+            .map(value ->
+                value instanceof byte[] bytes
+                    ? new String(bytes, StandardCharsets.UTF_8)
+                    : String.valueOf(value))
             .anyMatch(
                 value -> value.contains(text) || value.toLowerCase(Locale.ROOT).contains(hex))) {
           places.add(table.toLowerCase(Locale.ROOT));

@@ -126,10 +126,11 @@ public interface TestBroker extends TestServer {
     return Long.parseLong(
         eval(
             """
-        case rabbit_amqqueue:lookup(rabbit_misc:r(<<"%s">>, queue, <<"%s">>)) of
-          {ok, Queue} -> proplists:get_value(messages, rabbit_amqqueue:info(Queue, [messages]));
-          {error, not_found} -> 0
-        end"""
+            case rabbit_amqqueue:lookup(rabbit_misc:r(<<"%s">>, queue, <<"%s">>)) of
+              {ok, Queue} -> proplists:get_value(messages, rabbit_amqqueue:info(Queue, [messages]));
+              {error, not_found} -> 0
+            end\
+            """
                 .formatted(virtualHost, queue)));
   }
 

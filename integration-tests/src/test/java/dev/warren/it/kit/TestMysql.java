@@ -105,11 +105,10 @@ public final class TestMysql {
     LoggedProcess server = LoggedProcess.start(kind.vendor(), new ProcessBuilder(command));
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  server.destroyTree();
-                  FileSystemUtils.deleteRecursively(base.toFile());
-                }));
+            new Thread(() -> {
+              server.destroyTree();
+              FileSystemUtils.deleteRecursively(base.toFile());
+            }));
     Deadline.await(
         kind + " answers on port " + port,
         Deadline.BROKER_START,

@@ -51,17 +51,17 @@ public final class TestPgBouncer implements AutoCloseable {
 
   private String settings(TestPostgres server) {
     return """
-        [databases]
-        * = host=127.0.0.1 port=%d user=%s password=%s
-        [pgbouncer]
-        listen_addr = 127.0.0.1
-        listen_port = %d
-        unix_socket_dir =
-        auth_type = any
-        pool_mode = transaction
-        default_pool_size = %d
-        server_round_robin = 1
-        """
+    [databases]
+    * = host=127.0.0.1 port=%d user=%s password=%s
+    [pgbouncer]
+    listen_addr = 127.0.0.1
+    listen_port = %d
+    unix_socket_dir =
+    auth_type = any
+    pool_mode = transaction
+    default_pool_size = %d
+    server_round_robin = 1
+    """
         .formatted(
             server.port(), TestPostgres.USER, TestPostgres.PASSWORD, port, SERVER_CONNECTIONS);
   }

@@ -84,22 +84,21 @@ public final class TestPrometheus implements AutoCloseable {
 
   private static String configuration(List<String> targets) {
     return """
-        global: { scrape_interval: 1s, evaluation_interval: 1s }
-        rule_files: [rules.yml]
-        scrape_configs:
-        """
+    global: { scrape_interval: 1s, evaluation_interval: 1s }
+    rule_files: [rules.yml]
+    scrape_configs:
+    """
         + targets.stream()
-            .map(
-                target ->
-                    """
-                    - job_name: "%s"
-                      metrics_path: "%s"
-                      static_configs: [{ targets: ["%s"] }]
-                    """
-                        .formatted(
-                            target,
-                            target.substring(target.indexOf('/')),
-                            target.substring(0, target.indexOf('/'))))
+            .map(target ->
+                """
+                - job_name: "%s"
+                  metrics_path: "%s"
+                  static_configs: [{ targets: ["%s"] }]
+                """
+                    .formatted(
+                        target,
+                        target.substring(target.indexOf('/')),
+                        target.substring(0, target.indexOf('/'))))
             .collect(Collectors.joining());
   }
 

@@ -40,12 +40,12 @@ class Ledger {
   static void createTables(JdbcTemplate database) {
     database.execute(
         """
-    create table entry (transfer integer, what text, amount integer);
-    create function slow() returns trigger language plpgsql as
-      'begin perform pg_advisory_xact_lock_shared(new.transfer, new.amount); return null; end';
-    create constraint trigger slow after insert on entry deferrable initially deferred
-      for each row when (new.what <> 'reversal') execute function slow()
-    """);
+        create table entry (transfer integer, what text, amount integer);
+        create function slow() returns trigger language plpgsql as
+          'begin perform pg_advisory_xact_lock_shared(new.transfer, new.amount); return null; end';
+        create constraint trigger slow after insert on entry deferrable initially deferred
+          for each row when (new.what <> 'reversal') execute function slow()
+        """);
   }
 
   /** Every fifth transfer is refused at its end. */

@@ -62,11 +62,10 @@ enum Operation {
     void perform(Trial trial, Call call, Door door) {
       call.isCancelled = true;
       try {
-        trial.patiently(
-            () ->
-                door == Door.REST
-                    ? trial.post(call.path() + "/cancel", Map.of())
-                    : trial.site.tasks.cancel(call.id()));
+        trial.patiently(() ->
+            door == Door.REST
+                ? trial.post(call.path() + "/cancel", Map.of())
+                : trial.site.tasks.cancel(call.id()));
       } catch (TaskRefusedException finished) {
         // If it has not finished, the rules see that it goes on holding its key.
       }
@@ -96,14 +95,13 @@ enum Operation {
         return;
       }
       try {
-        trial.patiently(
-            () -> {
-              if (door == Door.REST) {
-                return trial.post(call.path() + "/signals/go", 1);
-              }
-              trial.site.tasks.signal(call.id(), ModelTasks.GO, 1);
-              return true;
-            });
+        trial.patiently(() -> {
+          if (door == Door.REST) {
+            return trial.post(call.path() + "/signals/go", 1);
+          }
+          trial.site.tasks.signal(call.id(), ModelTasks.GO, 1);
+          return true;
+        });
       } catch (TaskRefusedException finished) {
         // If it has not finished, the rules see that it never does.
       }

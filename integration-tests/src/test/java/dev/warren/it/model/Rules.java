@@ -172,11 +172,10 @@ final class Rules {
     long bothStoredBy = Math.max(earlier.calls().get(0).storedBy, later.calls().get(0).storedBy);
     if (earlier.first().line.kind() == later.first().line.kind()
         && Stream.of(earlier, later)
-            .allMatch(
-                life ->
-                    keyRule(life.first()) == Option.UNIQUE
-                        && !life.isCancelled()
-                        && endsAfter(life, bothStoredBy))) {
+            .allMatch(life ->
+                keyRule(life.first()) == Option.UNIQUE
+                    && !life.isCancelled()
+                    && endsAfter(life, bothStoredBy))) {
       trial.broken("a unique key has one task at a time", "%s and %s", earlier, later);
     }
   }

@@ -182,13 +182,12 @@ final class Trial {
     return switch (door) {
       case JAVA -> site.tasks.enqueue(task);
       case TRANSACTION, ROLLBACK ->
-          site.transaction.execute(
-              open -> {
-                if (door == Door.ROLLBACK) {
-                  open.setRollbackOnly();
-                }
-                return site.tasks.enqueue(task);
-              });
+          site.transaction.execute(open -> {
+            if (door == Door.ROLLBACK) {
+              open.setRollbackOnly();
+            }
+            return site.tasks.enqueue(task);
+          });
       case REST -> {
         sync();
         String key = task.idempotencyKey();
@@ -333,10 +332,9 @@ final class Trial {
             journal.runs.stream()
                 .filter(run -> run.task().equals(id.toString()) && run.begin() > oldest.madeAt)
                 .toList(),
-            patiently(
-                    () ->
-                        site.tasks.read(
-                            calls.get(calls.size() - 1).id(), Journal.SAID, 0, Duration.ZERO))
+            patiently(() ->
+                    site.tasks.read(
+                        calls.get(calls.size() - 1).id(), Journal.SAID, 0, Duration.ZERO))
                 .chunks());
     await("a run", () -> life.runs().stream().allMatch(run -> run.ending().isDone()));
     for (Call call : calls) {
@@ -350,14 +348,13 @@ final class Trial {
   /** How each task has ended, and the ticks of its runs: a rare fault does not come again. */
   String history() {
     return lives.stream()
-        .map(
-            life ->
-                "  %s: %s after %s attempts; runs %s%n"
-                    .formatted(
-                        life,
-                        life.state(),
-                        life.view().path("attempts"),
-                        life.runs().stream().map(run -> run.begin() + ".." + run.end()).toList()))
+        .map(life ->
+            "  %s: %s after %s attempts; runs %s%n"
+                .formatted(
+                    life,
+                    life.state(),
+                    life.view().path("attempts"),
+                    life.runs().stream().map(run -> run.begin() + ".." + run.end()).toList()))
         .collect(Collectors.joining());
   }
 

@@ -43,13 +43,12 @@ final class Expressions {
     return RULE.matcher(rules)
         .results()
         .map(found -> found.group(1) == null ? found.group(2) : found.group(1))
-        .map(
-            expression ->
-                expression
-                    .replaceAll(" (>=|<=|==|>|<) ", " $1 bool ")
-                    .replace("offset 1h", "offset 1s")
-                    .replaceAll("\\s+", " ")
-                    .strip())
+        .map(expression ->
+            expression
+                .replaceAll(" (>=|<=|==|>|<) ", " $1 bool ")
+                .replace("offset 1h", "offset 1s")
+                .replaceAll("\\s+", " ")
+                .strip())
         .toList();
   }
 }

@@ -136,29 +136,27 @@ class MetricsTest {
 
   @Test
   void eachNameInDashboardAlertsAndDocumentationIsReported() {
-    awaitScrape(
-        scrape -> {
-          Set<String> reported = names(scrape);
-          for (String file :
-              Set.of(
-                  "deploy/grafana/warren.json",
-                  "deploy/prometheus/warren.rules.yml",
-                  "docs/how-to/operate.md")) {
-            Set<String> used = names(Files.readString(ProjectFiles.module(file)));
-            used.removeIf(name -> reported.stream().anyMatch(known -> known.startsWith(name)));
-            assertThat(used).as("unknown names in " + file).isEmpty();
-          }
-        });
+    awaitScrape(scrape -> {
+      Set<String> reported = names(scrape);
+      for (String file :
+          Set.of(
+              "deploy/grafana/warren.json",
+              "deploy/prometheus/warren.rules.yml",
+              "docs/how-to/operate.md")) {
+        Set<String> used = names(Files.readString(ProjectFiles.module(file)));
+        used.removeIf(name -> reported.stream().anyMatch(known -> known.startsWith(name)));
+        assertThat(used).as("unknown names in " + file).isEmpty();
+      }
+    });
   }
 
   @Test
   void everyReleasedMetricIsStillReported() {
     Pattern type = Pattern.compile("^# TYPE (warren_\\w+)", Pattern.MULTILINE);
 
-    awaitScrape(
-        scrape ->
-            Baseline.assertAllKept(
-                "metrics.txt", type.matcher(scrape).results().map(line -> line.group(1)).toList()));
+    awaitScrape(scrape ->
+        Baseline.assertAllKept(
+            "metrics.txt", type.matcher(scrape).results().map(line -> line.group(1)).toList()));
   }
 
   /** Gauges appear one by one, also during a scrape. So no gauge proves that another is there. */
@@ -209,16 +207,14 @@ class MetricsTest {
   @Test
   void anAttemptIsCountedByItsOutcome() {
     assertThat(ofWorker.lines().filter(line -> line.startsWith("warren_tasks_finished_total")))
-        .anyMatch(
-            line ->
-                line.contains("task=\"metered.echo\"")
-                    && line.contains("outcome=\"succeeded\"")
-                    && line.endsWith(" 1.0"))
-        .anyMatch(
-            line ->
-                line.contains("task=\"metered.fail\"")
-                    && line.contains("exception=\"IOException\"")
-                    && line.endsWith(" 1.0"));
+        .anyMatch(line ->
+            line.contains("task=\"metered.echo\"")
+                && line.contains("outcome=\"succeeded\"")
+                && line.endsWith(" 1.0"))
+        .anyMatch(line ->
+            line.contains("task=\"metered.fail\"")
+                && line.contains("exception=\"IOException\"")
+                && line.endsWith(" 1.0"));
     assertThat(ofWorker)
         .contains("warren_tasks_retried_total{")
         .contains("warren_tasks_deadlettered_total{")

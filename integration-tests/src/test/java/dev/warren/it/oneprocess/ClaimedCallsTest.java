@@ -44,13 +44,12 @@ class ClaimedCallsTest {
       throws Exception {
     List<Order> orders =
         IntStream.of(1, 300_000, 2, 3, 4)
-            .mapToObj(
-                size ->
-                    new Order(
-                        "é".repeat(size),
-                        new BigDecimal("0.1000000000000000000010"),
-                        Instant.parse("2030-01-01T00:00:00.000000001Z"),
-                        List.of(Long.MAX_VALUE, 1L)))
+            .mapToObj(size ->
+                new Order(
+                    "é".repeat(size),
+                    new BigDecimal("0.1000000000000000000010"),
+                    Instant.parse("2030-01-01T00:00:00.000000001Z"),
+                    List.of(Long.MAX_VALUE, 1L)))
             .toList();
     try (Instance one = new Instance(Instance.newH2()).set("warren.worker.concurrency", 1)) {
       if (isEncoded) {

@@ -279,12 +279,11 @@ class DeploymentTest {
         Deadline.TASK,
         () ->
             assertThat(List.of("purge", "digest"))
-                .allMatch(
-                    id ->
-                        app.tasks()
-                            .schedules()
-                            .find(id)
-                            .filter(one -> one.paused() == arePaused)
-                            .isPresent()));
+                .allMatch(id ->
+                    app.tasks()
+                        .schedules()
+                        .find(id)
+                        .filter(one -> one.paused() == arePaused)
+                        .isPresent()));
   }
 }

@@ -47,20 +47,18 @@ class ForgottenAckTest {
     try (AmqpProxy proxy = new AmqpProxy(TestBroker.shared());
         Instance worker = new Instance(database)) {
       proxy.toBroker(
-          AmqpProxy.changing(
-              frame ->
-                  frame.is(AmqpProxy.Method.BASIC_PUBLISH)
-                          && frame.text().contains("intake.requests")
-                          && isFirst.getAndSet(false)
-                      ? frame.with(frame.text().replace("requests", "nonesuch"))
-                      : frame));
-      proxy.toClient(
-          (frame, onward) -> {
-            onward.send(frame);
-            if (frame.is(AmqpProxy.Method.BASIC_DELIVER) && frame.text().contains("tasks.due")) {
-              isCopyDelivered.set(true);
-            }
-          });
+          AmqpProxy.changing(frame ->
+              frame.is(AmqpProxy.Method.BASIC_PUBLISH)
+                      && frame.text().contains("intake.requests")
+                      && isFirst.getAndSet(false)
+                  ? frame.with(frame.text().replace("requests", "nonesuch"))
+                  : frame));
+      proxy.toClient((frame, onward) -> {
+        onward.send(frame);
+        if (frame.is(AmqpProxy.Method.BASIC_DELIVER) && frame.text().contains("tasks.due")) {
+          isCopyDelivered.set(true);
+        }
+      });
       worker.onRabbit(proxy.before(uri)).set("warren.worker.concurrency", 1).startWithoutEngine();
       Deadline.await("the worker's copy", Deadline.TASK, isCopyDelivered::get);
 

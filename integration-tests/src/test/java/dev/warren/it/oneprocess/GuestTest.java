@@ -59,15 +59,14 @@ class GuestTest {
 
   @Test
   void withoutTasksItStartsWithoutADatabaseAndConsumesNothing() {
-    application.run(
-        context -> {
-          assertThat(context.getBean(EmbeddedEngine.class).isRunning()).isFalse();
-          assertThat(context.getBean(WorkerRuntime.class).health().reasonNotReady()).isNull();
-          assertThat(consumers(context)).isZero();
-          StoredTasks tasks = context.getBean(StoredTasks.class);
-          assertThatThrownBy(() -> tasks.enqueue(TaskRef.of("a", Void.class).with()))
-              .isInstanceOf(EngineUnavailableException.class);
-        });
+    application.run(context -> {
+      assertThat(context.getBean(EmbeddedEngine.class).isRunning()).isFalse();
+      assertThat(context.getBean(WorkerRuntime.class).health().reasonNotReady()).isNull();
+      assertThat(consumers(context)).isZero();
+      StoredTasks tasks = context.getBean(StoredTasks.class);
+      assertThatThrownBy(() -> tasks.enqueue(TaskRef.of("a", Void.class).with()))
+          .isInstanceOf(EngineUnavailableException.class);
+    });
   }
 
   @Test
@@ -114,12 +113,11 @@ class GuestTest {
     application
         .withBean(Counter.class)
         .withPropertyValues("warren.enabled=false")
-        .run(
-            context -> {
-              assertThat(context.getBeanDefinitionNames()).noneMatch(n -> n.startsWith("warren"));
-              context.getBean(Counter.class).add();
-              assertThat(context.getBean(Counter.class).getAsInt()).isOne();
-            });
+        .run(context -> {
+          assertThat(context.getBeanDefinitionNames()).noneMatch(n -> n.startsWith("warren"));
+          context.getBean(Counter.class).add();
+          assertThat(context.getBean(Counter.class).getAsInt()).isOne();
+        });
   }
 
   @Test
@@ -130,13 +128,12 @@ class GuestTest {
             DataSource.class,
             () -> new DriverManagerDataSource(database, TestPostgres.USER, TestPostgres.PASSWORD))
         .withPropertyValues("warren.engine.schema=store", "warren.console.enabled=false")
-        .run(
-            idle -> {
-              assertThat(idle.getBean(EmbeddedEngine.class).isRunning()).isTrue();
-              try (Instance worker = new Instance(database).start()) {
-                assertThat(worker.health()).containsEntry("role", "runs tasks");
-              }
-            });
+        .run(idle -> {
+          assertThat(idle.getBean(EmbeddedEngine.class).isRunning()).isTrue();
+          try (Instance worker = new Instance(database).start()) {
+            assertThat(worker.health()).containsEntry("role", "runs tasks");
+          }
+        });
   }
 
   @Test

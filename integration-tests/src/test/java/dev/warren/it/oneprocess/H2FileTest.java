@@ -68,11 +68,10 @@ class H2FileTest {
             new Instance("jdbc:h2:file:" + folder + "/app;WRITE_DELAY=0").startWithoutEngine()) {
       one.jdbc.execute("create table line (n int primary key)");
       try {
-        one.transaction.executeWithoutResult(
-            open -> {
-              one.jdbc.update("insert into line select x from system_range(1, 5000)");
-              Thread.currentThread().interrupt();
-            });
+        one.transaction.executeWithoutResult(open -> {
+          one.jdbc.update("insert into line select x from system_range(1, 5000)");
+          Thread.currentThread().interrupt();
+        });
       } finally {
         Thread.interrupted();
       }

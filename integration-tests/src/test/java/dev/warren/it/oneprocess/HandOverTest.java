@@ -75,12 +75,11 @@ class HandOverTest {
     Intake intake = Intake.of(one.tasks());
     Intake.Entry row = intake.write(Chores.PLAIN.with("row"));
 
-    one.transaction.executeWithoutResult(
-        open -> {
-          one.jdbc.execute("lock table store.task_content in share mode");
-          var unused = intake.commit(row);
-          assertThat(one.ofEngine(IntakeBarrier.class).passed().join()).isFalse();
-        });
+    one.transaction.executeWithoutResult(open -> {
+      one.jdbc.execute("lock table store.task_content in share mode");
+      var unused = intake.commit(row);
+      assertThat(one.ofEngine(IntakeBarrier.class).passed().join()).isFalse();
+    });
 
     one.awaitEffects("row", "ran", 1);
   }

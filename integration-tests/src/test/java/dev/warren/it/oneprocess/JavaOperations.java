@@ -29,11 +29,10 @@ record JavaOperations(StoredTasks tasks) implements Operations {
   }
 
   private static void tell(Runnable operation) {
-    ask(
-        () -> {
-          operation.run();
-          return true;
-        });
+    ask(() -> {
+      operation.run();
+      return true;
+    });
   }
 
   private static TaskCall<Object> call(String task, String tag) {

@@ -155,18 +155,17 @@ class OneProcessCrashTest {
   private void assertAllSucceed(Rest rest, int crashes) {
     assertThat(accepted).isNotEmpty();
     List<String> succeeded = new ArrayList<>();
-    accepted.forEach(
-        (tag, id) -> {
-          JsonNode task = awaitEnd(rest, id);
-          if (task.path("state").asString().equals("SUCCEEDED")) {
-            assertThat(task.path("result").asString()).isEqualTo(tag);
-            succeeded.add(tag);
-          } else {
-            assertThat(task.path("error").path("type").asString())
-                .as("%s", task)
-                .isEqualTo("WorkerLostError");
-          }
-        });
+    accepted.forEach((tag, id) -> {
+      JsonNode task = awaitEnd(rest, id);
+      if (task.path("state").asString().equals("SUCCEEDED")) {
+        assertThat(task.path("result").asString()).isEqualTo(tag);
+        succeeded.add(tag);
+      } else {
+        assertThat(task.path("error").path("type").asString())
+            .as("%s", task)
+            .isEqualTo("WorkerLostError");
+      }
+    });
     assertThat(effects(rest, "once")).doesNotHaveDuplicates().containsAll(succeeded);
     assertThat(accepted.size() - succeeded.size())
         .as("failed tasks")

@@ -143,11 +143,10 @@ class OneProcessTest {
     try (Instance one = new Instance(database).start()) {
       TaskId<String> id = one.tasks().enqueue(Chores.APPROVAL.with("a"));
 
-      one.transaction.executeWithoutResult(
-          open -> {
-            one.tasks().enqueue(Chores.APPROVED.to(id, "rolled back"));
-            open.setRollbackOnly();
-          });
+      one.transaction.executeWithoutResult(open -> {
+        one.tasks().enqueue(Chores.APPROVED.to(id, "rolled back"));
+        open.setRollbackOnly();
+      });
       one.transaction.executeWithoutResult(
           open -> one.tasks().enqueue(Chores.APPROVED.to(id, "committed")));
 

@@ -164,7 +164,8 @@ class OneStoreTest {
           create function announced() returns trigger language plpgsql
             as 'begin new.announced_version = new.version; return new; end';
           create trigger announced before update on store.queue_pause
-            for each row execute function announced()""");
+            for each row execute function announced()\
+          """);
       handOver("c", again, rabbitAgain); // RabbitMQ still has messages of round b
       assertThat(rabbitAgain.result(rabbitAgain.tasks().enqueue(PLAIN.with("last"))))
           .isEqualTo("last");

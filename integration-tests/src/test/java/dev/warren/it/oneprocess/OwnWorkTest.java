@@ -71,17 +71,16 @@ class OwnWorkTest {
             later.idempotencyKey("call"), tasks::enqueue,
             later.unique("held").idempotencyKey("duplicate"), tasks::enqueue,
             REPORT.with("all").idempotencyKey("map"), call -> tasks.map(call, List.of(1)).id())
-        .forEach(
-            (call, door) -> {
-              TaskCall<String> acme = call.header("tenant", "acme");
-              Object first = door.apply(acme.header("tracestate", "a=1"));
+        .forEach((call, door) -> {
+          TaskCall<String> acme = call.header("tenant", "acme");
+          Object first = door.apply(acme.header("tracestate", "a=1"));
 
-              assertThat(door.apply(acme.header("tracestate", "a=2"))).isEqualTo(first);
-              for (var other : List.of(call, call.header("tenant", "globex"), acme.key("eu"))) {
-                assertThatThrownBy(() -> door.apply(other))
-                    .hasMessageContainingAll("other headers", "put the tenant into it");
-              }
-            });
+          assertThat(door.apply(acme.header("tracestate", "a=2"))).isEqualTo(first);
+          for (var other : List.of(call, call.header("tenant", "globex"), acme.key("eu"))) {
+            assertThatThrownBy(() -> door.apply(other))
+                .hasMessageContainingAll("other headers", "put the tenant into it");
+          }
+        });
   }
 
   @Test

@@ -41,11 +41,10 @@ class PostgresRulesTest {
           CompletableFuture.runAsync(() -> one.tasks().enqueue(Chores.LENGTH.with("during")));
       Runnable write =
           () ->
-              database.read(
-                  () ->
-                      database
-                          .sql("update task set queue = queue where finished_at is not null")
-                          .update());
+              database.read(() ->
+                  database
+                      .sql("update task set queue = queue where finished_at is not null")
+                      .update());
       assertThatThrownBy(write::run).isInstanceOf(StoreUnavailableException.class);
       Deadline.await(
           "health is down", Deadline.TASK, () -> health.health().getStatus().equals(Status.DOWN));

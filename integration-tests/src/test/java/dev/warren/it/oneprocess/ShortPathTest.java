@@ -177,11 +177,10 @@ class ShortPathTest {
     try (AmqpProxy proxy = new AmqpProxy(TestBroker.shared());
         Instance one = new Instance(url)) {
       one.onRabbit(proxy.before(TestBroker.shared().newVirtualHost())).start(Work.class);
-      proxy.toBroker(
-          (frame, onward) -> {
-            messages.addAndGet(frame.is(AmqpProxy.Method.BASIC_PUBLISH) ? 1 : 0);
-            onward.send(frame);
-          });
+      proxy.toBroker((frame, onward) -> {
+        messages.addAndGet(frame.is(AmqpProxy.Method.BASIC_PUBLISH) ? 1 : 0);
+        onward.send(frame);
+      });
 
       // The handle's read runs beside the task, and may end after it.
       assertThat(statements(run(one, PLAIN))).isBetween(2, 3);

@@ -251,20 +251,15 @@ class ThreeInstancesCrashTest {
     SoftAssertions softly = new SoftAssertions();
 
     softly.assertThat(byTag.keySet()).isEqualTo(results.keySet());
-    byTag.forEach(
-        (tag, ofTask) -> {
-          List<Run> recorded =
-              ofTask.stream().filter(run -> run.id().equals(results.get(tag))).toList();
-          softly
-              .assertThat(recorded)
-              .as("result of %s", ofTask)
-              .hasSize(1)
-              .allMatch(Run::isComplete);
-          softly
-              .assertThat(ofTask)
-              .as("runs that no failure explains, of %s in %s", ofTask, failures)
-              .allMatch(run -> recorded.contains(run) || failuresOf(run).findAny().isPresent());
-        });
+    byTag.forEach((tag, ofTask) -> {
+      List<Run> recorded =
+          ofTask.stream().filter(run -> run.id().equals(results.get(tag))).toList();
+      softly.assertThat(recorded).as("result of %s", ofTask).hasSize(1).allMatch(Run::isComplete);
+      softly
+          .assertThat(ofTask)
+          .as("runs that no failure explains, of %s in %s", ofTask, failures)
+          .allMatch(run -> recorded.contains(run) || failuresOf(run).findAny().isPresent());
+    });
     softly
         .assertThat(
             new JdbcTemplate(
@@ -305,13 +300,12 @@ class ThreeInstancesCrashTest {
     Kind kind = Kind.of(run);
     return failures.stream()
         .filter(one -> run.begin() <= one.end && run.end() >= one.begin - UNRECORDED_MILLIS)
-        .filter(
-            one ->
-                switch (one.fault) {
-                  case KILL, FREEZE -> one.pid == run.pid();
-                  case DEPLOYMENT -> one.pid == run.pid() && !run.isComplete();
-                  case SHORT_OUTAGE, LONG_OUTAGE -> kind == Kind.ONCE; // its transaction fails
-                });
+        .filter(one ->
+            switch (one.fault) {
+              case KILL, FREEZE -> one.pid == run.pid();
+              case DEPLOYMENT -> one.pid == run.pid() && !run.isComplete();
+              case SHORT_OUTAGE, LONG_OUTAGE -> kind == Kind.ONCE; // its transaction fails
+            });
   }
 
   /** The claim of a run is no longer valid once its process is killed or frozen. */
@@ -320,10 +314,9 @@ class ThreeInstancesCrashTest {
       softly
           .assertThat(runs)
           .filteredOn(other -> other.begin() <= run.begin() && run.begin() < other.end())
-          .filteredOn(
-              other ->
-                  failuresOf(other)
-                      .noneMatch(one -> one.end <= run.begin() || one.fault == Fault.FREEZE))
+          .filteredOn(other ->
+              failuresOf(other)
+                  .noneMatch(one -> one.end <= run.begin() || one.fault == Fault.FREEZE))
           .as("runs at the begin of %s", run)
           .hasSizeLessThanOrEqualTo(limit);
     }

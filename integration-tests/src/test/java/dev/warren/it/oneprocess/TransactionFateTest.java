@@ -55,20 +55,17 @@ class TransactionFateTest {
   @Test
   void whatJoinsATransactionHappensOnlyIfThatCommits() throws Exception {
     for (String fate : List.of("rolled back", "committed")) {
-      app.transaction.executeWithoutResult(
-          open -> {
-            tasks.enqueue(MAIL.with(fate));
-            app.beans.getBean(Shop.class).mail(fate);
-            app.beans.publishEvent(new Placed(fate));
-            tasks
-                .schedules()
-                .put(fate.substring(0, 6), Cron.every(Duration.ofDays(9)), MAIL.with(""));
-            tasks.signal(shipment, APPROVED, fate);
-            if (fate.equals("rolled back")) {
-              tasks.afterCommit().signal(shipment, APPROVED, fate);
-              open.setRollbackOnly();
-            }
-          });
+      app.transaction.executeWithoutResult(open -> {
+        tasks.enqueue(MAIL.with(fate));
+        app.beans.getBean(Shop.class).mail(fate);
+        app.beans.publishEvent(new Placed(fate));
+        tasks.schedules().put(fate.substring(0, 6), Cron.every(Duration.ofDays(9)), MAIL.with(""));
+        tasks.signal(shipment, APPROVED, fate);
+        if (fate.equals("rolled back")) {
+          tasks.afterCommit().signal(shipment, APPROVED, fate);
+          open.setRollbackOnly();
+        }
+      });
     }
 
     assertThat(app.result(shipment)).isEqualTo("committed");
@@ -114,11 +111,10 @@ class TransactionFateTest {
       }
     }
 
-    app.transaction.executeWithoutResult(
-        open -> {
-          assertThat(tasks.find(shipment)).isPresent();
-          assertThat(tasks.limits().list()).hasSize(1);
-          assertThat(tasks.atOnce().cancel(shipment)).isTrue();
-        });
+    app.transaction.executeWithoutResult(open -> {
+      assertThat(tasks.find(shipment)).isPresent();
+      assertThat(tasks.limits().list()).hasSize(1);
+      assertThat(tasks.atOnce().cancel(shipment)).isTrue();
+    });
   }
 }

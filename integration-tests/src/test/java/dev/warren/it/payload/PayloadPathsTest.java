@@ -267,11 +267,10 @@ class PayloadPathsTest {
           Worker.builder(uri)
               .register(new TextTasks())
               .codec(new AesGcmCodec("k1", KEYS))
-              .intercept(
-                  (context, next) -> {
-                    items.countDown();
-                    return next.call();
-                  })
+              .intercept((context, next) -> {
+                items.countDown();
+                return next.call();
+              })
               .start()) {
         for (var letter : letters) {
           producer

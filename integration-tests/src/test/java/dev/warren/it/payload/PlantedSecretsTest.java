@@ -104,9 +104,8 @@ class PlantedSecretsTest {
       plantInPythonsError();
       worker.stop();
       assertThat(waitingMessages())
-          .allMatch(
-              body ->
-                  body.contains(ORDINARY) != isEncrypted && body.contains(SECRET) != isEncrypted);
+          .allMatch(body ->
+              body.contains(ORDINARY) != isEncrypted && body.contains(SECRET) != isEncrypted);
     }
   }
 

@@ -85,10 +85,9 @@ class S3AnswersTest {
   void aClientWithoutCredentialsStopsTheStart() {
     try (S3Client client =
         client()
-            .credentialsProvider(
-                () -> {
-                  throw SdkClientException.create("Unable to load credentials");
-                })
+            .credentialsProvider(() -> {
+              throw SdkClientException.create("Unable to load credentials");
+            })
             .build()) {
       assertThatThrownBy(() -> store(client))
           .isInstanceOf(ConfigurationException.class)

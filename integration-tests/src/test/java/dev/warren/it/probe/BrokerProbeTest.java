@@ -71,10 +71,9 @@ class BrokerProbeTest extends ProbeContract {
                 System.getProperty(
                         "surefire.test.class.path", System.getProperty("java.class.path"))
                     .split(File.pathSeparator))
-            .filter(
-                entry ->
-                    entry.matches(
-                        ".*(test-classes|(common|worker)/target/[^/]*|(amqp-client|jackson-(core|databind|annotations)|slf4j-api|netty-[^/]*)-[^/]*jar)"))
+            .filter(entry ->
+                entry.matches(
+                    ".*(test-classes|(common|worker)/target/[^/]*|(amqp-client|jackson-(core|databind|annotations)|slf4j-api|netty-[^/]*)-[^/]*jar)"))
             .collect(Collectors.joining(File.pathSeparator));
 
     String output =

@@ -173,15 +173,14 @@ abstract class ProbeContract {
     probe =
         choose(WarrenProbe.builder())
             .register(new ShopTasks())
-            .intercept(
-                (context, next) -> {
-                  TENANT.set(Objects.toString(context.headers().get("tenant"), null));
-                  try {
-                    return context.headers().containsKey("skip") ? null : next.call();
-                  } finally {
-                    TENANT.remove();
-                  }
-                })
+            .intercept((context, next) -> {
+              TENANT.set(Objects.toString(context.headers().get("tenant"), null));
+              try {
+                return context.headers().containsKey("skip") ? null : next.call();
+              } finally {
+                TENANT.remove();
+              }
+            })
             .start();
     probe
         .warren()
@@ -354,11 +353,10 @@ abstract class ProbeContract {
         .isInstanceOf(TaskRefusedException.class);
     assertThatThrownBy(() -> tasks.enqueue(SHOP.call(shop -> shop.flaky(0)).maxRetries(101)))
         .hasMessageContaining("maxRetries");
-    assertThatThrownBy(
-            () ->
-                tasks.enqueue(
-                    SHOP.call(shop -> shop.flaky(0))
-                        .onFailure(SHOP.run(shop -> shop.note("x")).onQueue("nowhere"))))
+    assertThatThrownBy(() ->
+            tasks.enqueue(
+                SHOP.call(shop -> shop.flaky(0))
+                    .onFailure(SHOP.run(shop -> shop.note("x")).onQueue("nowhere"))))
         .hasMessageContaining("the option onFailure.queue must be");
   }
 
@@ -388,9 +386,8 @@ abstract class ProbeContract {
     limit("fair", 0);
     List<TaskId<String>> ids =
         Stream.of("a1", "a2", "a3", "a4", "b1")
-            .map(
-                name ->
-                    tasks.enqueue(step("fair", name, 0).key(name.substring(0, 1)).limits("fair")))
+            .map(name ->
+                tasks.enqueue(step("fair", name, 0).key(name.substring(0, 1)).limits("fair")))
             .toList();
 
     probe.drain();
@@ -466,12 +463,11 @@ abstract class ProbeContract {
     limit("series", 0);
     List<TaskId<String>> ids =
         Stream.of("a", "b", "c")
-            .map(
-                name ->
-                    tasks.enqueue(
-                        step("series", name, 0)
-                            .limits("series")
-                            .debounce("doc", Duration.ofMillis(20), Duration.ofSeconds(1))))
+            .map(name ->
+                tasks.enqueue(
+                    step("series", name, 0)
+                        .limits("series")
+                        .debounce("doc", Duration.ofMillis(20), Duration.ofSeconds(1))))
             .toList();
 
     probe.advance(Duration.ofMillis(20));

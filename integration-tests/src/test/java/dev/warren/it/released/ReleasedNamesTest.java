@@ -65,10 +65,9 @@ class ReleasedNamesTest {
     command.getCommandSpec().optionsMap().keySet().forEach(option -> words.add(before + option));
     command
         .getSubcommands()
-        .forEach(
-            (name, subcommand) -> {
-              words.add(before + name);
-              addWords(before + name + " ", subcommand, words);
-            });
+        .forEach((name, subcommand) -> {
+          words.add(before + name);
+          addWords(before + name + " ", subcommand, words);
+        });
   }
 }

@@ -30,9 +30,8 @@ final class RestContract {
     for (var path : document.path("paths").properties()) {
       String route = path.getKey().replaceAll("\\{[^}]*}", "{}");
       path.getValue()
-          .forEachEntry(
-              (method, operation) ->
-                  addOperation(method.toUpperCase(Locale.ROOT) + " " + route, operation));
+          .forEachEntry((method, operation) ->
+              addOperation(method.toUpperCase(Locale.ROOT) + " " + route, operation));
     }
   }
 
@@ -42,12 +41,11 @@ final class RestContract {
     offered.stream()
         .filter(one -> !later.offered.contains(one))
         .forEach(one -> breaks.add("gone: " + one));
-    later.demanded.forEach(
-        (one, owner) -> {
-          if (offered.contains(owner) && !demanded.containsKey(one)) {
-            breaks.add("required now: " + one);
-          }
-        });
+    later.demanded.forEach((one, owner) -> {
+      if (offered.contains(owner) && !demanded.containsKey(one)) {
+        breaks.add("required now: " + one);
+      }
+    });
     return breaks;
   }
 

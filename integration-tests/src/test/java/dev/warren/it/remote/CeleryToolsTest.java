@@ -43,11 +43,10 @@ class CeleryToolsTest {
       }
 
       seen.properties()
-          .forEach(
-              asked ->
-                  assertThat(asked.getValue().propertyNames())
-                      .as(asked.getKey())
-                      .containsExactlyInAnyOrder(worker.name(), python));
+          .forEach(asked ->
+              assertThat(asked.getValue().propertyNames())
+                  .as(asked.getKey())
+                  .containsExactlyInAnyOrder(worker.name(), python));
       assertThat(seen.path("ping").path(worker.name())).hasToString("{\"ok\":\"pong\"}");
       assertThat(seen.path("registered").path(worker.name()).toString())
           .contains("text.word_count");

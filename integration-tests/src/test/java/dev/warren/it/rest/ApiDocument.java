@@ -50,12 +50,9 @@ final class ApiDocument {
   List<Operation> operations() {
     List<Operation> operations = new ArrayList<>();
     root.path("paths")
-        .forEachEntry(
-            (path, methods) ->
-                methods.forEachEntry(
-                    (method, node) ->
-                        operations.add(
-                            new Operation(method.toUpperCase(Locale.ROOT), path, node))));
+        .forEachEntry((path, methods) ->
+            methods.forEachEntry((method, node) ->
+                operations.add(new Operation(method.toUpperCase(Locale.ROOT), path, node))));
     return operations;
   }
 

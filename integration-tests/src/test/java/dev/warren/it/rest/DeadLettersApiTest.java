@@ -151,11 +151,10 @@ class DeadLettersApiTest {
   void thoseOfATaskOrAReasonAreRequeuedOrDropped() throws Exception {
     TaskApi tasks = producer.tasks();
     List.of("demo.sleep", "text.word_count", "demo.sleep")
-        .forEach(
-            task -> {
-              tasks.accepted(task, 1);
-              moveToDeadLetters(QUEUE);
-            });
+        .forEach(task -> {
+          tasks.accepted(task, 1);
+          moveToDeadLetters(QUEUE);
+        });
 
     assertThat(delete(PATH + "?reason=not-json")).isEqualTo("{\"dropped\":0,\"left\":3}");
     assertThat(rest().post(PATH + "/requeue?reason=worker-lost&task=demo.sleep", Map.of()).json())
@@ -171,13 +170,12 @@ class DeadLettersApiTest {
                 .path("changes")
                 .values()
                 .stream()
-                .anyMatch(
-                    change ->
-                        change.path("count").asInt() == 2
-                            && change
-                                .path("parameters")
-                                .asString()
-                                .equals("reason:worker-lost task:demo.sleep")));
+                .anyMatch(change ->
+                    change.path("count").asInt() == 2
+                        && change
+                            .path("parameters")
+                            .asString()
+                            .equals("reason:worker-lost task:demo.sleep")));
   }
 
   @Test

@@ -71,13 +71,12 @@ final class RandomJson {
     List<String> members = new ArrayList<>();
     schema
         .path("properties")
-        .forEachEntry(
-            (name, property) -> {
-              boolean isRequired = schema.path("required").toString().contains('"' + name + '"');
-              if (isRequired ? random.nextInt(40) > 0 : random.nextInt(3) == 0) {
-                members.add("\"%s\":%s".formatted(name, of(property)));
-              }
-            });
+        .forEachEntry((name, property) -> {
+          boolean isRequired = schema.path("required").toString().contains('"' + name + '"');
+          if (isRequired ? random.nextInt(40) > 0 : random.nextInt(3) == 0) {
+            members.add("\"%s\":%s".formatted(name, of(property)));
+          }
+        });
     if (random.nextInt(60) == 0) {
       members.add("\"odd\":" + pick(ODD));
     }

@@ -52,11 +52,10 @@ class DelaysAcrossRestartsTest {
     runOneDelayed();
     broker.restart(); // or the crash may take the new queues with it, and their messages
     runOneDelayed();
-    assertThatNoneIsLateFor(
-        () -> {
-          broker.kill9();
-          broker.start();
-        });
+    assertThatNoneIsLateFor(() -> {
+      broker.kill9();
+      broker.start();
+    });
   }
 
   private void runOneDelayed() throws Exception {

@@ -59,14 +59,11 @@ class SpringBootFitTest {
     application
         .withBean(Greeter.class)
         .withPropertyValues("spring.rabbitmq.addresses=" + uri)
-        .withInitializer(
-            context ->
-                context.addBeanFactoryPostProcessor(
-                    new LazyInitializationBeanFactoryPostProcessor()))
-        .run(
-            context ->
-                assertThat(context.getBean(Warren.class).pool().apply(HELLO, "you"))
-                    .isEqualTo("Hello you"));
+        .withInitializer(context ->
+            context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+        .run(context ->
+            assertThat(context.getBean(Warren.class).pool().apply(HELLO, "you"))
+                .isEqualTo("Hello you"));
   }
 
   @Test
@@ -99,10 +96,9 @@ class SpringBootFitTest {
     application
         .withBean(Greeter.class)
         .withBean(RabbitConnectionDetails.class, () -> details)
-        .run(
-            context ->
-                assertThat(context.getBean(Warren.class).pool().apply(HELLO, "you"))
-                    .isEqualTo("Hello you"));
+        .run(context ->
+            assertThat(context.getBean(Warren.class).pool().apply(HELLO, "you"))
+                .isEqualTo("Hello you"));
   }
 
   @Test
@@ -120,10 +116,9 @@ class SpringBootFitTest {
     application
         .withBean(Greeter.class)
         .withPropertyValues("spring.rabbitmq.addresses=" + uri)
-        .run(
-            context ->
-                assertThat(context.getBean(WorkerPool.class).apply(HELLO, "you"))
-                    .isEqualTo("Hello you"));
+        .run(context ->
+            assertThat(context.getBean(WorkerPool.class).apply(HELLO, "you"))
+                .isEqualTo("Hello you"));
   }
 
   /** A pool of the application's own. */
@@ -141,11 +136,10 @@ class SpringBootFitTest {
     application
         .withUserConfiguration(OwnPool.class)
         .withPropertyValues("spring.rabbitmq.addresses=" + uri, "warren.worker.enabled=false")
-        .run(
-            context -> {
-              assertThat(context).hasSingleBean(WorkerPool.class);
-              assertThat(context.getBean(WorkerPool.class).queue().name()).contains("own");
-            });
+        .run(context -> {
+          assertThat(context).hasSingleBean(WorkerPool.class);
+          assertThat(context.getBean(WorkerPool.class).queue().name()).contains("own");
+        });
   }
 
   @Test
@@ -180,12 +174,11 @@ class SpringBootFitTest {
     application
         .withUserConfiguration(SecondBroker.class)
         .withPropertyValues("spring.rabbitmq.addresses=" + uri, "warren.worker.enabled=false")
-        .run(
-            context -> {
-              Callers callers = context.getBean(Callers.class);
-              assertThat(callers.warren()).isNotSameAs(callers.archive());
-              assertThat(callers.archive().pool().queue()).isNotNull();
-            });
+        .run(context -> {
+          Callers callers = context.getBean(Callers.class);
+          assertThat(callers.warren()).isNotSameAs(callers.archive());
+          assertThat(callers.archive().pool().queue()).isNotNull();
+        });
   }
 
   /** A type of the application that needs a serializer. */
@@ -206,9 +199,8 @@ class SpringBootFitTest {
         .withBean(Greeter.class)
         .withBean(JacksonModule.class, () -> names)
         .withPropertyValues("spring.rabbitmq.addresses=" + uri)
-        .run(
-            context ->
-                assertThat(context.getBean(Warren.class).pool().apply(HELLO, new Name("Ada")))
-                    .isEqualTo("Hello dear Ada"));
+        .run(context ->
+            assertThat(context.getBean(Warren.class).pool().apply(HELLO, new Name("Ada")))
+                .isEqualTo("Hello dear Ada"));
   }
 }

@@ -80,12 +80,11 @@ public final class ReleasedStore {
   private static String moved(String text, long seconds) {
     return TIMESTAMP
         .matcher(text)
-        .replaceAll(
-            found ->
-                LocalDateTime.parse(found.group(1) + "T" + found.group(3))
-                    .plusSeconds(seconds)
-                    .format(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
-                    .replace("T", found.group(2)));
+        .replaceAll(found ->
+            LocalDateTime.parse(found.group(1) + "T" + found.group(3))
+                .plusSeconds(seconds)
+                .format(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+                .replace("T", found.group(2)));
   }
 
   /** A connection of the test's own. With H2, close it before a producer's process starts. */

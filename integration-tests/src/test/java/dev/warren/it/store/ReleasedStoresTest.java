@@ -68,15 +68,14 @@ class ReleasedStoresTest {
       StoreFixture.upgrade(source);
 
       Map<String, List<Map<String, Object>>> after = tables(jdbc);
-      before.forEach(
-          (table, rows) -> {
-            assertThat(after).containsKey(table);
-            for (Map<String, Object> row : rows) {
-              assertThat(after.get(table))
-                  .as("%s has %s", table, row)
-                  .anyMatch(now -> now.entrySet().containsAll(row.entrySet()));
-            }
-          });
+      before.forEach((table, rows) -> {
+        assertThat(after).containsKey(table);
+        for (Map<String, Object> row : rows) {
+          assertThat(after.get(table))
+              .as("%s has %s", table, row)
+              .anyMatch(now -> now.entrySet().containsAll(row.entrySet()));
+        }
+      });
       assertThat(
               jdbc.queryForList(
                   """
@@ -130,11 +129,10 @@ class ReleasedStoresTest {
       assertKeysAreKnown(rest, store);
       assertThat(rest.get(API + "/errors?task=demo.fail").json().path("errors"))
           .singleElement()
-          .satisfies(
-              error -> {
-                assertThat(error.path("message").asString()).isEqualTo("order ? is missing");
-                assertThat(error.path("count").asInt()).isEqualTo(3);
-              });
+          .satisfies(error -> {
+            assertThat(error.path("message").asString()).isEqualTo("order ? is missing");
+            assertThat(error.path("count").asInt()).isEqualTo(3);
+          });
       assertThat(rest.get(API + "/errors?task=demo.sleep").body())
           .as("the error of a chunk's item")
           .contains("seconds must be from 0 to 86400: -1.0")
@@ -147,12 +145,11 @@ class ReleasedStoresTest {
   /** An answer may have more members than it had, and nothing else. */
   private static void assertHas(JsonNode now, JsonNode was, String at) {
     if (was.isObject()) {
-      was.forEachEntry(
-          (name, member) -> {
-            if (!MOVING.contains(name)) {
-              assertHas(now.path(name), member, at + " " + name);
-            }
-          });
+      was.forEachEntry((name, member) -> {
+        if (!MOVING.contains(name)) {
+          assertHas(now.path(name), member, at + " " + name);
+        }
+      });
     } else if (was.isArray()) {
       assertThat(now).as(at).hasSameSizeAs(was);
       for (int i = 0; i < was.size(); i++) {

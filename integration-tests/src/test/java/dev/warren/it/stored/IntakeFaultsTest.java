@@ -315,10 +315,9 @@ class IntakeFaultsTest {
             entry(Workflows.call(Chain.of(call.unique())), "call"),
             entry(TaskRef.of("no name", Object.class).with(), "name"));
 
-    wrong.forEach(
-        (one, option) ->
-            assertThatThrownBy(() -> tasks.enqueue(one))
-                .isInstanceOf(TaskRefusedException.class)
-                .hasMessageContaining("the " + option + " of "));
+    wrong.forEach((one, option) ->
+        assertThatThrownBy(() -> tasks.enqueue(one))
+            .isInstanceOf(TaskRefusedException.class)
+            .hasMessageContaining("the " + option + " of "));
   }
 }

@@ -148,10 +148,9 @@ class OwnEngineTest {
         "the task is stored",
         Deadline.TASK,
         () -> tasks.count(TaskQuery.label("tenant", id)).value() == 1);
-    proxy.toBroker(
-        (frame, onward) -> {
-          throw new IOException("cut");
-        });
+    proxy.toBroker((frame, onward) -> {
+      throw new IOException("cut");
+    });
     try {
       CompletableFuture<TaskStatus<Object>> end = tasks.watch(task, status -> {});
       schedules.put(id, DAILY, NOTE.with());
@@ -179,11 +178,10 @@ class OwnEngineTest {
       amqp.declare("frozen.intake", Map.of());
     }
     proxy.toBroker(
-        AmqpProxy.changing(
-            frame ->
-                frame.is(AmqpProxy.Method.BASIC_PUBLISH) && !frame.text().contains("requests")
-                    ? frame.with(frame.text().replace("warren.intake", "frozen.intake"))
-                    : frame));
+        AmqpProxy.changing(frame ->
+            frame.is(AmqpProxy.Method.BASIC_PUBLISH) && !frame.text().contains("requests")
+                ? frame.with(frame.text().replace("warren.intake", "frozen.intake"))
+                : frame));
     try {
       tasks.enqueue(ordered); // returns once it has found the intake silent
 
@@ -203,10 +201,9 @@ class OwnEngineTest {
         Deadline.TASK,
         () -> broker.ownEngine().shortcut() != null);
     tasks.enqueue(later);
-    proxy.toBroker(
-        (frame, onward) -> {
-          throw new IOException("cut");
-        });
+    proxy.toBroker((frame, onward) -> {
+      throw new IOException("cut");
+    });
     try {
       Intake intake = Intake.of(tasks);
       CompletableFuture<Void> ofATransaction = intake.send(intake.write(later));
@@ -227,11 +224,10 @@ class OwnEngineTest {
   void aScheduleCommitsWithItsTransactionAndNoLaterChangeOvertakesIt() {
     TransactionTemplate transaction =
         new TransactionTemplate(application.getBean(JdbcTransactionManager.class));
-    transaction.executeWithoutResult(
-        status -> {
-          schedules.put(id + "-rolled-back", DAILY, NOTE.with());
-          status.setRollbackOnly();
-        });
+    transaction.executeWithoutResult(status -> {
+      schedules.put(id + "-rolled-back", DAILY, NOTE.with());
+      status.setRollbackOnly();
+    });
     for (int i = 0; i < 10; i++) {
       String gone = id + "-gone-" + i;
       transaction.executeWithoutResult(status -> schedules.put(gone, DAILY, NOTE.with()));
@@ -304,11 +300,10 @@ class OwnEngineTest {
             "'bulk'", () -> remote.cancelAll(TaskQuery.all()),
             "'queues'", () -> remote.pauseQueue("tasks", ""),
             "'schedules'", () -> remote.schedules().put(id, DAILY, NOTE.with()));
-    refused.forEach(
-        (permission, call) ->
-            assertThatThrownBy(call::run)
-                .isInstanceOf(RequestRefusedException.class)
-                .hasMessageContainingAll(permission, "warren.producer.allow-clients"));
+    refused.forEach((permission, call) ->
+        assertThatThrownBy(call::run)
+            .isInstanceOf(RequestRefusedException.class)
+            .hasMessageContainingAll(permission, "warren.producer.allow-clients"));
 
     assertThat(schedules.find(id)).isEmpty();
     Deadline.awaitAsserted(

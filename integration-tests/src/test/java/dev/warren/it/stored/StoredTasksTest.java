@@ -339,11 +339,8 @@ class StoredTasksTest {
                         .path("changes")
                         .values())
                 .filteredOn(change -> change.path("subject").asString().equals(id.toString()))
-                .extracting(
-                    change ->
-                        change.path("action").asString()
-                            + " "
-                            + change.path("parameters").asString())
+                .extracting(change ->
+                    change.path("action").asString() + " " + change.path("parameters").asString())
                 .containsExactlyInAnyOrder(
                     "task.signal approved", "task.cancel ", "task.retry task " + again));
   }

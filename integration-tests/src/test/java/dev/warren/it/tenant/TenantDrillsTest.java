@@ -463,15 +463,14 @@ class TenantDrillsTest {
 
       assertThat(bulk("erase", "label.drill:shared").at("/skipped/blob").asInt(0)).isOne();
       assertThat(placesOf("for all")).contains("blob");
-      assertThatThrownBy(
-              () ->
-                  sharing
-                      .stored()
-                      .schedules()
-                      .put(
-                          "shared",
-                          Cron.of("0 0 1 1 *", ZoneOffset.UTC),
-                          MAIL.with("x".repeat(500_000))))
+      assertThatThrownBy(() ->
+              sharing
+                  .stored()
+                  .schedules()
+                  .put(
+                      "shared",
+                      Cron.of("0 0 1 1 *", ZoneOffset.UTC),
+                      MAIL.with("x".repeat(500_000))))
           .hasMessageContaining("would be deleted while the schedule still fires");
     }
     assertThat(bulk("erase", "task:warren.schedule").path("skipped")).hasToString("{\"blob\":1}");

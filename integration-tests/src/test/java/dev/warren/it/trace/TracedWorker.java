@@ -54,11 +54,10 @@ public class TracedWorker {
   @Task("traced.log")
   public Map<String, String> log() {
     return Observation.createNotStarted("inner", observations)
-        .observe(
-            () -> {
-              log.info("in the task");
-              return MDC.getCopyOfContextMap();
-            });
+        .observe(() -> {
+          log.info("in the task");
+          return MDC.getCopyOfContextMap();
+        });
   }
 
   /** Charges at its second try, and has a child. */

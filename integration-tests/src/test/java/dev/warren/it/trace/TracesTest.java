@@ -150,10 +150,9 @@ class TracesTest {
   @Test
   void theStepsOfAChainAreOneTraceThroughTwoWorkers() throws Exception {
     Called<String> called =
-        call(
-            () ->
-                pool.applyAsync(Chain.of(ECHO.with("x")).then(ECHO.with().onQueue(SECOND)))
-                    .get(Deadline.TASK));
+        call(() ->
+            pool.applyAsync(Chain.of(ECHO.with("x")).then(ECHO.with().onQueue(SECOND)))
+                .get(Deadline.TASK));
 
     assertThat(called.result()).isEqualTo("x");
     Span send = spans.await(called.trace(), "send " + FIRST);
@@ -241,11 +240,10 @@ class TracesTest {
                 .log()
                 .replace("\\", "") // a child's line is a text in a line of its worker
                 .lines()
-                .anyMatch(
-                    line ->
-                        line.contains("in the task")
-                            && line.contains("\"traceId\":\"" + called.trace())
-                            && line.contains("\"taskName\":\"" + task)));
+                .anyMatch(line ->
+                    line.contains("in the task")
+                        && line.contains("\"traceId\":\"" + called.trace())
+                        && line.contains("\"taskName\":\"" + task)));
   }
 
   @Test
@@ -317,12 +315,11 @@ class TracesTest {
   @Test
   void aTraceGoesThroughCeleryAndBack() throws Exception {
     Called<List<String>> called =
-        call(
-            () ->
-                warren
-                    .pool(CELERY)
-                    .applyAsync(Chain.of(PYTHON.with()).then(ECHO_LIST.with().onQueue(FIRST)))
-                    .get(Deadline.TASK));
+        call(() ->
+            warren
+                .pool(CELERY)
+                .applyAsync(Chain.of(PYTHON.with()).then(ECHO_LIST.with().onQueue(FIRST)))
+                .get(Deadline.TASK));
 
     Span send = spans.await(called.trace(), "send " + CELERY);
     Span process = spans.await(called.trace(), "process " + FIRST);

@@ -113,10 +113,9 @@ class NewBesideOldTest {
     List<String> accepted = new ArrayList<>(postedTags.values());
     accepted.addAll(resultsOf(oldClient));
     accepted.addAll(resultsOf(newClient));
-    postedTags.forEach(
-        (id, tag) ->
-            assertThat(newProducer.api().awaitDone(id, Deadline.HEALED).path("result").asString(""))
-                .isEqualTo(tag));
+    postedTags.forEach((id, tag) ->
+        assertThat(newProducer.api().awaitDone(id, Deadline.HEALED).path("result").asString(""))
+            .isEqualTo(tag));
     List<String> ran = new ArrayList<>(runs("old"));
     ran.addAll(runs("new"));
     assertThat(ran).doesNotHaveDuplicates().hasSameSizeAs(accepted).containsAll(accepted);
@@ -164,11 +163,10 @@ class NewBesideOldTest {
     RESULT
         .matcher(client.log())
         .results()
-        .forEach(
-            line -> {
-              assertThat(line.group(1)).isEqualTo(line.group(2));
-              tags.add(line.group(2));
-            });
+        .forEach(line -> {
+          assertThat(line.group(1)).isEqualTo(line.group(2));
+          tags.add(line.group(2));
+        });
     assertThat(tags).isNotEmpty();
     return tags;
   }

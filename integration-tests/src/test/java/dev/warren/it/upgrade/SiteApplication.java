@@ -68,11 +68,10 @@ public class SiteApplication {
     if (given.containsProperty("until")) {
       try (beans) {
         FutureTask<Boolean> direct =
-            new FutureTask<>(
-                () -> {
-                  UserClient.main(args);
-                  return true;
-                });
+            new FutureTask<>(() -> {
+              UserClient.main(args);
+              return true;
+            });
         new Thread(direct).start();
         site.load(given.getRequiredProperty("name"), Path.of(given.getRequiredProperty("until")));
         direct.get();
@@ -106,11 +105,10 @@ public class SiteApplication {
 
   private void enqueueAndDie(String[] atOnce, String[] committed) {
     List.of(atOnce).forEach(tag -> enqueue(tag, LONG_WAIT));
-    transaction.executeWithoutResult(
-        open -> {
-          TransactionSynchronizationManager.registerSynchronization(new Death());
-          List.of(committed).forEach(tag -> enqueue(tag, Duration.ZERO));
-        });
+    transaction.executeWithoutResult(open -> {
+      TransactionSynchronizationManager.registerSynchronization(new Death());
+      List.of(committed).forEach(tag -> enqueue(tag, Duration.ZERO));
+    });
   }
 
   private TaskId<String> enqueue(String tag, Duration wait) {

@@ -74,9 +74,8 @@ class StoredBrokerTest {
         .containsExactlyInAnyOrder("finished", "waiting", "due", "delayed", "stranded");
     assertThat(amqp.takeAll("tasks.dead"))
         .singleElement()
-        .satisfies(
-            letter ->
-                assertThat(letter.getProps().getHeaders().get("task")).hasToString("user.fail"));
+        .satisfies(letter ->
+            assertThat(letter.getProps().getHeaders().get("task")).hasToString("user.fail"));
     try (Warren warren = Warren.connect(uri);
         BoundedQueue<String> items = warren.queue("items", 5, String.class)) {
       assertThat(items.take(Deadline.TASK)).isEqualTo("item");

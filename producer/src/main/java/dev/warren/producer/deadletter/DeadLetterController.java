@@ -116,11 +116,10 @@ public final class DeadLetterController {
         try {
           deadLetters
               .list(name, most, BRIEF, filter)
-              .forEach(
-                  one ->
-                      found.add(
-                          new FoundLetterView(
-                              name, DeadLetterView.brief(one, stored.secrets()).shownTo(caller))));
+              .forEach(one ->
+                  found.add(
+                      new FoundLetterView(
+                          name, DeadLetterView.brief(one, stored.secrets()).shownTo(caller))));
         } catch (DeadLetters.BusyException e) {
           busy.add(name);
         } catch (NoSuchQueueException e) {

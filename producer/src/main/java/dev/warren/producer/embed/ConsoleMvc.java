@@ -42,13 +42,12 @@ class ConsoleMvc implements WebMvcConfigurer {
   /** Only JSON, whichever formats and modules the application has on its class path. */
   @Override
   public void configureMessageConverters(HttpMessageConverters.ServerBuilder builder) {
-    builder.configureMessageConvertersList(
-        converters -> {
-          converters.clear();
-          converters.add(new ByteArrayHttpMessageConverter());
-          converters.add(new StringHttpMessageConverter(StandardCharsets.UTF_8));
-          converters.add(new JacksonJsonHttpMessageConverter(mapper));
-        });
+    builder.configureMessageConvertersList(converters -> {
+      converters.clear();
+      converters.add(new ByteArrayHttpMessageConverter());
+      converters.add(new StringHttpMessageConverter(StandardCharsets.UTF_8));
+      converters.add(new JacksonJsonHttpMessageConverter(mapper));
+    });
   }
 
   @Override

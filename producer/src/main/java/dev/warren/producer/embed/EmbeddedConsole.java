@@ -120,11 +120,10 @@ final class EmbeddedConsole
   static boolean hasLogin(Collection<SecurityFilterChain> chains) {
     return chains.stream()
         .flatMap(chain -> chain.getFilters().stream())
-        .anyMatch(
-            filter ->
-                filter instanceof AbstractAuthenticationProcessingFilter
-                    || filter instanceof BasicAuthenticationFilter
-                    || filter instanceof AbstractPreAuthenticatedProcessingFilter);
+        .anyMatch(filter ->
+            filter instanceof AbstractAuthenticationProcessingFilter
+                || filter instanceof BasicAuthenticationFilter
+                || filter instanceof AbstractPreAuthenticatedProcessingFilter);
   }
 
   /** Answers the requests that wait, so that the web server's shutdown need not wait for them. */

@@ -66,9 +66,8 @@ public record ErrorController(
     if (order != null && !isByCount && !order.equals("latest")) {
       throw Parameters.invalid("order", "must be latest or count");
     }
-    return readLimiter.call(
-        () ->
-            history.errors(status, name, source, failed, isByCount, limit == null ? PAGE : limit));
+    return readLimiter.call(() ->
+        history.errors(status, name, source, failed, isByCount, limit == null ? PAGE : limit));
   }
 
   @PostMapping("/{fingerprint}/resolve")

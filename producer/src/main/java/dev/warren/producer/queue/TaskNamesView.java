@@ -51,9 +51,8 @@ public record TaskNamesView(int workers, List<KnownTask> tasks) {
     return new TaskNamesView(
         byWorker.size(),
         described.entrySet().stream()
-            .map(
-                task ->
-                    new KnownTask(task.getKey(), task.getValue().size(), limits(task.getValue())))
+            .map(task ->
+                new KnownTask(task.getKey(), task.getValue().size(), limits(task.getValue())))
             .toList());
   }
 
@@ -61,9 +60,8 @@ public record TaskNamesView(int workers, List<KnownTask> tasks) {
     Map<String, Set<String>> limits = new TreeMap<>();
     texts.stream()
         .flatMap(text -> LIMIT.matcher(text).results())
-        .forEach(
-            found ->
-                limits.computeIfAbsent(found.group(1), any -> new TreeSet<>()).add(found.group(2)));
+        .forEach(found ->
+            limits.computeIfAbsent(found.group(1), any -> new TreeSet<>()).add(found.group(2)));
     return limits;
   }
 }

@@ -34,12 +34,11 @@ public record TaskParametersView(
         worker.queues().stream().map(WorkersApi.QueueShareView::name).toList(),
         answer
             .valueStream()
-            .map(
-                one ->
-                    new ParameterView(
-                        one.path("name").asString(""),
-                        one.path("kind").asString(""),
-                        one.path("schema")))
+            .map(one ->
+                new ParameterView(
+                    one.path("name").asString(""),
+                    one.path("kind").asString(""),
+                    one.path("schema")))
             .toList());
   }
 }

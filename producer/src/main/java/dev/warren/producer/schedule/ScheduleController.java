@@ -91,10 +91,9 @@ public record ScheduleController(SchedulesApi schedules, ReadLimiter readLimiter
       @QueryParam(QueryParam.CURSOR) @Nullable String cursor) {
     String text = Parameters.name("q", q);
     SchedulesApi.Page page =
-        readLimiter.call(
-            () ->
-                schedules.page(
-                    text, status, cursor, Parameters.pageSize(limit), Scope.READ_ARGS.isGranted()));
+        readLimiter.call(() ->
+            schedules.page(
+                text, status, cursor, Parameters.pageSize(limit), Scope.READ_ARGS.isGranted()));
     return new ScheduleListView(page.views(), page.next());
   }
 

@@ -61,12 +61,11 @@ final class ApiKeys {
     this.file = null;
     Map<String, String> names = new TreeMap<>(); // by hash
     new TreeMap<>(keys)
-        .forEach(
-            (name, key) -> {
-              entries.add(entry(name, key));
-              String other = names.put(String.valueOf(key.hash()).toLowerCase(Locale.ROOT), name);
-              require(other == null, name, "hash", "is that of '" + other + "', too");
-            });
+        .forEach((name, key) -> {
+          entries.add(entry(name, key));
+          String other = names.put(String.valueOf(key.hash()).toLowerCase(Locale.ROOT), name);
+          require(other == null, name, "hash", "is that of '" + other + "', too");
+        });
   }
 
   boolean areConfigured() {

@@ -82,10 +82,9 @@ class SecurityConfiguration {
       AuthenticationEntryPoint stranger,
       AccessDeniedHandler refusal) {
     RequestMatcher endpoints = EndpointRequest.toAnyEndpoint(); // looks up a class at each request
-    http.securityMatcher(
-            request ->
-                !request.getServletPath().startsWith(AccessRules.API + "/tasks")
-                    && endpoints.matches(request))
+    http.securityMatcher(request ->
+            !request.getServletPath().startsWith(AccessRules.API + "/tasks")
+                && endpoints.matches(request))
         .authorizeHttpRequests(rules -> rules.anyRequest().permitAll());
     return secured(http, authentication, stranger, refusal);
   }

@@ -84,13 +84,12 @@ class Tokens {
   }
 
   static void apply(HttpSecurity http, AuthenticationEntryPoint stranger) {
-    http.oauth2ResourceServer(
-        server ->
-            server
-                .authenticationEntryPoint(stranger)
-                .bearerTokenResolver(notKeys())
-                .withObjectPostProcessor(answering(stranger))
-                .jwt(jwt -> jwt.jwtAuthenticationConverter(Tokens::caller)));
+    http.oauth2ResourceServer(server ->
+        server
+            .authenticationEntryPoint(stranger)
+            .bearerTokenResolver(notKeys())
+            .withObjectPostProcessor(answering(stranger))
+            .jwt(jwt -> jwt.jwtAuthenticationConverter(Tokens::caller)));
   }
 
   private static AbstractAuthenticationToken caller(Jwt token) {

@@ -87,14 +87,13 @@ final class SubmitAnswers {
         new DeferredResult<>(LIMIT.plus(wait).toMillis());
     answer.onTimeout(() -> answer.setErrorResult(ProblemAdvice.outcomeUnknown()));
     answer.onCompletion(submission.giveUp());
-    submitted.whenComplete(
-        (done, failure) -> {
-          if (done == null) {
-            answer.setErrorResult(problem(queue, failure));
-          } else {
-            answer.setResult(answer(done, wait, tasks));
-          }
-        });
+    submitted.whenComplete((done, failure) -> {
+      if (done == null) {
+        answer.setErrorResult(problem(queue, failure));
+      } else {
+        answer.setResult(answer(done, wait, tasks));
+      }
+    });
     DeferredAnswers.start(request, answer);
     return null;
   }

@@ -91,11 +91,10 @@ public final class EventStreams implements DisposableBean {
     Future<?> beats =
         heartbeats.scheduleWithFixedDelay(
             stream::beat, heartbeat.toMillis(), heartbeat.toMillis(), TimeUnit.MILLISECONDS);
-    emitter.onCompletion(
-        () -> {
-          beats.cancel(false);
-          registration.cancel();
-        });
+    emitter.onCompletion(() -> {
+      beats.cancel(false);
+      registration.cancel();
+    });
     return emitter;
   }
 

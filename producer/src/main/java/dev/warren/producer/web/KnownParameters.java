@@ -78,19 +78,18 @@ class KnownParameters implements WebMvcConfigurer, HandlerInterceptor {
 
   private static void require(Map<String, String[]> sent, Map<String, Class<?>> declared) {
     Set<String> known = declared.keySet();
-    sent.forEach(
-        (name, values) -> {
-          Class<?> type = declared.get(name);
-          if (type == null) {
-            throw Parameters.invalid(
-                    "the query has a parameter that is not known; "
-                        + (known.isEmpty() ? "none is" : "known are: " + String.join(", ", known)))
-                // Anything but a short word may be a misplaced secret.
-                .with("parameter", name.matches("[\\w.-]{1,24}") ? name : "?");
-          }
-          if (values.length > 1 && !type.isArray()) {
-            throw Parameters.invalid("the query has '%s' more than once".formatted(name));
-          }
-        });
+    sent.forEach((name, values) -> {
+      Class<?> type = declared.get(name);
+      if (type == null) {
+        throw Parameters.invalid(
+                "the query has a parameter that is not known; "
+                    + (known.isEmpty() ? "none is" : "known are: " + String.join(", ", known)))
+            // Anything but a short word may be a misplaced secret.
+            .with("parameter", name.matches("[\\w.-]{1,24}") ? name : "?");
+      }
+      if (values.length > 1 && !type.isArray()) {
+        throw Parameters.invalid("the query has '%s' more than once".formatted(name));
+      }
+    });
   }
 }

@@ -76,11 +76,10 @@ final class SecurityProblems implements AuthenticationEntryPoint, AccessDeniedHa
       return;
     }
     Optional<Scope> scope = scope(request, denied);
-    scope.ifPresent(
-        needed ->
-            response.setHeader(
-                HttpHeaders.WWW_AUTHENTICATE,
-                CHALLENGE + ", error=\"insufficient_scope\", scope=\"%s\"".formatted(needed)));
+    scope.ifPresent(needed ->
+        response.setHeader(
+            HttpHeaders.WWW_AUTHENTICATE,
+            CHALLENGE + ", error=\"insufficient_scope\", scope=\"%s\"".formatted(needed)));
     write(response, missing(scope));
   }
 

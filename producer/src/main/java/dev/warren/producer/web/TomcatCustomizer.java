@@ -22,24 +22,22 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
   @Override
   public void customize(TomcatServletWebServerFactory factory) {
     factory.addEngineValves(new CarefulDefaults(), new UnreadBodies());
-    factory.addContextCustomizers(
-        context -> {
-          if (context.getParent() instanceof StandardHost host) {
-            host.setErrorReportValveClass(ProblemReportValve.class.getName());
-          }
-        });
+    factory.addContextCustomizers(context -> {
+      if (context.getParent() instanceof StandardHost host) {
+        host.setErrorReportValveClass(ProblemReportValve.class.getName());
+      }
+    });
     // For the names of signals. The firewall refuses %2F in every other place.
     factory.addConnectorCustomizers(
         connector -> connector.setEncodedSolidusHandling("passthrough"));
     // No operation reads a form, and Tomcat would wait for its body.
     factory.addConnectorCustomizers(connector -> connector.setParseBodyMethods(""));
     // A client that sends "Expect: 100-continue" learns of a size limit before it sends the body.
-    factory.addConnectorCustomizers(
-        connector -> {
-          if (connector.getProtocolHandler() instanceof AbstractHttp11Protocol<?> http) {
-            http.setContinueResponseTiming(ContinueResponseTiming.ON_REQUEST_BODY_READ.toString());
-          }
-        });
+    factory.addConnectorCustomizers(connector -> {
+      if (connector.getProtocolHandler() instanceof AbstractHttp11Protocol<?> http) {
+        http.setContinueResponseTiming(ContinueResponseTiming.ON_REQUEST_BODY_READ.toString());
+      }
+    });
   }
 
   /** Sets the default headers of all answers. */

@@ -116,9 +116,8 @@ public record WorkerController(
   private WorkersApi.Worker find(String name) {
     return workers
         .find(name)
-        .orElseThrow(
-            () ->
-                new ProblemException(
-                    Problem.WORKER_NOT_FOUND, "this producer knows no worker of this name"));
+        .orElseThrow(() ->
+            new ProblemException(
+                Problem.WORKER_NOT_FOUND, "this producer knows no worker of this name"));
   }
 }

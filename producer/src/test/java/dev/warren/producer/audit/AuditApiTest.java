@@ -71,19 +71,18 @@ class AuditApiTest {
     Set<String> found = new TreeSet<>();
     mappings
         .getHandlerMethods()
-        .forEach(
-            (info, handler) -> {
-              for (RequestMethod method : info.getMethodsCondition().getMethods()) {
-                for (String path : info.getPatternValues()) {
-                  if (method != RequestMethod.GET
-                      && !Collections.disjoint(
-                          AccessRules.scopes(HttpMethod.valueOf(method.name()), path), audited)) {
-                    (handler.hasMethodAnnotation(Audited.class) ? found : missing)
-                        .add(method + " " + path);
-                  }
-                }
+        .forEach((info, handler) -> {
+          for (RequestMethod method : info.getMethodsCondition().getMethods()) {
+            for (String path : info.getPatternValues()) {
+              if (method != RequestMethod.GET
+                  && !Collections.disjoint(
+                      AccessRules.scopes(HttpMethod.valueOf(method.name()), path), audited)) {
+                (handler.hasMethodAnnotation(Audited.class) ? found : missing)
+                    .add(method + " " + path);
               }
-            });
+            }
+          }
+        });
 
     assertThat(missing).isEmpty();
     assertThat(found).hasSizeGreaterThan(20);

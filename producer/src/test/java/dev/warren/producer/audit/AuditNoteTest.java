@@ -26,13 +26,12 @@ class AuditNoteTest {
   void aChangeThatBreaksOffIsRecorded(RuntimeException failure) {
     AuditNote.unchanged(request);
 
-    assertThatThrownBy(
-            () ->
-                AuditNote.during(
-                    request,
-                    () -> {
-                      throw failure;
-                    }))
+    assertThatThrownBy(() ->
+            AuditNote.during(
+                request,
+                () -> {
+                  throw failure;
+                }))
         .isSameAs(failure);
 
     assertThat(AuditNote.of(request, 503)).isEqualTo(new AuditNote("outcome unknown", 0));
@@ -40,13 +39,12 @@ class AuditNoteTest {
 
   @Test
   void aRefusedChangeIsNotRecorded() {
-    assertThatThrownBy(
-            () ->
-                AuditNote.during(
-                    request,
-                    () -> {
-                      throw new IllegalArgumentException("refused");
-                    }))
+    assertThatThrownBy(() ->
+            AuditNote.during(
+                request,
+                () -> {
+                  throw new IllegalArgumentException("refused");
+                }))
         .hasMessage("refused");
 
     assertThat(AuditNote.of(request, 409)).isNull();

@@ -16,11 +16,10 @@ class MissingMvcTest {
         .withClassLoader(new FilteredClassLoader(DispatcherServlet.class))
         .withBean(EmbeddedEngine.class, () -> null)
         .withConfiguration(AutoConfigurations.of(MissingMvcAutoConfiguration.class))
-        .run(
-            failed ->
-                assertThat(failed)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining("spring-boot-starter-webmvc"));
+        .run(failed ->
+            assertThat(failed)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("spring-boot-starter-webmvc"));
   }
 }

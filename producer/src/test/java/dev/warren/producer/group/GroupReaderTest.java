@@ -204,15 +204,14 @@ class GroupReaderTest {
     String items =
         IntStream.range(0, 200).mapToObj(Integer::toString).collect(Collectors.joining(","));
 
-    assertThatThrownBy(
-            () ->
-                reader(small)
-                    .read(
-                        new ByteArrayInputStream(
-                            ("{\"task\":\"a\",\"chunkSize\":1,\"items\":[" + items + "]}")
-                                .getBytes(StandardCharsets.UTF_8)),
-                        StandardCharsets.UTF_8,
-                        false))
+    assertThatThrownBy(() ->
+            reader(small)
+                .read(
+                    new ByteArrayInputStream(
+                        ("{\"task\":\"a\",\"chunkSize\":1,\"items\":[" + items + "]}")
+                            .getBytes(StandardCharsets.UTF_8)),
+                    StandardCharsets.UTF_8,
+                    false))
         .isInstanceOf(NotAcceptedException.class);
     assertThat(store.countUnfinished()).isZero();
   }
@@ -264,11 +263,10 @@ class GroupReaderTest {
   private GroupReader reader(Groups real) {
     Groups watched = mock();
     when(watched.open(any()))
-        .then(
-            call -> {
-              begun.add(call.getArgument(0));
-              return real.open(call.getArgument(0));
-            });
+        .then(call -> {
+          begun.add(call.getArgument(0));
+          return real.open(call.getArgument(0));
+        });
     WarrenSettings settings =
         WarrenSettings.defaults()
             .withQueue("fast", QueueSettings.AS_IT_IS)

@@ -43,27 +43,24 @@ class ReadLimiterTest {
 
   @Test
   void aReadThatFailsGivesItsTurnBack() {
-    assertThatThrownBy(
-            () ->
-                reads.call(
-                    () -> {
-                      throw new IllegalStateException("planned");
-                    }))
+    assertThatThrownBy(() ->
+            reads.call(() -> {
+              throw new IllegalStateException("planned");
+            }))
         .isInstanceOf(IllegalStateException.class);
 
     assertThat(reads.call(() -> 2)).isEqualTo(2);
   }
 
   private int slowly() {
-    return reads.call(
-        () -> {
-          reading.countDown();
-          try {
-            enough.await();
-          } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-          }
-          return 1;
-        });
+    return reads.call(() -> {
+      reading.countDown();
+      try {
+        enough.await();
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+      return 1;
+    });
   }
 }

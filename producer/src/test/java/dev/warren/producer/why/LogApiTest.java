@@ -53,7 +53,8 @@ class LogApiTest {
         .singleElement()
         .hasToString(
             """
-            {"seq":8,"at":"1970-01-01T00:00:01.500Z","level":"WARN","logger":"shop","text":"no \\"disk\\""}""");
+            {"seq":8,"at":"1970-01-01T00:00:01.500Z","level":"WARN","logger":"shop","text":"no \\"disk\\""}\
+            """);
   }
 
   @Test

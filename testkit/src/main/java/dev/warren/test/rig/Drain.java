@@ -159,10 +159,9 @@ final class Drain implements AutoCloseable {
     return runs.parkedCalls()
         + (int)
             runs.all().stream()
-                .filter(
-                    run ->
-                        (hasHelper && run.thread().getState() == Thread.State.WAITING)
-                            || waits.stream().anyMatch(wait -> run.equals(wait.run)))
+                .filter(run ->
+                    (hasHelper && run.thread().getState() == Thread.State.WAITING)
+                        || waits.stream().anyMatch(wait -> run.equals(wait.run)))
                 .count();
   }
 

@@ -113,13 +113,12 @@ final class ProbePool implements WorkerPool {
       TaskRef<?> task, Iterable<T> items, boolean isStar) {
     List<T> all = new ArrayList<>();
     items.forEach(all::add);
-    all.forEach(
-        item ->
-            record(
-                task.with(
-                    isStar && item instanceof List<?> args
-                        ? args.toArray()
-                        : new @Nullable Object[] {item})));
+    all.forEach(item ->
+        record(
+            task.with(
+                isStar && item instanceof List<?> args
+                    ? args.toArray()
+                    : new @Nullable Object[] {item})));
     return all;
   }
 

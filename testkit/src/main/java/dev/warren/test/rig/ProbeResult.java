@@ -66,11 +66,10 @@ final class ProbeResult<R> implements AsyncResult<R>, GuardedHandle {
   public boolean await(Duration timeout) {
     AtomicBoolean ends = new AtomicBoolean(handle.isReady());
     if (!ends.get()) {
-      drain.until(
-          () -> {
-            ends.set(handle.isReady() || needsNoTask.getAsBoolean());
-            return ends.get();
-          });
+      drain.until(() -> {
+        ends.set(handle.isReady() || needsNoTask.getAsBoolean());
+        return ends.get();
+      });
     }
     if (ends.get()) {
       awaitEnd(handle);

@@ -111,12 +111,11 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
     Entry entry = intake.write(seen(call, true));
     rig.underWay.outboxes.written(entry.id());
     rig.runs.submitted(entry.id().toString());
-    Transactions.whenOver(
-        isCommitted -> {
-          if (isCommitted) {
-            rig.submitted();
-          }
-        });
+    Transactions.whenOver(isCommitted -> {
+      if (isCommitted) {
+        rig.submitted();
+      }
+    });
     return entry;
   }
 
@@ -135,11 +134,10 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
     return rig.brokerIsBack()
         .thenRun(() -> rig.underWay.outboxes.requireOwn(entry.id()))
         .thenCompose(own -> intake.commit(entry))
-        .thenRun(
-            () -> {
-              rig.underWay.storedUnseen(entry.id());
-              rig.submittedInTheBackground();
-            });
+        .thenRun(() -> {
+          rig.underWay.storedUnseen(entry.id());
+          rig.submittedInTheBackground();
+        });
   }
 
   @Override

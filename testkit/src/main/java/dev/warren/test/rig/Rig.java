@@ -108,21 +108,20 @@ public final class Rig implements AutoCloseable {
       TaskRegistry tasks,
       List<String> queues,
       boolean isInline) {
-    return apart(
-        () -> {
-          Rig rig = new Rig(Site.borrow(settings), wire, isInline);
-          rig.isBorrowed = true;
-          try {
-            WorkerRuntime runtime = rig.newWorker(wire, tasks, queues);
-            rig.attach(runtime);
-            runtime.start();
-            rig.begin();
-            return rig;
-          } catch (RuntimeException | Error e) {
-            rig.close();
-            throw e;
-          }
-        });
+    return apart(() -> {
+      Rig rig = new Rig(Site.borrow(settings), wire, isInline);
+      rig.isBorrowed = true;
+      try {
+        WorkerRuntime runtime = rig.newWorker(wire, tasks, queues);
+        rig.attach(runtime);
+        runtime.start();
+        rig.begin();
+        return rig;
+      } catch (RuntimeException | Error e) {
+        rig.close();
+        throw e;
+      }
+    });
   }
 
   /**
@@ -175,9 +174,8 @@ public final class Rig implements AutoCloseable {
                   && site.engine.knows(runtime.name())
                   && isMovingDelays());
     }
-    runApart(
-        () ->
-            Patience.await("the engine has the worker's schedules", site.engine::readDeclarations));
+    runApart(() ->
+        Patience.await("the engine has the worker's schedules", site.engine::readDeclarations));
   }
 
   private boolean isMovingDelays() {
@@ -249,11 +247,10 @@ public final class Rig implements AutoCloseable {
       runApart(() -> moveTowards(end));
       drain.all();
     }
-    runApart(
-        () -> {
-          handles.awaitFinished();
-          site.engine.keepHouse();
-        });
+    runApart(() -> {
+      handles.awaitFinished();
+      site.engine.keepHouse();
+    });
   }
 
   private void moveTowards(Instant end) {
@@ -291,15 +288,14 @@ public final class Rig implements AutoCloseable {
   public void limit(String name, Map<String, ?> definition) {
     try {
       var unused =
-          apart(
-              () ->
-                  site.engine
-                      .bean(LimitsApi.class)
-                      .put(
-                          ApiCaller.TEST,
-                          name,
-                          JsonMapper.shared().valueToTree(definition),
-                          Precondition.NONE));
+          apart(() ->
+              site.engine
+                  .bean(LimitsApi.class)
+                  .put(
+                      ApiCaller.TEST,
+                      name,
+                      JsonMapper.shared().valueToTree(definition),
+                      Precondition.NONE));
     } catch (RefusalException e) {
       throw new IllegalArgumentException("limit " + name + ": " + e.inWords(), e);
     }
@@ -362,14 +358,13 @@ public final class Rig implements AutoCloseable {
     heal();
     underWay.stopFeeds();
     runs.all().forEach(run -> run.thread().interrupt());
-    runApart(
-        () ->
-            Patience.await(
-                "the tasks of the last test have ended",
-                () ->
-                    !runs.stepBatches()
-                        && !underWay.outboxes.hasRows()
-                        && site.isQuiet(0, () -> underWay.isBusy(true))));
+    runApart(() ->
+        Patience.await(
+            "the tasks of the last test have ended",
+            () ->
+                !runs.stepBatches()
+                    && !underWay.outboxes.hasRows()
+                    && site.isQuiet(0, () -> underWay.isBusy(true))));
     site.broker.turnstile().clear(queue -> false);
   }
 

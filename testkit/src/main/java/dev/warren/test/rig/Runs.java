@@ -57,15 +57,14 @@ final class Runs {
   /** As {@link Batches#step}. A batch is one run, and its calls are none. */
   boolean stepBatches() {
     return batches != null
-        && batches.step(
-            (first, batch) -> {
-              Run run = enter(first);
-              try {
-                batch.run();
-              } finally {
-                leave(run);
-              }
-            });
+        && batches.step((first, batch) -> {
+          Run run = enter(first);
+          try {
+            batch.run();
+          } finally {
+            leave(run);
+          }
+        });
   }
 
   private Run enter(TaskMessage task) {

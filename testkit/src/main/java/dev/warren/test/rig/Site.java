@@ -137,13 +137,12 @@ final class Site implements AutoCloseable {
   List<QueueView> workQueues() {
     String intake = ofTheEngine.settings().intake();
     String requests = IntakeTopology.requests(intake);
-    return broker.queues(
-        queue ->
-            isConsumed(queue)
-                || isDelayLevel(queue)
-                || queue.equals(intake)
-                || queue.equals(requests)
-                || queue.startsWith(WireFormat.STORE_REPLIES));
+    return broker.queues(queue ->
+        isConsumed(queue)
+            || isDelayLevel(queue)
+            || queue.equals(intake)
+            || queue.equals(requests)
+            || queue.startsWith(WireFormat.STORE_REPLIES));
   }
 
   /**

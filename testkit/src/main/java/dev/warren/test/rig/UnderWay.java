@@ -64,9 +64,8 @@ final class UnderWay {
     feeds.removeIf(feed -> feed.isOver.getAsBoolean());
     return !site.broker.isStopped()
         && feeds.stream()
-            .anyMatch(
-                feed ->
-                    feed.isFeeding.getAsBoolean() && !site.broker.turnstile().isFilled(feed.queue));
+            .anyMatch(feed ->
+                feed.isFeeding.getAsBoolean() && !site.broker.turnstile().isFilled(feed.queue));
   }
 
   /** Notes a stored task whose caller does not learn of a refusal. */

@@ -182,15 +182,13 @@ final class BeanClasses {
     }
     packages.remove(""); // would scan the whole class path
     List<Class<?>> withTasks = scan(packages);
-    lazy.removeIf(
-        name -> {
-          Class<?> declared = of(name);
-          return declared == null
-              || (StoredMethod.of(declared)
-                      .isEmpty() // else the real class gives the tasks their names
-                  && withTasks.stream()
-                      .noneMatch(type -> type != declared && declared.isAssignableFrom(type)));
-        });
+    lazy.removeIf(name -> {
+      Class<?> declared = of(name);
+      return declared == null
+          || (StoredMethod.of(declared).isEmpty() // else the real class gives the tasks their names
+              && withTasks.stream()
+                  .noneMatch(type -> type != declared && declared.isAssignableFrom(type)));
+    });
     reveal(lazy);
   }
 
@@ -201,11 +199,10 @@ final class BeanClasses {
   void revealApis() {
     reveal(
         names().stream()
-            .filter(
-                name -> {
-                  Class<?> type = of(name);
-                  return type != null && type.isAnnotationPresent(TaskApi.class);
-                })
+            .filter(name -> {
+              Class<?> type = of(name);
+              return type != null && type.isAnnotationPresent(TaskApi.class);
+            })
             .toList());
   }
 
@@ -230,9 +227,8 @@ final class BeanClasses {
             return true; // also inner and abstract classes
           }
         };
-    scanner.addIncludeFilter(
-        (reader, readers) ->
-            ANNOTATIONS.stream().anyMatch(reader.getAnnotationMetadata()::hasAnnotatedMethods));
+    scanner.addIncludeFilter((reader, readers) ->
+        ANNOTATIONS.stream().anyMatch(reader.getAnnotationMetadata()::hasAnnotatedMethods));
     return packages.stream()
         .flatMap(name -> scanner.findCandidateComponents(name).stream())
         .map(definition -> Objects.requireNonNull(definition.getBeanClassName()))

@@ -90,14 +90,13 @@ final class ScheduleBeans {
   private boolean addScheduled(DeclaredTask task, Map<String, Declared> found) {
     try {
       Map<String, Declared> its = scheduled.of(task);
-      its.forEach(
-          (id, declared) -> {
-            if (!ScheduleId.isValid(id) || found.put(id, declared) != null) {
-              throw new IllegalArgumentException(
-                  "its schedule cannot have the id '%s', which is taken or invalid; give @Stored another name"
-                      .formatted(id));
-            }
-          });
+      its.forEach((id, declared) -> {
+        if (!ScheduleId.isValid(id) || found.put(id, declared) != null) {
+          throw new IllegalArgumentException(
+              "its schedule cannot have the id '%s', which is taken or invalid; give @Stored another name"
+                  .formatted(id));
+        }
+      });
       return !its.isEmpty();
     } catch (IllegalArgumentException e) {
       throw new ConfigurationException(
@@ -133,26 +132,24 @@ final class ScheduleBeans {
   void requireFit(DeclaredSchedules schedules, TaskRegistry registry) {
     schedules
         .schedules()
-        .forEach(
-            (id, declared) -> {
-              if (declared.off()) {
-                return;
-              }
-              String text = json.writeValueAsString(declared.definition());
-              JsonNode call =
-                  json.readTree(
-                      text.replaceAll(
-                              "(?<!\\$)\\$\\{(tick|previousTick)}", Instant.EPOCH.toString())
-                          .replace("${scheduleId}", id));
-              String task = call.path("task").asString();
-              String misfit = registry.misfit(task, call.path("args"), call.path("kwargs"));
-              if (misfit != null) {
-                throw new ConfigurationException(
-                    "@Schedule %s: its args and kwargs do not fit task %s: %s"
-                        .formatted(id, task, misfit),
-                    null);
-              }
-            });
+        .forEach((id, declared) -> {
+          if (declared.off()) {
+            return;
+          }
+          String text = json.writeValueAsString(declared.definition());
+          JsonNode call =
+              json.readTree(
+                  text.replaceAll("(?<!\\$)\\$\\{(tick|previousTick)}", Instant.EPOCH.toString())
+                      .replace("${scheduleId}", id));
+          String task = call.path("task").asString();
+          String misfit = registry.misfit(task, call.path("args"), call.path("kwargs"));
+          if (misfit != null) {
+            throw new ConfigurationException(
+                "@Schedule %s: its args and kwargs do not fit task %s: %s"
+                    .formatted(id, task, misfit),
+                null);
+          }
+        });
   }
 
   private Declared declared(String id, DeclaredTask task, Schedule schedule, Method method) {

@@ -101,17 +101,16 @@ final class StoredFuture<T> extends AwaitedFuture<T> {
       origin.afterCommit();
     }
     var unused =
-        origin.transaction.whenComplete(
-            (status, timeout) -> {
-              if (timeout != null) {
-                future.end(null, origin.stillOpen());
-              } else if (status == TransactionSynchronization.STATUS_ROLLED_BACK) {
-                future.end(
-                    null, new TaskRevokedException(id.toString(), "its transaction rolled back"));
-              } else {
-                future.follow(id, tasks);
-              }
-            });
+        origin.transaction.whenComplete((status, timeout) -> {
+          if (timeout != null) {
+            future.end(null, origin.stillOpen());
+          } else if (status == TransactionSynchronization.STATUS_ROLLED_BACK) {
+            future.end(
+                null, new TaskRevokedException(id.toString(), "its transaction rolled back"));
+          } else {
+            future.follow(id, tasks);
+          }
+        });
     return future;
   }
 
@@ -126,23 +125,22 @@ final class StoredFuture<T> extends AwaitedFuture<T> {
             .transaction
             .copy()
             .orTimeout(interval.toMillis(), TimeUnit.MILLISECONDS)
-            .whenComplete(
-                (status, timeout) -> {
-                  if (origin.transaction.isDone()) {
-                    return;
-                  }
-                  Object wait =
-                      getNumberOfDependents() > 0
-                              && LockSupport.getBlocker(origin.caller)
-                                  instanceof AsynchronousCompletionTask waiting
-                          ? waiting
-                          : null;
-                  if (wait != null && wait.equals(before)) {
-                    origin.transaction.completeExceptionally(origin.stillOpen());
-                  } else {
-                    watchCaller(interval, wait);
-                  }
-                });
+            .whenComplete((status, timeout) -> {
+              if (origin.transaction.isDone()) {
+                return;
+              }
+              Object wait =
+                  getNumberOfDependents() > 0
+                          && LockSupport.getBlocker(origin.caller)
+                              instanceof AsynchronousCompletionTask waiting
+                      ? waiting
+                      : null;
+              if (wait != null && wait.equals(before)) {
+                origin.transaction.completeExceptionally(origin.stillOpen());
+              } else {
+                watchCaller(interval, wait);
+              }
+            });
   }
 
   private void follow(TaskId<T> id, StoredTasks tasks) {
@@ -156,14 +154,13 @@ final class StoredFuture<T> extends AwaitedFuture<T> {
   }
 
   private void end(@Nullable T value, @Nullable Throwable failure) {
-    STAGES.execute(
-        () -> {
-          if (failure == null) {
-            complete(value);
-          } else {
-            completeExceptionally(failure);
-          }
-        });
+    STAGES.execute(() -> {
+      if (failure == null) {
+        complete(value);
+      } else {
+        completeExceptionally(failure);
+      }
+    });
   }
 
   @Override

@@ -78,10 +78,8 @@ final class StoringProxies
     Map<Method, DeclaredTask> declared =
         methods.isEmpty() ? Map.of() : TaskBeans.of(type, new BeanClasses(beans).placeholders());
     return methods.stream()
-        .map(
-            stored ->
-                new StoringAdvice(
-                    stored, Objects.requireNonNull(declared.get(stored.method())), tasks))
+        .map(stored ->
+            new StoringAdvice(stored, Objects.requireNonNull(declared.get(stored.method())), tasks))
         .toList();
   }
 

@@ -124,10 +124,8 @@ final class TaskBeans {
             type, AnnotatedMethods.of(type, Task.class), AnnotatedMethods.of(type, Durable.class))
         .forEach(task -> tasks.put(task.method(), task));
     StoredMethod.of(type)
-        .forEach(
-            stored ->
-                tasks.compute(
-                    stored.method(), (method, known) -> stored.task(known, placeholders)));
+        .forEach(stored ->
+            tasks.compute(stored.method(), (method, known) -> stored.task(known, placeholders)));
     DeclaredTask.requireTasks(AnnotatedMethods.of(type, Batch.class).keySet(), tasks.values());
     return tasks;
   }
@@ -173,13 +171,11 @@ final class TaskBeans {
   private static void requireNoTransaction(DeclaredTask task, Class<?> type) {
     boolean isTransactional =
         Stream.<AnnotatedElement>of(task.method(), type)
-            .map(
-                where ->
-                    MergedAnnotations.from(where, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
-            .anyMatch(
-                found ->
-                    found.isPresent("org.springframework.transaction.annotation.Transactional")
-                        || found.isPresent("jakarta.transaction.Transactional"));
+            .map(where ->
+                MergedAnnotations.from(where, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY))
+            .anyMatch(found ->
+                found.isPresent("org.springframework.transaction.annotation.Transactional")
+                    || found.isPresent("jakarta.transaction.Transactional"));
     if (isTransactional) {
       throw new ConfigurationException(
           "%s.%s cannot be a task: it is durable and @Transactional, and a wait would roll back its steps; open a transaction inside each step, or use stepOnce"

@@ -149,10 +149,9 @@ final class ClaimSettlement {
           .replacements()
           .replace(job.queue(), job.task(), outcome.value())
           .thenRun(job.claim()::replaced)
-          .exceptionallyCompose(
-              failure ->
-                  failed(job, Outcome.failedAs("OperationalError", ErrorText.of(failure)))
-                      .thenRun(() -> {}));
+          .exceptionallyCompose(failure ->
+              failed(job, Outcome.failedAs("OperationalError", ErrorText.of(failure)))
+                  .thenRun(() -> {}));
     } catch (EncodingException e) {
       return failed(job, Outcome.failedAs("ArgumentsNotEncodable", String.valueOf(e.getMessage())));
     }

@@ -190,11 +190,10 @@ final class ClaimedJob implements Job, HeldTask {
             facts.queue(),
             call,
             dueAt == null ? null : Duration.between(dueAt.isAfter(now) ? now : dueAt, now));
-    claim.onLost(
-        () -> {
-          isLost = true;
-          parts.jobs().revocations().interrupt(call);
-        });
+    claim.onLost(() -> {
+      isLost = true;
+      parts.jobs().revocations().interrupt(call);
+    });
     Outcome outcome;
     parts.jobs().running().begin(this);
     try (ProgressReports progress =
@@ -235,11 +234,10 @@ final class ClaimedJob implements Job, HeldTask {
       written = claim.giveBack(GiveBack.lost("its worker has failed to settle it: " + e));
     }
     var unused =
-        written.whenComplete(
-            (committed, failure) -> {
-              done.complete(null);
-              source.isSettled();
-            });
+        written.whenComplete((committed, failure) -> {
+          done.complete(null);
+          source.isSettled();
+        });
   }
 
   @Override

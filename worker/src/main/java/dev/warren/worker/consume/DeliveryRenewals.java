@@ -103,16 +103,15 @@ public final class DeliveryRenewals {
     var unused =
         move(delivery)
             .moved
-            .thenAccept(
-                isMoved -> {
-                  if (isMoved) {
-                    log.info("Renewed the delivery of long-running task {}", taskId(delivery));
-                  } else if (delivery.isOpen()) {
-                    log.warn(
-                        "Failed to renew the delivery of task {}; trying again later",
-                        taskId(delivery));
-                  }
-                });
+            .thenAccept(isMoved -> {
+              if (isMoved) {
+                log.info("Renewed the delivery of long-running task {}", taskId(delivery));
+              } else if (delivery.isOpen()) {
+                log.warn(
+                    "Failed to renew the delivery of task {}; trying again later",
+                    taskId(delivery));
+              }
+            });
   }
 
   /**
@@ -154,12 +153,11 @@ public final class DeliveryRenewals {
     broker
         .publisher()
         .publish(own.name(), delivery.copy(headers), delivery.message().body())
-        .whenComplete(
-            (outcome, failure) -> {
-              if (outcome != PublishOutcome.ACCEPTED && expected.remove(ticket) != null) {
-                move.moved.complete(false);
-              }
-            });
+        .whenComplete((outcome, failure) -> {
+          if (outcome != PublishOutcome.ACCEPTED && expected.remove(ticket) != null) {
+            move.moved.complete(false);
+          }
+        });
     return move;
   }
 
@@ -200,12 +198,11 @@ public final class DeliveryRenewals {
               Topology.declareRunning(fresh, name, taskQueue);
               fresh.basicConsume(name, false, new Arrivals(fresh));
             });
-    channel.addShutdownListener(
-        cause -> {
-          if (broker.consuming().isClosedByBroker(cause)) {
-            declareCloseMarker(name);
-          }
-        });
+    channel.addShutdownListener(cause -> {
+      if (broker.consuming().isClosedByBroker(cause)) {
+        declareCloseMarker(name);
+      }
+    });
     return new OwnQueue(name, channel);
   }
 

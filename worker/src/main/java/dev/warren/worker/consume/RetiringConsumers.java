@@ -47,10 +47,9 @@ final class RetiringConsumers {
   boolean removeClosed(Predicate<String> isEmpty) {
     return retiring
         .entrySet()
-        .removeIf(
-            one ->
-                one.getKey().cancel(one.getValue().hasPassed(), isEmpty)
-                    && one.getKey().closeIfUnused());
+        .removeIf(one ->
+            one.getKey().cancel(one.getValue().hasPassed(), isEmpty)
+                && one.getKey().closeIfUnused());
   }
 
   /**

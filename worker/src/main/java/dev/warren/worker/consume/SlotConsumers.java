@@ -93,14 +93,13 @@ final class SlotConsumers {
   /** Creates the missing consumers, and returns them. */
   List<SlotConsumer> createMissing() {
     List<SlotConsumer> fresh = new ArrayList<>();
-    byQueue.forEach(
-        (queue, consumers) -> {
-          while (consumers.size() < slots) {
-            SlotConsumer one = factory.apply(queue);
-            consumers.add(one);
-            fresh.add(one);
-          }
-        });
+    byQueue.forEach((queue, consumers) -> {
+      while (consumers.size() < slots) {
+        SlotConsumer one = factory.apply(queue);
+        consumers.add(one);
+        fresh.add(one);
+      }
+    });
     shareChannels();
     return fresh;
   }

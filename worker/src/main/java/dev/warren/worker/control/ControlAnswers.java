@@ -50,12 +50,11 @@ public final class ControlAnswers {
   void send(ReplyTo to, @Nullable Object value) {
     WireMessage message = message(to, value);
     publish(to, message)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                log.debug("Failed to send the answer to a command: {}", failure.toString());
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            log.debug("Failed to send the answer to a command: {}", failure.toString());
+          }
+        });
   }
 
   private WireMessage message(ReplyTo to, @Nullable Object value) {

@@ -173,12 +173,9 @@ public final class InspectCommands {
       names.addAll(0, List.of("celery.accumulate", "celery.map", "celery.starmap"));
     }
     return names.stream()
-        .map(
-            name ->
-                TaskInfo.of(
-                    name,
-                    subjects.registry().rulesOf(name),
-                    items.isEmpty() ? TaskInfo.USUAL : items))
+        .map(name ->
+            TaskInfo.of(
+                name, subjects.registry().rulesOf(name), items.isEmpty() ? TaskInfo.USUAL : items))
         .toList();
   }
 

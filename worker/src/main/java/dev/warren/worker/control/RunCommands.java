@@ -42,19 +42,18 @@ final class RunCommands {
   private static List<Map<String, Object>> runs(List<ThreadStack> stacks) {
     long now = System.currentTimeMillis();
     return stacks.stream()
-        .map(
-            one ->
-                Map.<String, Object>of(
-                    "thread",
-                    one.thread(),
-                    "state",
-                    one.state().name(),
-                    "isolation",
-                    one.isolation().name().toLowerCase(Locale.ROOT),
-                    "frames",
-                    one.frames(),
-                    "at",
-                    now))
+        .map(one ->
+            Map.<String, Object>of(
+                "thread",
+                one.thread(),
+                "state",
+                one.state().name(),
+                "isolation",
+                one.isolation().name().toLowerCase(Locale.ROOT),
+                "frames",
+                one.frames(),
+                "at",
+                now))
         .toList();
   }
 
@@ -82,10 +81,9 @@ final class RunCommands {
       CompletableFuture<T> answer, Function<T, Map<String, Object>> reply) {
     return answer
         .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .handle(
-            (value, failure) ->
-                failure != null
-                    ? Map.of("error", "the task's process did not answer")
-                    : reply.apply(value));
+        .handle((value, failure) ->
+            failure != null
+                ? Map.of("error", "the task's process did not answer")
+                : reply.apply(value));
   }
 }

@@ -26,12 +26,11 @@ public record BatchMessage(List<TaskMessage> calls) {
     Map<String, @Nullable Object> common = new LinkedHashMap<>(first.headers());
     common
         .entrySet()
-        .removeIf(
-            header ->
-                !CustomHeaders.isFree(header.getKey())
-                    || calls.stream()
-                        .map(call -> call.headers().get(header.getKey()))
-                        .anyMatch(value -> !Objects.equals(value, header.getValue())));
+        .removeIf(header ->
+            !CustomHeaders.isFree(header.getKey())
+                || calls.stream()
+                    .map(call -> call.headers().get(header.getKey()))
+                    .anyMatch(value -> !Objects.equals(value, header.getValue())));
     return TaskMessage.of(
             first.id() + "+" + (calls.size() - 1),
             first.task(),

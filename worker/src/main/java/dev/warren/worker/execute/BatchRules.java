@@ -28,11 +28,10 @@ public record BatchRules(int size, Duration maxWait, int maxBytes, Map<Integer, 
   public List<@Nullable JsonNode> keyOf(
       List<? extends @Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs) {
     List<@Nullable JsonNode> key = new ArrayList<>();
-    keys.forEach(
-        (place, name) -> {
-          Object given = place < args.size() ? args.get(place) : kwargs.get(name);
-          key.add(given instanceof JsonNode value && !Envelope.isIn(value) ? value : null);
-        });
+    keys.forEach((place, name) -> {
+      Object given = place < args.size() ? args.get(place) : kwargs.get(name);
+      key.add(given instanceof JsonNode value && !Envelope.isIn(value) ? value : null);
+    });
     return key;
   }
 }

@@ -61,27 +61,24 @@ public record DeclaredTask(
   public static List<DeclaredTask> of(
       Class<?> type, Map<Method, Task> annotated, Map<Method, Durable> durable) {
     Map<Method, DeclaredTask> tasks = new LinkedHashMap<>();
-    annotated.forEach(
-        (method, task) -> {
-          Calls.Declared single = DeclaredBatch.api(method);
-          List<String> own = List.of(task.value());
-          tasks.put(
-              method,
-              new DeclaredTask(
-                  method, single == null ? own : names(single, own), task, single, null));
-        });
-    durable.forEach(
-        (method, its) -> {
-          Task task = annotated.get(method);
-          String name = its.value().isEmpty() && task != null ? task.value() : its.value();
-          if (task != null && !task.value().isEmpty() && !task.value().equals(name)) {
-            throw new ConfigurationException(
-                "%s is named '%s' by @Task and '%s' by @Durable; remove one name"
-                    .formatted(method, task.value(), name),
-                null);
-          }
-          tasks.put(method, new DeclaredTask(method, List.of(name), task, null, its));
-        });
+    annotated.forEach((method, task) -> {
+      Calls.Declared single = DeclaredBatch.api(method);
+      List<String> own = List.of(task.value());
+      tasks.put(
+          method,
+          new DeclaredTask(method, single == null ? own : names(single, own), task, single, null));
+    });
+    durable.forEach((method, its) -> {
+      Task task = annotated.get(method);
+      String name = its.value().isEmpty() && task != null ? task.value() : its.value();
+      if (task != null && !task.value().isEmpty() && !task.value().equals(name)) {
+        throw new ConfigurationException(
+            "%s is named '%s' by @Task and '%s' by @Durable; remove one name"
+                .formatted(method, task.value(), name),
+            null);
+      }
+      tasks.put(method, new DeclaredTask(method, List.of(name), task, null, its));
+    });
     for (Class<?> api : apis(type)) {
       for (Calls.Declared declared : Calls.of(api).declared()) {
         Method method = implementation(type, declared.method());
@@ -215,10 +212,9 @@ public record DeclaredTask(
                 .formatted(name()),
             null);
       }
-      names.forEach(
-          name ->
-              registry.makeDurable(
-                  name, durableRules(durable), callable.beanClass(), () -> required(once.get())));
+      names.forEach(name ->
+          registry.makeDurable(
+              name, durableRules(durable), callable.beanClass(), () -> required(once.get())));
     }
   }
 

@@ -56,14 +56,13 @@ record EraseTask(Payloads payloads, Supplier<@Nullable OnceTransactions> transac
     List<String> names = new ArrayList<>();
     blobs
         .store()
-        .list(
-            name -> {
-              BlobName blob = BlobName.parse(name);
-              if (blob != null
-                  && (named.contains(name) || owners.contains(String.valueOf(blob.storedTask())))) {
-                names.add(name);
-              }
-            });
+        .list(name -> {
+          BlobName blob = BlobName.parse(name);
+          if (blob != null
+              && (named.contains(name) || owners.contains(String.valueOf(blob.storedTask())))) {
+            names.add(name);
+          }
+        });
     for (String name : names) {
       blobs.store().delete(name);
     }

@@ -138,11 +138,10 @@ public final class IsolationRouter implements TaskExecutor {
     return processesIfMade()
         .map(question)
         .orElseGet(() -> CompletableFuture.completedFuture(List.of()))
-        .thenCompose(
-            inChild ->
-                inChild.isEmpty()
-                    ? question.apply(threads)
-                    : CompletableFuture.completedFuture(inChild));
+        .thenCompose(inChild ->
+            inChild.isEmpty()
+                ? question.apply(threads)
+                : CompletableFuture.completedFuture(inChild));
   }
 
   @Override

@@ -66,9 +66,8 @@ public final class PlainTasks {
     Set<List<Object>> signatures = new HashSet<>();
     Stream.concat(methods(type), interfaceMethods(type))
         .filter(method -> !method.isBridge() && method.isAnnotationPresent(annotation))
-        .filter(
-            method ->
-                signatures.add(List.of(method.getName(), List.of(method.getParameterTypes()))))
+        .filter(method ->
+            signatures.add(List.of(method.getName(), List.of(method.getParameterTypes()))))
         .forEach(method -> found.put(method, method.getAnnotation(annotation)));
     return found;
   }

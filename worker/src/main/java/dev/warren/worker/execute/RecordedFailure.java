@@ -140,11 +140,10 @@ final class RecordedFailure {
   private static List<Field> fields(Class<?> type) {
     return Stream.<Class<?>>iterate(type, owner -> owner != base(type).type, Class::getSuperclass)
         .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
-        .filter(
-            field ->
-                !Modifier.isStatic(field.getModifiers())
-                    && !field.isAnnotationPresent(Secret.class)
-                    && field.trySetAccessible())
+        .filter(field ->
+            !Modifier.isStatic(field.getModifiers())
+                && !field.isAnnotationPresent(Secret.class)
+                && field.trySetAccessible())
         .toList();
   }
 

@@ -37,12 +37,11 @@ final class RunState {
   boolean isOrdered() {
     return isOwnThread()
         && StackWalker.getInstance()
-            .walk(
-                frames ->
-                    frames
-                        .map(StackWalker.StackFrame::getClassName)
-                        .takeWhile(type -> !type.equals(DurableMethod.class.getName()))
-                        .noneMatch(ForkJoinTask.class.getName()::equals));
+            .walk(frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .takeWhile(type -> !type.equals(DurableMethod.class.getName()))
+                    .noneMatch(ForkJoinTask.class.getName()::equals));
   }
 
   boolean isOwnThread() {

@@ -602,11 +602,10 @@ final class RunningSteps implements Steps {
   @Override
   public <T> T awaitSignal(String name, Signal<T> signal) {
     return await(name, signal, null)
-        .orElseThrow(
-            () ->
-                journal.hold(
-                    "step '%s' has timed out in an earlier version of this task, and has no time-out now; keep one"
-                        .formatted(name)));
+        .orElseThrow(() ->
+            journal.hold(
+                "step '%s' has timed out in an earlier version of this task, and has no time-out now; keep one"
+                    .formatted(name)));
   }
 
   private <T> Optional<T> await(String name, Signal<T> signal, @Nullable Long millis) {
@@ -626,9 +625,8 @@ final class RunningSteps implements Steps {
   public Race.Winner awaitFirst(String name, Race race) {
     ObjectNode places = wire.mapper().createObjectNode();
     race.signals()
-        .forEach(
-            signal ->
-                places.set(signal.name(), SecretParameters.placesIn(signal.type(), wire.mapper())));
+        .forEach(signal ->
+            places.set(signal.name(), SecretParameters.placesIn(signal.type(), wire.mapper())));
     Duration timeout = race.timeout();
     BitSet children = new BitSet();
     records(race.children()).forEach(child -> children.set(child.number()));
@@ -678,10 +676,8 @@ final class RunningSteps implements Steps {
     }
     return named(race.children(), won.path("child").asString(""))
         .map(child -> new First(null, null, child.name()))
-        .orElseThrow(
-            () ->
-                journal.hold(
-                    "race '%s' has a winner that is no longer in it".formatted(step.name())));
+        .orElseThrow(() ->
+            journal.hold("race '%s' has a winner that is no longer in it".formatted(step.name())));
   }
 
   /** The winner of a race: a signal with its value, a child, or neither. */
@@ -866,11 +862,10 @@ final class RunningSteps implements Steps {
     }
     String winner = read(choice, wire.mapper().constructType(String.class), true);
     return named(children, winner)
-        .orElseThrow(
-            () ->
-                journal.hold(
-                    "step '%s' has chosen child '%s', which it no longer waits for"
-                        .formatted(name, winner)));
+        .orElseThrow(() ->
+            journal.hold(
+                "step '%s' has chosen child '%s', which it no longer waits for"
+                    .formatted(name, winner)));
   }
 
   private final class StartedChild<R> implements Subtask<R> {

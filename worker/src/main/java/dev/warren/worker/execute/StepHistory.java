@@ -107,13 +107,12 @@ final class StepHistory {
     List<String> names = new ArrayList<>(List.of(name));
     for (int i = 0; i < names.size() && i < formerNames.size(); i++) {
       String later = names.get(i);
-      formerNames.forEach(
-          (now, before) -> {
-            String rest = rest(now, later);
-            if (rest != null) {
-              names.add(before.replaceFirst("\\*$", "") + rest);
-            }
-          });
+      formerNames.forEach((now, before) -> {
+        String rest = rest(now, later);
+        if (rest != null) {
+          names.add(before.replaceFirst("\\*$", "") + rest);
+        }
+      });
     }
 
     return names;

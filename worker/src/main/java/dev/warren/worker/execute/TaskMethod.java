@@ -343,17 +343,15 @@ final class TaskMethod implements TaskHandler {
               .formatted(known, signature(), args.size()));
     }
     Map<String, JsonNode> named = new LinkedHashMap<>(kwargs);
-    kwargs.forEach(
-        (name, value) -> {
-          if (otherKeywords == null && slots.stream().noneMatch(slot -> slot.name().equals(name))) {
-            if (!value.isNull()) {
-              throw unreadable(
-                  "it has no argument '%s'; it takes (%s)%s"
-                      .formatted(name, signature(), namesHint()));
-            }
-            named.remove(name);
-          }
-        });
+    kwargs.forEach((name, value) -> {
+      if (otherKeywords == null && slots.stream().noneMatch(slot -> slot.name().equals(name))) {
+        if (!value.isNull()) {
+          throw unreadable(
+              "it has no argument '%s'; it takes (%s)%s".formatted(name, signature(), namesHint()));
+        }
+        named.remove(name);
+      }
+    });
     return DroppedFields.refusing(this::unreadable, () -> bind(args.subList(0, known), named));
   }
 

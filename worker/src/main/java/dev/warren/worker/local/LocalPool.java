@@ -137,17 +137,16 @@ final class LocalPool implements OwnProcesses {
   private void end(Runnable before) {
     if (isEnding.compareAndSet(false, true)) {
       Threads.named("warren-pool")
-          .newThread(
-              () -> {
-                try {
-                  before.run();
-                  worker.stop(Duration.ZERO);
-                  source.queues().delete(queue).forEach(this::drop);
-                  listener.onGone();
-                } finally {
-                  gone.countDown();
-                }
-              })
+          .newThread(() -> {
+            try {
+              before.run();
+              worker.stop(Duration.ZERO);
+              source.queues().delete(queue).forEach(this::drop);
+              listener.onGone();
+            } finally {
+              gone.countDown();
+            }
+          })
           .start();
     }
   }

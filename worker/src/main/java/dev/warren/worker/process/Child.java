@@ -70,11 +70,10 @@ final class Child {
   void attend(Frame orders) {
     process.readOutput();
     process.daemon("warren-child-", () -> start(orders));
-    process.onExit(
-        () -> {
-          close(listener, "listening socket"); // the child may end before it has connected
-          process.ended(null);
-        });
+    process.onExit(() -> {
+      close(listener, "listening socket"); // the child may end before it has connected
+      process.ended(null);
+    });
   }
 
   /** The log that the child writes while it runs a chunk. */

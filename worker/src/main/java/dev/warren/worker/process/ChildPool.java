@@ -137,9 +137,8 @@ final class ChildPool implements AutoCloseable {
 
   /** Returns whether a child has an unfinished map. */
   boolean hasOpenMaps() {
-    return locked(
-        () ->
-            Stream.concat(all.stream(), mapping.stream()).map(Child::pid).anyMatch(OpenMaps::has));
+    return locked(() ->
+        Stream.concat(all.stream(), mapping.stream()).map(Child::pid).anyMatch(OpenMaps::has));
   }
 
   private boolean isOneTooMany() {
@@ -173,13 +172,12 @@ final class ChildPool implements AutoCloseable {
    * works or starts.
    */
   Set<String> awaitedQueues(String task) {
-    return locked(
-        () ->
-            starting > 0 || busy.size() < limitFor(task) || waitingTasks().size() < busy.size()
-                ? Set.of()
-                : busy.keySet().stream()
-                    .flatMap(child -> child.awaitedQueues().stream())
-                    .collect(Collectors.toSet()));
+    return locked(() ->
+        starting > 0 || busy.size() < limitFor(task) || waitingTasks().size() < busy.size()
+            ? Set.of()
+            : busy.keySet().stream()
+                .flatMap(child -> child.awaitedQueues().stream())
+                .collect(Collectors.toSet()));
   }
 
   /** The process ids of the children that run a task or can take one. */

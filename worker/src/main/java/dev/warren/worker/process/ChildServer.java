@@ -68,14 +68,13 @@ public final class ChildServer implements AutoCloseable {
         Path credits = folder.path().resolve("credits-" + number);
         ChildSession session = new ChildSession(frames, credits, tasks, items.get(), wire, threads);
         sessions.add(session);
-        threads.execute(
-            () -> {
-              try {
-                session.run();
-              } finally {
-                sessions.remove(session);
-              }
-            });
+        threads.execute(() -> {
+          try {
+            session.run();
+          } finally {
+            sessions.remove(session);
+          }
+        });
       }
     } catch (IOException | RejectedExecutionException e) {
       if (listener.isOpen()) {

@@ -177,11 +177,8 @@ final class ChildSession implements Runnable {
     ReplyMessage sent =
         reply.result() instanceof ChunkReport report ? reply.withResult(report.json()) : reply;
     try {
-      replies.execute(
-          () ->
-              send(
-                  new Frame(
-                      Frame.Type.REPLY, wire.writeReplyOrFailure(sent, sent.taskId()).body())));
+      replies.execute(() ->
+          send(new Frame(Frame.Type.REPLY, wire.writeReplyOrFailure(sent, sent.taskId()).body())));
     } catch (RejectedExecutionException gone) {
       log.trace("The caller of task {} has ended", reply.taskId());
     }
@@ -251,13 +248,12 @@ final class ChildSession implements Runnable {
   private void answerLater(int number, Work work) {
     Waiting request = new Waiting();
     waiting.put(number, request);
-    threads.execute(
-        () -> {
-          request.begin();
-          answer(number, work);
-          waiting.remove(number);
-          request.end();
-        });
+    threads.execute(() -> {
+      request.begin();
+      answer(number, work);
+      waiting.remove(number);
+      request.end();
+    });
   }
 
   private void answer(int number, Work work) {

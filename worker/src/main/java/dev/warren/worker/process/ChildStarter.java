@@ -55,13 +55,12 @@ final class ChildStarter {
         });
     child
         .ready()
-        .whenComplete(
-            (ready, failure) -> {
-              if (failure == null) {
-                onReady.accept(child);
-              } else {
-                onFailure.accept((ChildStartException) failure);
-              }
-            });
+        .whenComplete((ready, failure) -> {
+          if (failure == null) {
+            onReady.accept(child);
+          } else {
+            onFailure.accept((ChildStartException) failure);
+          }
+        });
   }
 }

@@ -49,9 +49,8 @@ final class SpringChild {
     application.setWebApplicationType(WebApplicationType.NONE);
     application.setDefaultProperties(new HashMap<>(orders.defaults()));
     application.addInitializers(new SkipDatabaseInitialization());
-    application.addListeners(
-        (ApplicationStartedEvent started) ->
-            serve.accept(started.getApplicationContext().getBean(ChildTasks.class)));
+    application.addListeners((ApplicationStartedEvent started) ->
+        serve.accept(started.getApplicationContext().getBean(ChildTasks.class)));
     application.run(arguments(orders.properties()));
   }
 

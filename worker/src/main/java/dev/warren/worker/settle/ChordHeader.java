@@ -69,12 +69,11 @@ final class ChordHeader {
     }
     whole
         .options()
-        .forEach(
-            (name, value) -> {
-              if (!whole.isChord() || !GroupMembers.isItsOwn(name)) {
-                options.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!whole.isChord() || !GroupMembers.isItsOwn(name)) {
+            options.put(name, value);
+          }
+        });
     options.keySet().removeAll(OF_REPLIES);
     ArrayNode answered = JsonNodeFactory.instance.arrayNode();
     tasks.forEach(task -> answered.add(answered(task.deepCopy(), null)));

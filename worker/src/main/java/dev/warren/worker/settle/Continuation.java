@@ -90,10 +90,8 @@ public final class Continuation {
 
   private static List<Step> neverRun(List<Signature> signatures) {
     return signatures.stream()
-        .flatMap(
-            signature ->
-                Stream.concat(
-                    neverRun(GroupMembers.chainOf(signature)).stream(), neverRun(signature)))
+        .flatMap(signature ->
+            Stream.concat(neverRun(GroupMembers.chainOf(signature)).stream(), neverRun(signature)))
         .toList();
   }
 

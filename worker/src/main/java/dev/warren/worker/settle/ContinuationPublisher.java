@@ -128,12 +128,11 @@ public final class ContinuationPublisher {
   /** Sends a task to a broker in this process, which is never unavailable. */
   CompletableFuture<Void> sendOnce(String queue, WireMessage message) {
     return publishToOwn(queue, message)
-        .thenAccept(
-            outcome -> {
-              if (outcome != PublishOutcome.ACCEPTED) {
-                throw new IllegalStateException("no worker of this process has queue " + queue);
-              }
-            });
+        .thenAccept(outcome -> {
+          if (outcome != PublishOutcome.ACCEPTED) {
+            throw new IllegalStateException("no worker of this process has queue " + queue);
+          }
+        });
   }
 
   /** As {@link #send}, to a queue of other workers. */
@@ -153,11 +152,10 @@ public final class ContinuationPublisher {
     return broker
         .publisher()
         .publish(message.target(), plain, message.body())
-        .thenCompose(
-            outcome ->
-                outcome == PublishOutcome.FULL
-                    ? goAhead(from, message, plain)
-                    : CompletableFuture.completedFuture(outcome));
+        .thenCompose(outcome ->
+            outcome == PublishOutcome.FULL
+                ? goAhead(from, message, plain)
+                : CompletableFuture.completedFuture(outcome));
   }
 
   private CompletableFuture<PublishOutcome> goAhead(
@@ -166,16 +164,14 @@ public final class ContinuationPublisher {
     return broker
         .publisher()
         .publish(due, plain, message.body())
-        .thenCompose(
-            outcome -> {
-              if (outcome != PublishOutcome.FULL && outcome != PublishOutcome.UNROUTABLE) {
-                logFull(message.target(), "the tasks that follow others go to '" + due + "'");
-                return CompletableFuture.completedFuture(outcome);
-              }
-              logFull(
-                  message.target(), "the tasks that follow others wait for room for up to an hour");
-              return delay(from, message);
-            });
+        .thenCompose(outcome -> {
+          if (outcome != PublishOutcome.FULL && outcome != PublishOutcome.UNROUTABLE) {
+            logFull(message.target(), "the tasks that follow others go to '" + due + "'");
+            return CompletableFuture.completedFuture(outcome);
+          }
+          logFull(message.target(), "the tasks that follow others wait for room for up to an hour");
+          return delay(from, message);
+        });
   }
 
   private CompletableFuture<PublishOutcome> delay(Delivery from, Message message) {
@@ -194,15 +190,14 @@ public final class ContinuationPublisher {
             Republishing.copy(
                 message.properties(), headers, broker.publisher().largestProperties()),
             message.body())
-        .thenApply(
-            outcome -> {
-              if (outcome != PublishOutcome.ACCEPTED) {
-                // A failure to reach the delay levels says nothing about the target queue.
-                return PublishOutcome.UNKNOWN;
-              }
-              announce(from, message, next);
-              return outcome;
-            });
+        .thenApply(outcome -> {
+          if (outcome != PublishOutcome.ACCEPTED) {
+            // A failure to reach the delay levels says nothing about the target queue.
+            return PublishOutcome.UNKNOWN;
+          }
+          announce(from, message, next);
+          return outcome;
+        });
   }
 
   /** Notifies the caller of a delayed task, which would take a silent task for lost. */

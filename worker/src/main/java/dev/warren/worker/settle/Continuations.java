@@ -116,11 +116,10 @@ public final class Continuations {
     return chordQueues
         .declareFor(outgoing.stream().map(EncodedCall::task), delivery.queue())
         .thenCompose(done -> all(outgoing.stream().map(one -> send(delivery, one)).toList()))
-        .exceptionallyCompose(
-            failure ->
-                Causes.unwrap(failure) instanceof AccessRefusedException refused
-                    ? notSent(delivery, task, refused)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Causes.unwrap(failure) instanceof AccessRefusedException refused
+                ? notSent(delivery, task, refused)
+                : CompletableFuture.failedFuture(failure));
   }
 
   /**
@@ -151,12 +150,11 @@ public final class Continuations {
         encode(continuation.inPlace(Replacement.of(task, steps, wire.mapper())));
     return chordQueues
         .declareFor(calls.stream().map(EncodedCall::task), queue)
-        .thenCompose(
-            done ->
-                all(
-                    calls.stream()
-                        .map(one -> publisher.sendOnce(one.queue(), one.message()))
-                        .toList()));
+        .thenCompose(done ->
+            all(
+                calls.stream()
+                    .map(one -> publisher.sendOnce(one.queue(), one.message()))
+                    .toList()));
   }
 
   private CompletableFuture<Void> failed(Delivery delivery, TaskMessage task, TaskReport report) {

@@ -156,27 +156,25 @@ public final class DeclaredLimits {
     var unused =
         replies
             .announceConfirmed(delivery, task, waits)
-            .thenCompose(
-                told ->
-                    broker
-                        .publisher()
-                        .publish(intake, delivery.copy(headers), delivery.message().body()))
-            .whenComplete(
-                (outcome, failure) -> {
-                  if (outcome == PublishOutcome.ACCEPTED) {
-                    delivery.willComeAgain();
-                    delivery.ack();
-                  } else if (outcome == PublishOutcome.UNROUTABLE) {
-                    refuse(
-                        delivery,
-                        task,
-                        needed,
-                        broker.inProcess() != null
-                            ? "this process has no engine; use warren-spring-boot-starter, or remove the limits"
-                            : "no engine has ever consumed '%s'; start one".formatted(intake));
-                  } else {
-                    republisher.requeueLater(delivery);
-                  }
-                });
+            .thenCompose(told ->
+                broker
+                    .publisher()
+                    .publish(intake, delivery.copy(headers), delivery.message().body()))
+            .whenComplete((outcome, failure) -> {
+              if (outcome == PublishOutcome.ACCEPTED) {
+                delivery.willComeAgain();
+                delivery.ack();
+              } else if (outcome == PublishOutcome.UNROUTABLE) {
+                refuse(
+                    delivery,
+                    task,
+                    needed,
+                    broker.inProcess() != null
+                        ? "this process has no engine; use warren-spring-boot-starter, or remove the limits"
+                        : "no engine has ever consumed '%s'; start one".formatted(intake));
+              } else {
+                republisher.requeueLater(delivery);
+              }
+            });
   }
 }

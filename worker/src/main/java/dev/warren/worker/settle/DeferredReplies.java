@@ -199,16 +199,13 @@ final class DeferredReplies {
       remember(reply.taskId()); // this worker holds it now
       sender
           .apply(new Held(getChannel()), reply)
-          .whenComplete(
-              (done, failure) -> {
-                if (failure != null) {
-                  log.error(
-                      "Dropped the reply of task {}, which cannot be sent",
-                      reply.taskId(),
-                      failure);
-                }
-                ack(envelope.getDeliveryTag());
-              });
+          .whenComplete((done, failure) -> {
+            if (failure != null) {
+              log.error(
+                  "Dropped the reply of task {}, which cannot be sent", reply.taskId(), failure);
+            }
+            ack(envelope.getDeliveryTag());
+          });
     }
 
     private void ack(long tag) {

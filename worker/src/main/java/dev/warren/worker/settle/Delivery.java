@@ -406,18 +406,17 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
 
   /** Acknowledges the message once {@code first} completes; requeues it if {@code first} fails. */
   void ackAfter(CompletableFuture<Void> first) {
-    first.whenComplete(
-        (done, failure) -> {
-          if (failure == null) {
-            ack();
-          } else {
-            log.error(
-                "Failed to publish the reply or the copy of task {}; requeuing it",
-                WireFormat.taskId(message),
-                failure);
-            requeue();
-          }
-        });
+    first.whenComplete((done, failure) -> {
+      if (failure == null) {
+        ack();
+      } else {
+        log.error(
+            "Failed to publish the reply or the copy of task {}; requeuing it",
+            WireFormat.taskId(message),
+            failure);
+        requeue();
+      }
+    });
   }
 
   /** Records when the task begins to run. */

@@ -150,12 +150,11 @@ final class GroupMembers {
     Map<String, @Nullable Object> options = new LinkedHashMap<>(task.options());
     whole
         .options()
-        .forEach(
-            (name, value) -> {
-              if (!ITS_OWN.contains(name) && value instanceof JsonNode node && !node.isNull()) {
-                options.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!ITS_OWN.contains(name) && value instanceof JsonNode node && !node.isNull()) {
+            options.put(name, value);
+          }
+        });
     return options;
   }
 

@@ -151,13 +151,12 @@ public final class Replies {
     WireMessage message = message(delivery, task, report, clock.instant());
     return ReplySending.start(
             delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers), parts)
-        .exceptionallyCompose(
-            failure -> {
-              TaskReport failed =
-                  TaskReport.failed("ResultNotEncodable", failure.getMessage(), report.startedAt());
-              return send(
-                  delivery, replyTo, task.id(), message(delivery, task, failed, clock.instant()));
-            });
+        .exceptionallyCompose(failure -> {
+          TaskReport failed =
+              TaskReport.failed("ResultNotEncodable", failure.getMessage(), report.startedAt());
+          return send(
+              delivery, replyTo, task.id(), message(delivery, task, failed, clock.instant()));
+        });
   }
 
   /**
@@ -306,11 +305,10 @@ public final class Replies {
       Delivery delivery, String replyTo, String taskId, WireMessage message) {
     return ReplySending.start(
             delivery, new ReplySending.Reply(replyTo, message, taskId, null, false), parts)
-        .exceptionally(
-            failure -> {
-              log.error("Failed to send the reply of task {}; dropped", taskId, failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          log.error("Failed to send the reply of task {}; dropped", taskId, failure);
+          return null;
+        });
   }
 
   /**
@@ -329,11 +327,10 @@ public final class Replies {
     }
     return recorded
         .thenApply(done -> PublishOutcome.ACCEPTED)
-        .exceptionallyCompose(
-            failure -> {
-              brokerOnly = Deadline.in(FALLBACK_PERIOD);
-              return publish(queue, message);
-            });
+        .exceptionallyCompose(failure -> {
+          brokerOnly = Deadline.in(FALLBACK_PERIOD);
+          return publish(queue, message);
+        });
   }
 
   private CompletableFuture<PublishOutcome> publish(String queue, WireMessage message) {

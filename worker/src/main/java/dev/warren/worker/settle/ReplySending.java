@@ -146,20 +146,19 @@ final class ReplySending {
     parts
         .checks()
         .check(reply.queue())
-        .whenComplete(
-            (state, failure) -> {
-              if (state == QueueState.GONE) {
-                parts.unavailable().remove(reply.queue());
-                finished.complete(null);
-                return;
-              }
-              if (state == QueueState.UNAVAILABLE) {
-                parts.unavailable().add(reply.queue(), "exists, but its node is down");
-              } else if (state == QueueState.THERE) {
-                queueRejected("cannot be reached, although it exists");
-              }
-              otherwise.run();
-            });
+        .whenComplete((state, failure) -> {
+          if (state == QueueState.GONE) {
+            parts.unavailable().remove(reply.queue());
+            finished.complete(null);
+            return;
+          }
+          if (state == QueueState.UNAVAILABLE) {
+            parts.unavailable().add(reply.queue(), "exists, but its node is down");
+          } else if (state == QueueState.THERE) {
+            queueRejected("cannot be reached, although it exists");
+          }
+          otherwise.run();
+        });
   }
 
   /** The queue has rejected the reply, although the broker answers. */
@@ -194,15 +193,14 @@ final class ReplySending {
     parts
         .deferred()
         .publishTo(reply.queue(), reply.message())
-        .whenComplete(
-            (outcome, failure) -> {
-              if (outcome == PublishOutcome.ACCEPTED) {
-                parts.unavailable().available(reply.queue());
-                finished.complete(null);
-              } else if (outcome == PublishOutcome.UNROUTABLE) {
-                check(() -> {});
-              }
-            });
+        .whenComplete((outcome, failure) -> {
+          if (outcome == PublishOutcome.ACCEPTED) {
+            parts.unavailable().available(reply.queue());
+            finished.complete(null);
+          } else if (outcome == PublishOutcome.UNROUTABLE) {
+            check(() -> {});
+          }
+        });
   }
 
   private void deferred(@Nullable PublishOutcome outcome, @Nullable Throwable failure) {

@@ -105,15 +105,14 @@ public final class Republisher {
         delivery.isDue()
             ? publishDelayed(delivery, Duration.ZERO, headers)
             : publishNow(delivery, delivery.queue(), headers);
-    return sent.handle(
-        (outcome, failure) -> {
-          boolean isTaken = outcome == PublishOutcome.ACCEPTED;
-          if (isTaken) {
-            delivery.willComeAgain();
-            delivery.ack();
-          }
-          return isTaken;
-        });
+    return sent.handle((outcome, failure) -> {
+      boolean isTaken = outcome == PublishOutcome.ACCEPTED;
+      if (isTaken) {
+        delivery.willComeAgain();
+        delivery.ack();
+      }
+      return isTaken;
+    });
   }
 
   /**
@@ -124,12 +123,11 @@ public final class Republisher {
   CompletableFuture<Void> delay(Delivery delivery, Duration delay, Map<String, Object> headers) {
     Deadline due = Deadline.in(delay);
     return untilAccepted(delivery, () -> publishDelayed(delivery, due.left(), headers))
-        .exceptionallyCompose(
-            failure -> {
-              log.error(
-                  "Failed to delay a task; checking it again every 2 s: {}", ErrorText.of(failure));
-              return untilAccepted(delivery, () -> publishLater(delivery, PAUSE, headers));
-            });
+        .exceptionallyCompose(failure -> {
+          log.error(
+              "Failed to delay a task; checking it again every 2 s: {}", ErrorText.of(failure));
+          return untilAccepted(delivery, () -> publishLater(delivery, PAUSE, headers));
+        });
   }
 
   private CompletableFuture<Void> untilAccepted(
@@ -168,11 +166,10 @@ public final class Republisher {
   private CompletableFuture<PublishOutcome> publishLater(
       Delivery delivery, Duration pause, Map<String, Object> headers) {
     return publishDelayed(delivery, pause, headers)
-        .exceptionallyCompose(
-            failure ->
-                Causes.unwrap(failure) instanceof AccessRefusedException
-                    ? publishNow(delivery, Topology.delay(delivery.queue()), headers)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Causes.unwrap(failure) instanceof AccessRefusedException
+                ? publishNow(delivery, Topology.delay(delivery.queue()), headers)
+                : CompletableFuture.failedFuture(failure));
   }
 
   /**

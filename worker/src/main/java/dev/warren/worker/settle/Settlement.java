@@ -249,11 +249,10 @@ public final class Settlement {
         // An operator who requeues the message restarts its timeout.
         deadLetters
             .publish(delivery, "queue-full", detail, Map.of(ContinuationPublisher.UNTIL, ""))
-            .thenCompose(
-                kept ->
-                    task == null
-                        ? CompletableFuture.completedFuture(null)
-                        : continuations.foundNoRoom(delivery, task, detail)));
+            .thenCompose(kept ->
+                task == null
+                    ? CompletableFuture.completedFuture(null)
+                    : continuations.foundNoRoom(delivery, task, detail)));
   }
 
   /** Dead-letters a message, and replies with a failure if the message names a reply queue. */

@@ -108,12 +108,11 @@ public final class SharedQueues {
     return broker
         .consuming()
         .openOnce(opener)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                shared.remove(queue, false); // checked again with the next task
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            shared.remove(queue, false); // checked again with the next task
+          }
+        });
   }
 
   /** Whether Celery's workers consume a queue, as far as that is known. */
@@ -142,14 +141,13 @@ public final class SharedQueues {
     remember(queue, delay, AmqpMessages.read(properties, body));
     return waitQueues
         .publish(queue, delay, properties, body)
-        .exceptionallyCompose(
-            failure -> {
-              log.warn(
-                  "Failed to hold a task for '{}'; it waits for a Warren worker instead: {}",
-                  queue,
-                  ErrorText.of(failure));
-              return broker.delays().publish(queue, delay, properties, body);
-            });
+        .exceptionallyCompose(failure -> {
+          log.warn(
+              "Failed to hold a task for '{}'; it waits for a Warren worker instead: {}",
+              queue,
+              ErrorText.of(failure));
+          return broker.delays().publish(queue, delay, properties, body);
+        });
   }
 
   /**
@@ -161,11 +159,10 @@ public final class SharedQueues {
     return broker
         .publisher()
         .publish(queue, properties, body)
-        .thenCompose(
-            outcome ->
-                outcome == PublishOutcome.FULL
-                    ? broker.publisher().publish(Topology.due(queue), properties, body)
-                    : CompletableFuture.completedFuture(outcome));
+        .thenCompose(outcome ->
+            outcome == PublishOutcome.FULL
+                ? broker.publisher().publish(Topology.due(queue), properties, body)
+                : CompletableFuture.completedFuture(outcome));
   }
 
   private void remember(String queue, Duration delay, WireMessage message) {
@@ -185,11 +182,10 @@ public final class SharedQueues {
   /** The ids among these of tasks that wait because of this worker, or have just returned. */
   public Set<String> heldOf(Set<String> ids) {
     Set<String> held = new HashSet<>(ids);
-    held.removeIf(
-        id -> {
-          Waiting one = waiting.get(id);
-          return one == null || one.isOver();
-        });
+    held.removeIf(id -> {
+      Waiting one = waiting.get(id);
+      return one == null || one.isOver();
+    });
     return held;
   }
 }

@@ -347,13 +347,12 @@ public final class Batches {
     if (next != null && !isUnwanted(next)) {
       next.hasAsked = true;
       steppedRuns++;
-      slots.execute(
-          () -> {
-            around.accept(calls.get(0).task, () -> run(next));
-            synchronized (this) {
-              steppedRuns--;
-            }
-          });
+      slots.execute(() -> {
+        around.accept(calls.get(0).task, () -> run(next));
+        synchronized (this) {
+          steppedRuns--;
+        }
+      });
     }
     return next != null;
   }

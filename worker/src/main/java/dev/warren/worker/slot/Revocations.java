@@ -94,9 +94,8 @@ public final class Revocations {
       Map<String, Set<Object>> common = RevokedStamps.common(run.task, stamps);
       if (!common.isEmpty()) {
         run.interrupt();
-        common.forEach(
-            (name, values) ->
-                terminated.computeIfAbsent(name, key -> new LinkedHashSet<>()).addAll(values));
+        common.forEach((name, values) ->
+            terminated.computeIfAbsent(name, key -> new LinkedHashSet<>()).addAll(values));
       }
     }
     return terminated;

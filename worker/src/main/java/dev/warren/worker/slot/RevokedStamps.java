@@ -41,10 +41,9 @@ final class RevokedStamps {
     }
     synchronized (revoked) {
       return stamps.entrySet().stream()
-          .anyMatch(
-              stamp ->
-                  values(stamp.getValue()).stream()
-                      .anyMatch(value -> revoked.contains(key(stamp.getKey(), value))));
+          .anyMatch(stamp ->
+              values(stamp.getValue()).stream()
+                  .anyMatch(value -> revoked.contains(key(stamp.getKey(), value))));
     }
   }
 
@@ -55,15 +54,13 @@ final class RevokedStamps {
     some.add(stamps);
     Map<String, Set<Object>> common = new LinkedHashMap<>();
     if (task.headers().get("stamps") instanceof Map<?, ?> its) {
-      its.forEach(
-          (name, value) ->
-              values(value).stream()
-                  .filter(one -> some.revoked.contains(key(name, one)))
-                  .forEach(
-                      one ->
-                          common
-                              .computeIfAbsent(String.valueOf(name), key -> new LinkedHashSet<>())
-                              .add(one)));
+      its.forEach((name, value) ->
+          values(value).stream()
+              .filter(one -> some.revoked.contains(key(name, one)))
+              .forEach(one ->
+                  common
+                      .computeIfAbsent(String.valueOf(name), key -> new LinkedHashSet<>())
+                      .add(one)));
     }
     return common;
   }

@@ -62,20 +62,18 @@ public final class RunningTasks {
    * worker would wait for the task.
    */
   public void abandonExiting() {
-    running.forEach(
-        (thread, task) -> {
-          if (isExiting(thread)) {
-            log.warn("task {} called System.exit, which ends this worker", task.taskId());
-            task.abandon();
-          }
-        });
+    running.forEach((thread, task) -> {
+      if (isExiting(thread)) {
+        log.warn("task {} called System.exit, which ends this worker", task.taskId());
+        task.abandon();
+      }
+    });
   }
 
   private static boolean isExiting(Thread thread) {
     return Stream.of(thread.getStackTrace())
-        .anyMatch(
-            frame ->
-                frame.getClassName().equals(Runtime.class.getName())
-                    && frame.getMethodName().equals("exit"));
+        .anyMatch(frame ->
+            frame.getClassName().equals(Runtime.class.getName())
+                && frame.getMethodName().equals("exit"));
   }
 }

@@ -232,23 +232,21 @@ public final class SlotPool {
   public void offerWaitingLong(Predicate<String> isEmpty) {
     Map<String, List<Delivery>> bySource =
         waiting.overdue().stream().collect(Collectors.groupingBy(Delivery::source));
-    bySource.forEach(
-        (source, deliveries) -> {
-          if (isEmpty.test(source)) {
-            deliveries.stream().filter(waiting::remove).forEach(this::offer);
-          }
-        });
+    bySource.forEach((source, deliveries) -> {
+      if (isEmpty.test(source)) {
+        deliveries.stream().filter(waiting::remove).forEach(this::offer);
+      }
+    });
   }
 
   private void offer(Delivery delivery) {
     settlement
         .offer(delivery)
-        .thenAccept(
-            isTaken -> {
-              if (!isTaken) {
-                enqueue(delivery);
-              }
-            });
+        .thenAccept(isTaken -> {
+          if (!isTaken) {
+            enqueue(delivery);
+          }
+        });
   }
 
   /**

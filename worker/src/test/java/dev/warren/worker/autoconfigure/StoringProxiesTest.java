@@ -300,13 +300,12 @@ class StoringProxiesTest {
   @MethodSource("faults")
   void whatCannotBeStoredStopsTheStartByName(Class<?> bean, String reason) {
     assertThatThrownBy(() -> start(bean))
-        .satisfies(
-            thrown ->
-                assertThat(Causes.of(thrown))
-                    .filteredOn(ConfigurationException.class::isInstance)
-                    .first()
-                    .asString()
-                    .contains(bean.getSimpleName() + ".", reason));
+        .satisfies(thrown ->
+            assertThat(Causes.of(thrown))
+                .filteredOn(ConfigurationException.class::isInstance)
+                .first()
+                .asString()
+                .contains(bean.getSimpleName() + ".", reason));
   }
 
   record Marker() {}

@@ -37,12 +37,11 @@ class PrefetchBudgetTest {
     try (var factory = mockStatic(SlotConsumer.class, RETURNS_MOCKS)) {
       factory
           .when(() -> SlotConsumer.ahead(any(), any(), any(), any(), any()))
-          .thenAnswer(
-              call -> {
-                prefetches.add(call.<Map<String, Integer>>getArgument(3).get("q"));
-                receivers.add(call.getArgument(4));
-                return mock(SlotConsumer.class);
-              });
+          .thenAnswer(call -> {
+            prefetches.add(call.<Map<String, Integer>>getArgument(3).get("q"));
+            receivers.add(call.getArgument(4));
+            return mock(SlotConsumer.class);
+          });
       WorkerQueues queues = new WorkerQueues(List.of(new ConsumedQueue("q", 1)), queue -> false);
       Consumers consumers = new Consumers(mock(RETURNS_MOCKS), mock(), mock(), queues, 1);
       consumers.start();

@@ -21,11 +21,10 @@ class CommitWindowTest {
 
   private TimeLimits limits() {
     when(timer.schedule(any(Runnable.class), anyLong(), any()))
-        .thenAnswer(
-            call -> {
-              due.add(call.getArgument(0));
-              return mock(ScheduledFuture.class);
-            });
+        .thenAnswer(call -> {
+          due.add(call.getArgument(0));
+          return mock(ScheduledFuture.class);
+        });
     return TimeLimits.begin(
         TaskMessage.of("id", "t", List.of(), Map.of()).limitedTo(Duration.ofSeconds(1)),
         timer,

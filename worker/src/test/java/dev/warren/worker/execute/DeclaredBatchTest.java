@@ -92,14 +92,11 @@ class DeclaredBatchTest {
             .findAny()
             .orElseThrow();
 
-    assertThatThrownBy(
-            () ->
-                DeclaredTask.of(
-                        Wrong.class, Map.of(method, method.getAnnotation(Task.class)), Map.of())
-                    .get(0)
-                    .register(
-                        new TaskRegistry(new WireFormat(1 << 20)),
-                        BeanMethod.of(new Wrong(), method)))
+    assertThatThrownBy(() ->
+            DeclaredTask.of(Wrong.class, Map.of(method, method.getAnnotation(Task.class)), Map.of())
+                .get(0)
+                .register(
+                    new TaskRegistry(new WireFormat(1 << 20)), BeanMethod.of(new Wrong(), method)))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContaining(remedy);
   }

@@ -38,10 +38,9 @@ class DeclaredTurnsTest {
     DeclaredTask task =
         new DeclaredTask(method, List.of(name), method.getAnnotation(Task.class), null, null);
 
-    assertThatThrownBy(
-            () ->
-                task.register(
-                    new TaskRegistry(new WireFormat(1024)), BeanMethod.of(new Wrong(), method)))
+    assertThatThrownBy(() ->
+            task.register(
+                new TaskRegistry(new WireFormat(1024)), BeanMethod.of(new Wrong(), method)))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContaining(cause);
   }

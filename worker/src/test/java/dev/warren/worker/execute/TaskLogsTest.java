@@ -31,12 +31,11 @@ class TaskLogsTest {
       log.info("{} begins", text);
       Map<String, String> mdc = MDC.getCopyOfContextMap();
       Thread helper =
-          new Thread(
-              () -> {
-                log.info("of another task, or of none");
-                MDC.setContextMap(mdc);
-                log.warn("of a helper", new IllegalStateException("disk"));
-              });
+          new Thread(() -> {
+            log.info("of another task, or of none");
+            MDC.setContextMap(mdc);
+            log.warn("of a helper", new IllegalStateException("disk"));
+          });
       helper.start();
       helper.join();
       throw new IllegalStateException("planned");

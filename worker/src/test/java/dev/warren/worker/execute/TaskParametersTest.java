@@ -99,10 +99,12 @@ class TaskParametersTest {
             json(
                 """
                 {'type':'array','items':{'type':'object','required':['item'],
-                  'properties':{'item':{'type':'string'},'price':{'type':'number'}}}}"""),
+                  'properties':{'item':{'type':'string'},'price':{'type':'number'}}}}\
+                """),
             json(
                 """
-                {'type':'object','properties':{'name':{'type':'string'},'children':{'type':'array','items':{}}}}"""));
+                {'type':'object','properties':{'name':{'type':'string'},'children':{'type':'array','items':{}}}}\
+                """));
   }
 
   @Test

@@ -69,11 +69,10 @@ class ChildPoolTest {
   void oneWaitingTaskStartsOneChildHoweverOftenItWakes() throws Exception {
     AtomicReference<ChildPool> pool = new AtomicReference<>();
     pool.set(
-        pool(
-            () -> {
-              pool.get().resize(3); // wakes the task, as the check of each second does
-              return ready();
-            }));
+        pool(() -> {
+          pool.get().resize(3); // wakes the task, as the check of each second does
+          return ready();
+        }));
 
     pool.get().take("task");
 
@@ -155,13 +154,12 @@ class ChildPoolTest {
   void aStartThatTheStopKillsGivesNoWarning(CapturedOutput log) throws Exception {
     AtomicReference<ChildPool> pool = new AtomicReference<>();
     pool.set(
-        pool(
-            () -> {
-              pool.get().close();
-              Child child = killed();
-              child.ready().exceptionally(killed -> null).join();
-              return child;
-            }));
+        pool(() -> {
+          pool.get().close();
+          Child child = killed();
+          child.ready().exceptionally(killed -> null).join();
+          return child;
+        }));
 
     assertThatThrownBy(() -> pool.get().take("task")).hasMessage("the worker stops");
 

@@ -54,12 +54,11 @@ class FramesTest {
     byte[] large = new byte[MOST];
     new Random(1).nextBytes(large);
     CompletableFuture<Void> writing =
-        inBackground(
-            () -> {
-              here.write(Frame.of(Type.PING));
-              here.write(new Frame(Type.RUN, large));
-              here.write(new Frame(Type.DONE, new byte[] {1, 2}));
-            });
+        inBackground(() -> {
+          here.write(Frame.of(Type.PING));
+          here.write(new Frame(Type.RUN, large));
+          here.write(new Frame(Type.DONE, new byte[] {1, 2}));
+        });
 
     assertThat(there.read().type()).isEqualTo(Type.PING);
     assertThat(there.read().content()).isEqualTo(large);
@@ -135,15 +134,14 @@ class FramesTest {
   private static CompletableFuture<Void> inBackground(Work work) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-                done.complete(null);
-              } catch (Throwable e) {
-                done.completeExceptionally(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+            done.complete(null);
+          } catch (Throwable e) {
+            done.completeExceptionally(e);
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return done;

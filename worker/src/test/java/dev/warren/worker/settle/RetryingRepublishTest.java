@@ -44,11 +44,10 @@ class RetryingRepublishTest {
     when(channel.isOpen()).thenReturn(true);
     when(channel.getConnection()).thenReturn(TestDeliveries.connection());
     when(timer.schedule(any(Runnable.class), anyLong(), any()))
-        .thenAnswer(
-            call -> {
-              scheduled.add(call.getArgument(0));
-              return null;
-            });
+        .thenAnswer(call -> {
+          scheduled.add(call.getArgument(0));
+          return null;
+        });
     delivery =
         new Delivery(
             channel,

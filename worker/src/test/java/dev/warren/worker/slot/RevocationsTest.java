@@ -132,12 +132,11 @@ class RevocationsTest {
   @Test
   void noInterruptReachesTheNextTask() throws Exception {
     Thread revoking =
-        new Thread(
-            () -> {
-              while (!Thread.currentThread().isInterrupted()) {
-                revocations.revoke(List.of(tasks.unwanted), true);
-              }
-            });
+        new Thread(() -> {
+          while (!Thread.currentThread().isInterrupted()) {
+            revocations.revoke(List.of(tasks.unwanted), true);
+          }
+        });
     revoking.start();
     try {
       for (int i = 0; i < 20_000; i++) {

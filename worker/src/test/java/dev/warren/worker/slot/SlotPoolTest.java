@@ -120,12 +120,11 @@ class SlotPoolTest {
     Delivery waiting = delivery();
     Delivery late = delivery();
     when(policy.admit(running))
-        .thenAnswer(
-            call -> {
-              begun.countDown();
-              end.join();
-              return AdmissionDecision.of(AdmissionDecision.Kind.ABANDON);
-            });
+        .thenAnswer(call -> {
+          begun.countDown();
+          end.join();
+          return AdmissionDecision.of(AdmissionDecision.Kind.ABANDON);
+        });
     slots.accept(running);
     begun.await();
     slots.accept(waiting);

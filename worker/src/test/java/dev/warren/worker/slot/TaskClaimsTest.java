@@ -113,11 +113,10 @@ class TaskClaimsTest {
     AtomicBoolean isOpen = new AtomicBoolean(true);
     when(delivery.isOpen()).thenAnswer(call -> isOpen.get());
     when(engine.askBriefly(any(), any()))
-        .thenAnswer(
-            call -> {
-              isOpen.set(staysOpen);
-              return granted;
-            });
+        .thenAnswer(call -> {
+          isOpen.set(staysOpen);
+          return granted;
+        });
 
     assertThat(runs.claim(delivery, task, false) != null).isEqualTo(staysOpen);
     verify(delivery, times(staysOpen ? 0 : 1)).abandon();

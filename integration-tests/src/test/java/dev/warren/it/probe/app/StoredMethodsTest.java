@@ -274,15 +274,14 @@ class StoredMethodsTest {
 
   @Test
   void theTasksAreRowsOfThePublishersTransaction() {
-    transaction.executeWithoutResult(
-        open -> {
-          events.publishEvent(new Placed("ann", 5));
-          events.publishEvent(new Paid(5));
-          mailer.send("ann");
-          assertThat(notes.jdbc().queryForObject("select count(*) from warren_outbox", int.class))
-              .isEqualTo(3);
-          open.setRollbackOnly();
-        });
+    transaction.executeWithoutResult(open -> {
+      events.publishEvent(new Placed("ann", 5));
+      events.publishEvent(new Paid(5));
+      mailer.send("ann");
+      assertThat(notes.jdbc().queryForObject("select count(*) from warren_outbox", int.class))
+          .isEqualTo(3);
+      open.setRollbackOnly();
+    });
 
     assertThat(warren.drain().tasks("")).isEmpty();
   }
@@ -347,12 +346,11 @@ class StoredMethodsTest {
     reading.setReadOnly(true);
 
     reading.executeWithoutResult(open -> events.publishEvent(new Placed("ann", 5)));
-    reading.executeWithoutResult(
-        open -> {
-          events.publishEvent(new Placed("bob", 6));
-          mailer.send("at once");
-          open.setRollbackOnly();
-        });
+    reading.executeWithoutResult(open -> {
+      events.publishEvent(new Placed("bob", 6));
+      mailer.send("at once");
+      open.setRollbackOnly();
+    });
 
     warren.drain();
     assertThat(notes.all()).contains("billed 5", "mailed at once").doesNotContain("billed 6");
@@ -374,18 +372,16 @@ class StoredMethodsTest {
   @Test
   void aFutureFollowsItsTransactionAndRefusesAWaitInside() {
     CompletableFuture<List<Placed>> dropped =
-        transaction.execute(
-            open -> {
-              open.setRollbackOnly();
-              return reports.find("bob", 1);
-            });
+        transaction.execute(open -> {
+          open.setRollbackOnly();
+          return reports.find("bob", 1);
+        });
     CompletableFuture<Integer> kept =
-        transaction.execute(
-            open -> {
-              CompletableFuture<Integer> size = reports.find("ann", 7).thenApply(List::size);
-              assertThatThrownBy(size::join).hasMessageContaining("after the commit");
-              return size;
-            });
+        transaction.execute(open -> {
+          CompletableFuture<Integer> size = reports.find("ann", 7).thenApply(List::size);
+          assertThatThrownBy(size::join).hasMessageContaining("after the commit");
+          return size;
+        });
 
     assertThatThrownBy(dropped::join).hasCauseInstanceOf(TaskRevokedException.class);
     assertThat(kept.join()).isOne();
@@ -410,15 +406,14 @@ class StoredMethodsTest {
   @Test
   void aCallbackAfterTheCommitMayWaitForAFuture() {
     List<Placed> found = new ArrayList<>();
-    transaction.executeWithoutResult(
-        open ->
-            TransactionSynchronizationManager.registerSynchronization(
-                new TransactionSynchronization() {
-                  @Override
-                  public void afterCommit() {
-                    found.addAll(reports.find("ann", 7).join());
-                  }
-                }));
+    transaction.executeWithoutResult(open ->
+        TransactionSynchronizationManager.registerSynchronization(
+            new TransactionSynchronization() {
+              @Override
+              public void afterCommit() {
+                found.addAll(reports.find("ann", 7).join());
+              }
+            }));
 
     assertThat(found).containsExactly(new Placed("ann", 7));
   }

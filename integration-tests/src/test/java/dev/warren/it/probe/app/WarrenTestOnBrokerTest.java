@@ -72,11 +72,10 @@ class WarrenTestOnBrokerTest {
   @Test
   void aDrainWaitsForDirectTasksAndForThoseThatWereCommitted(WarrenProbe warren) {
     warren.assertNothingEnqueued();
-    transactions.executeWithoutResult(
-        status -> {
-          tasks.enqueue(book("dropped"));
-          status.setRollbackOnly();
-        });
+    transactions.executeWithoutResult(status -> {
+      tasks.enqueue(book("dropped"));
+      status.setRollbackOnly();
+    });
     transactions.executeWithoutResult(status -> tasks.enqueue(book("stored")));
     pool.applyAsync(book("direct"));
 

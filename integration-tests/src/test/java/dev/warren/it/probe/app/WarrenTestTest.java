@@ -203,11 +203,10 @@ class WarrenTestTest {
 
   @Test
   void aTaskRunsAfterItsCommitAndIsGoneAfterARollback(WarrenProbe warren) {
-    transactions.executeWithoutResult(
-        status -> {
-          tasks.enqueue(BOOKS.run(books -> books.book("dropped")));
-          status.setRollbackOnly();
-        });
+    transactions.executeWithoutResult(status -> {
+      tasks.enqueue(BOOKS.run(books -> books.book("dropped")));
+      status.setRollbackOnly();
+    });
     warren.assertNothingEnqueued();
     transactions.executeWithoutResult(
         status -> tasks.enqueue(BOOKS.run(books -> books.book("kept"))));

@@ -112,14 +112,12 @@ class OpenApiConfiguration {
       OpenApiDescriptions.addTo(document);
       document
           .getPaths()
-          .forEach(
-              (path, item) ->
-                  item.readOperationsMap()
-                      .forEach(
-                          (method, operation) -> {
-                            OpenApiOperations.describe(method, path, operation);
-                            OpenApiProblems.describe(method, path, operation);
-                          }));
+          .forEach((path, item) ->
+              item.readOperationsMap()
+                  .forEach((method, operation) -> {
+                    OpenApiOperations.describe(method, path, operation);
+                    OpenApiProblems.describe(method, path, operation);
+                  }));
     };
   }
 }

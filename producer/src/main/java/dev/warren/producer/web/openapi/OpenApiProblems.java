@@ -151,9 +151,8 @@ final class OpenApiProblems {
         .forEach(rule -> problems.addAll(List.of(rule.problems)));
     problems.stream()
         .collect(Collectors.groupingBy(Problem::status, TreeMap::new, Collectors.toList()))
-        .forEach(
-            (status, some) ->
-                operation.getResponses().addApiResponse("" + status, answer(status, some)));
+        .forEach((status, some) ->
+            operation.getResponses().addApiResponse("" + status, answer(status, some)));
   }
 
   private static ApiResponse answer(int status, List<Problem> problems) {

@@ -102,15 +102,14 @@ class OpenApiTest {
     Set<String> answered = new TreeSet<>();
     mappings
         .getHandlerMethods()
-        .forEach(
-            (info, handler) -> {
-              boolean isOurs = handler.getBeanType().getPackageName().startsWith("dev.warren");
-              if (isOurs && handler.getBeanType() != ProblemErrorController.class) {
-                info.getMethodsCondition()
-                    .getMethods()
-                    .forEach(m -> info.getPatternValues().forEach(p -> answered.add(m + " " + p)));
-              }
-            });
+        .forEach((info, handler) -> {
+          boolean isOurs = handler.getBeanType().getPackageName().startsWith("dev.warren");
+          if (isOurs && handler.getBeanType() != ProblemErrorController.class) {
+            info.getMethodsCondition()
+                .getMethods()
+                .forEach(m -> info.getPatternValues().forEach(p -> answered.add(m + " " + p)));
+          }
+        });
 
     assertThat(operations()).extracting(Operation::toString).hasSizeGreaterThan(20);
     assertThat(operations())
@@ -137,11 +136,10 @@ class OpenApiTest {
     assertThat(operations())
         .filteredOn(one -> one.node.path("parameters").findValuesAsString("name").contains("wait"))
         .isNotEmpty()
-        .allSatisfy(
-            one ->
-                assertThat(one.node.at("/responses/200/content/application~1json/schema"))
-                    .as("200 of %s", one)
-                    .isNotEmpty());
+        .allSatisfy(one ->
+            assertThat(one.node.at("/responses/200/content/application~1json/schema"))
+                .as("200 of %s", one)
+                .isNotEmpty());
   }
 
   @Test
@@ -172,9 +170,8 @@ class OpenApiTest {
   void theValueOfASignalIsAnyJson() throws Exception {
     assertThat(operations())
         .filteredOn(operation -> operation.path.matches(".*/signals(/\\{name})?"))
-        .map(
-            operation ->
-                operation.node.at("/requestBody/content/application~1json/schema").toString())
+        .map(operation ->
+            operation.node.at("/requestBody/content/application~1json/schema").toString())
         .containsExactly("{}", "{}");
   }
 
@@ -374,17 +371,15 @@ class OpenApiTest {
     document()
         .path("paths")
         .properties()
-        .forEach(
-            path ->
-                path.getValue()
-                    .properties()
-                    .forEach(
-                        method ->
-                            operations.add(
-                                new Operation(
-                                    method.getKey().toUpperCase(Locale.ROOT),
-                                    path.getKey(),
-                                    method.getValue()))));
+        .forEach(path ->
+            path.getValue()
+                .properties()
+                .forEach(method ->
+                    operations.add(
+                        new Operation(
+                            method.getKey().toUpperCase(Locale.ROOT),
+                            path.getKey(),
+                            method.getValue()))));
     return operations;
   }
 
@@ -459,14 +454,12 @@ class OpenApiTest {
     assertThat(
             operations().stream()
                 .map(operation -> operation.toString().replace(" /api/v1", " "))
-                .map(
-                    one ->
-                        listed.stream()
-                            .filter(
-                                row ->
-                                    row.endsWith("…") && one.contains(" " + row.replace("…", "")))
-                            .findAny()
-                            .orElse(one))
+                .map(one ->
+                    listed.stream()
+                        .filter(
+                            row -> row.endsWith("…") && one.contains(" " + row.replace("…", "")))
+                        .findAny()
+                        .orElse(one))
                 .distinct())
         .containsExactlyInAnyOrderElementsOf(listed);
   }
