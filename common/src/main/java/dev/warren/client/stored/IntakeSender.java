@@ -467,19 +467,17 @@ final class IntakeSender {
   /** The entries of a message have different callers, and each caller adds to its exception. */
   private static Throwable copy(Throwable failure, String id) {
     String message = String.valueOf(failure.getMessage());
-    if (failure instanceof OutcomeUnknownException) {
-      return new OutcomeUnknownException(id, failure);
-    } else if (failure instanceof BrokerUnavailableException away) {
-      return away.isBlocked()
-          ? new BrokerUnavailableException(message, true)
-          : new BrokerUnavailableException(message, away.getCause());
-    } else if (failure instanceof StoreFullException) {
-      return new StoreFullException(message);
-    } else if (failure instanceof EngineUnavailableException) {
-      return new EngineUnavailableException(message);
-    } else if (failure instanceof AccessRefusedException) {
-      return new AccessRefusedException(message, failure.getCause());
-    }
-    return failure instanceof PoolClosedException ? new PoolClosedException(message) : failure;
+    return switch (failure) {
+      case OutcomeUnknownException _ -> new OutcomeUnknownException(id, failure);
+      case BrokerUnavailableException away when away.isBlocked() ->
+          new BrokerUnavailableException(message, true);
+      case BrokerUnavailableException _ ->
+          new BrokerUnavailableException(message, failure.getCause());
+      case StoreFullException _ -> new StoreFullException(message);
+      case EngineUnavailableException _ -> new EngineUnavailableException(message);
+      case AccessRefusedException _ -> new AccessRefusedException(message, failure.getCause());
+      case PoolClosedException _ -> new PoolClosedException(message);
+      default -> failure;
+    };
   }
 }

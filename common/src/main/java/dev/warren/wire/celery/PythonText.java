@@ -75,30 +75,22 @@ public final class PythonText {
     }
     if (depth > DEEPEST) {
       out.append("...");
-    } else if (value == null) {
-      out.append("None");
-    } else if (value instanceof JsonNode node) {
-      writeNode(node, depth);
-    } else if (value instanceof RawValue json) { // from a child process
-      writeNode(JSON.readTree(String.valueOf(json.rawValue())), depth);
-    } else if (value instanceof WrittenValue written) {
-      write(written.value(), depth);
-    } else if (value instanceof CheckedValue checked) {
-      write(checked.value(), depth);
-    } else if (value instanceof StyledValue styled) {
-      write(styled.value(), depth);
-    } else if (value instanceof Boolean is) {
-      out.append(is ? "True" : "False");
-    } else if (value instanceof CharSequence text) {
-      quote(text);
-    } else if (value instanceof Map<?, ?> map) {
-      writeEntries(map.entrySet().iterator(), depth);
-    } else if (value instanceof Collection<?> values) {
-      writeItems(values.iterator(), depth);
-    } else if (value instanceof Number || value instanceof byte[]) {
-      out.append(value);
-    } else {
-      writeObject(value, depth);
+      return;
+    }
+    switch (value) {
+      case null -> out.append("None");
+      case JsonNode node -> writeNode(node, depth);
+      // From a child process.
+      case RawValue json -> writeNode(JSON.readTree(String.valueOf(json.rawValue())), depth);
+      case WrittenValue written -> write(written.value(), depth);
+      case CheckedValue checked -> write(checked.value(), depth);
+      case StyledValue styled -> write(styled.value(), depth);
+      case Boolean is -> out.append(is ? "True" : "False");
+      case CharSequence text -> quote(text);
+      case Map<?, ?> map -> writeEntries(map.entrySet().iterator(), depth);
+      case Collection<?> values -> writeItems(values.iterator(), depth);
+      case Number _, byte[] _ -> out.append(value);
+      default -> writeObject(value, depth);
     }
   }
 

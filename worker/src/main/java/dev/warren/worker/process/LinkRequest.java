@@ -59,16 +59,14 @@ enum LinkRequest {
     FAILED;
 
     static Status of(Exception failure) {
-      if (failure instanceof InterruptedException) {
-        return INTERRUPTED;
-      } else if (failure instanceof QueueFullException) {
-        return FULL;
-      } else if (failure instanceof QueueClosedException) {
-        return CLOSED;
-      } else if (failure instanceof TopologyMismatchException) {
-        return MISMATCH;
-      }
-      return failure instanceof NoSuchQueueException ? NO_SUCH_QUEUE : FAILED;
+      return switch (failure) {
+        case InterruptedException _ -> INTERRUPTED;
+        case QueueFullException _ -> FULL;
+        case QueueClosedException _ -> CLOSED;
+        case TopologyMismatchException _ -> MISMATCH;
+        case NoSuchQueueException _ -> NO_SUCH_QUEUE;
+        default -> FAILED;
+      };
     }
 
     WarrenException exception(String queue, String message) {
