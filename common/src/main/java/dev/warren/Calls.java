@@ -387,6 +387,7 @@ public final class Calls<T> {
   }
 
   /** A number may have been widened on its way. */
+  @SuppressWarnings("ReferenceEquality") // a stand-in is known by its identity
   private static boolean isSame(@Nullable Object value, @Nullable Object standIn) {
     if (standIn == null || !MethodType.methodType(standIn.getClass()).hasWrappers()) {
       return value == standIn;
@@ -476,6 +477,7 @@ public final class Calls<T> {
         throws InterruptedException;
   }
 
+  @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
   private T proxy(Receiver receiver) {
     InvocationHandler handler =
         (proxy, method, given) -> {

@@ -4,6 +4,7 @@ import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ public final class ProgressBar {
   private int length;
 
   private final boolean isTerminal =
-      System.console() instanceof Console console && console.isTerminal();
+      Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
 
   private ProgressBar(Progress first) {
     before = first.current();

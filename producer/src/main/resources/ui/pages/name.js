@@ -25,7 +25,7 @@ export async function load(page) {
     directFailures(page, name),
     optional(get("schedules", { q: name, limit: 100 })),
     get("tasks", { task: name, source: everySource(page), args: page.may("read-args"), limit: 10 }),
-    (page.state.described ??= describe(name).catch(() => null)),
+    (page.state.described ??= describe(name).catch(/** @returns {null} */ () => null)),
   ]);
   return {
     name, outcomes, run, wait, direct, errors: open?.errors ?? null, tasks: latest.tasks, parameters: described?.parameters,

@@ -42,7 +42,9 @@ export async function find(q, source = "rest") {
 export const everySource = (page) => (page.me?.features?.observe === "tasks" ? "all" : "rest");
 
 /** After a change by the user. */
-export const forgetErrors = () => void (known = null);
+export function forgetErrors() {
+  known = null;
+}
 
 /**
  * Errors cost the database most. They are read again when the number of failed tasks changes, or after a while.

@@ -103,7 +103,7 @@ final class CrashBenchmark {
   private double drain(List<AsyncResult<Integer>> handles, int kills) throws Exception {
     AtomicInteger ended = new AtomicInteger();
     for (AsyncResult<Integer> handle : handles) {
-      var unused =
+      var _ =
           handle.toCompletableFuture().whenComplete((value, failure) -> ended.incrementAndGet());
     }
     for (int kill = 0; kill < kills; kill++) {

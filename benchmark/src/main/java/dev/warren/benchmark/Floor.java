@@ -170,7 +170,7 @@ final class Floor implements StoredLoad.Jobs {
     }
     String result = JSON.writeValueAsString(new long[] {began, NothingWorker.nanosSince1970()});
     active.decrementAndGet();
-    var unused = ends.add(new Row(task.id, result, false, task.tag));
+    var _ = ends.add(new Row(task.id, result, false, task.tag));
   }
 
   private void ended(List<Row> rows) throws IOException {

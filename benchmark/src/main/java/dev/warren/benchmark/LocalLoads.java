@@ -84,7 +84,7 @@ public final class LocalLoads {
       boolean inThreads = args[0].equals("threads");
       if (inThreads) {
         WorkerProperties two = WorkerProperties.defaults().withConcurrency(SLOTS);
-        var unused = Worker.builder(warren).register(new Tasks(warren)).properties(two).start();
+        var _ = Worker.builder(warren).register(new Tasks(warren)).properties(two).start();
       }
       WorkerPool pool = inThreads ? warren.pool() : warren.pool(SLOTS, Tasks.class);
       calls(pool);

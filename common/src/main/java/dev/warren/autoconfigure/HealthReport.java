@@ -58,6 +58,7 @@ public record HealthReport(String status, Map<String, Object> details) {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     public Object getObject() {
       return Proxy.newProxyInstance(
           loader,

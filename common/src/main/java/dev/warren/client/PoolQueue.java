@@ -36,7 +36,7 @@ final class PoolQueue {
     lease =
         timer.scheduleWithFixedDelay(
             () -> {
-              var unused = broker.redeclare(name);
+              var _ = broker.redeclare(name);
             },
             LEASE_MINUTES,
             LEASE_MINUTES,

@@ -172,7 +172,7 @@ final class LocalQueue<T> implements JoinableQueue<T> {
   private EncodingException setAside(ItemPort.Taken taken, Decoded<?> why) {
     String name = Topology.dead(queue.name());
     ItemPort.End dead = port.open(name, QueueSettings.AS_IT_IS);
-    var unused = Waits.uninterruptibly(() -> dead.put(taken.item(), Long.MAX_VALUE));
+    var _ = Waits.uninterruptibly(() -> dead.put(taken.item(), Long.MAX_VALUE));
     dead.close();
     end.done(taken.receipt());
     return new EncodingException(

@@ -80,7 +80,7 @@ public final class MemoryQueue {
 
   Handle open() {
     Handle handle = new Handle();
-    var unused = locked(() -> handles.add(handle));
+    var _ = locked(() -> handles.add(handle));
     return handle;
   }
 

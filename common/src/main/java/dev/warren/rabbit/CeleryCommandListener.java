@@ -45,7 +45,7 @@ public final class CeleryCommandListener implements AutoCloseable {
 
   /** Listens in the background, on this and each later connection. */
   public void start() {
-    var unused = lifecycle.start();
+    var _ = lifecycle.start();
   }
 
   private @Nullable Channel open(Connection connection) throws IOException, TimeoutException {

@@ -59,7 +59,7 @@ public final class EngineNews implements AutoCloseable {
     this.toAll = new ControlPublisher(broker);
     this.toOne = new TaskSender(broker, wire);
     this.lifecycle = new ConsumerLifecycle(broker.consuming(), "the ends of tasks", this::open);
-    var unused = lifecycle.start();
+    var _ = lifecycle.start();
   }
 
   /** Notes that callers of this engine wait for tasks. */
@@ -67,7 +67,7 @@ public final class EngineNews implements AutoCloseable {
     String own = queue;
     if (own != null && asked.hasPassed()) {
       asked = Deadline.in(ASK_EVERY);
-      var unused = toAll.publish(exchange, "", () -> message(own, List.of()));
+      var _ = toAll.publish(exchange, "", () -> message(own, List.of()));
     }
   }
 
@@ -80,7 +80,7 @@ public final class EngineNews implements AutoCloseable {
   }
 
   private void tell(String listener, List<UUID> tasks) {
-    var unused = toOne.sendTransient(listener, message(null, tasks));
+    var _ = toOne.sendTransient(listener, message(null, tasks));
   }
 
   private static WireMessage message(@Nullable String replyTo, List<UUID> tasks) {

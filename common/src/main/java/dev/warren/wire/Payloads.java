@@ -297,7 +297,7 @@ public final class Payloads {
             }
           }
         });
-    return names;
+    return List.copyOf(names);
   }
 
   /** As above, in the body of a message that this process has written. */

@@ -315,6 +315,10 @@ class ValueCheckTest {
 
   @Test
   void whatArrivesEqualPasses() {
+    assertHarmlessValuesPass();
+  }
+
+  private void assertHarmlessValuesPass() {
     Cached cached = new Cached();
     cached.hash = 7;
     List<Object> values =
@@ -339,7 +343,7 @@ class ValueCheckTest {
   void whatWouldChangeIsRefusedAlsoAfterAValueOfItsClassHasPassed() {
     Customer customer = new Customer();
     customer.mail = "ada@example.org";
-    whatArrivesEqualPasses();
+    assertHarmlessValuesPass();
 
     assertThat(check.loss(new Login("ada", "t-1"), null))
         .startsWith("Login.token would arrive as null");

@@ -293,7 +293,7 @@ class LocalWarrenTest {
 
   @Test
   void whatNobodyCouldReachIsReported(CapturedOutput output) {
-    var unused = warren.pool().applyAsync(PID, 0);
+    var _ = warren.pool().applyAsync(PID, 0);
     embedded(Map.of("warren.worker.celery.delayed-delivery", "quorum"), Tasks.class).close();
 
     assertThat(output)

@@ -51,6 +51,7 @@ final class H2Shield implements BeanPostProcessor {
     return bean;
   }
 
+  @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
   private static Object shield(Object target, Class<?> type) {
     return Proxy.newProxyInstance(
         H2Shield.class.getClassLoader(),

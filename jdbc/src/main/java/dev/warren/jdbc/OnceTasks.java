@@ -71,7 +71,7 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
         transactions.managerFor(name, declared == null ? null : declared.getQualifier());
     if (isExpiring.compareAndSet(false, true)) {
       long pause = Math.min(retention.toMillis(), LONGEST_PAUSE.toMillis());
-      var unused = timer.scheduleWithFixedDelay(this::expire, pause, pause, TimeUnit.MILLISECONDS);
+      var _ = timer.scheduleWithFixedDelay(this::expire, pause, pause, TimeUnit.MILLISECONDS);
     }
     return (id, item, body, isStale) ->
         new OnceRun(transactions, manager, definition, new Marker(id, name, item), retention)

@@ -376,7 +376,7 @@ final class OutboxSender implements AutoCloseable {
   private void send(RowKey row, byte[] message) {
     if (!confirmed.contains(row) && underWay.putIfAbsent(row, Deadline.in(lease)) == null) {
       bytesUnderWay += row.size();
-      var unused =
+      var _ =
           CompletableFuture.completedFuture(new Intake.Entry(row.task(), message))
               .thenCompose(intake)
               .whenComplete((nothing, failure) -> {

@@ -236,7 +236,7 @@ public final class WarrenProbe implements AutoCloseable {
    * runs all that is due then. Not in the mode BROKER.
    */
   public WarrenProbe resumeHeld() {
-    var unused = warren.stored().resumeAll(TaskQuery.all().held());
+    var _ = warren.stored().resumeAll(TaskQuery.all().held());
     return drain();
   }
 

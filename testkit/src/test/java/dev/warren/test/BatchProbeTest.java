@@ -60,7 +60,7 @@ class BatchProbeTest {
   void waitingCallsFillBatchesAndEndInTheirOrder() {
     List<Integer> ended = new CopyOnWriteArrayList<>();
     for (int number : range(0, 42)) {
-      var unused = pool.applyAsync(SAME, "", number).toCompletableFuture().thenAccept(ended::add);
+      var _ = pool.applyAsync(SAME, "", number).toCompletableFuture().thenAccept(ended::add);
       pool.applyAsync(PLAIN, number);
     }
 

@@ -81,7 +81,7 @@ class ItemRetryTest {
         probe.lookUps().rig().ask(QueriesApi.class, api -> api.find(item)).orElseThrow();
     TasksApi.Retry plain = new TasksApi.Retry(null, NullNode.getInstance(), null, false);
 
-    var unused =
+    var _ =
         probe
             .lookUps()
             .rig()

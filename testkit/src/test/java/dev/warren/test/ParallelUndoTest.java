@@ -50,7 +50,7 @@ class ParallelUndoTest extends UndoFixture {
   void aRunningStepIsUndoneIfItsTaskFailsOrIsCancelledInAWait(boolean fails) {
     TaskId<Object> id =
         start(c -> {
-          var unused = chargeBeside(c);
+          var _ = chargeBeside(c);
           charging.get(30, TimeUnit.SECONDS);
           if (fails) {
             throw new DoNotRetry("sold out");
@@ -88,7 +88,7 @@ class ParallelUndoTest extends UndoFixture {
   void anUndoReplayReachesAStepOfTheTasksThreadAfterAJobHasUnwound() {
     start(c -> {
       if (runs.get() > 1) {
-        var unused = pool.submit(() -> c.step("ship", () -> ledger.add("ship")));
+        var _ = pool.submit(() -> c.step("ship", () -> ledger.add("ship")));
         pool.submit(() -> {}).get();
       }
       c.step("charge", () -> ledger.add("charge"));
@@ -115,7 +115,7 @@ class ParallelUndoTest extends UndoFixture {
   @Test
   void aCancelledRunWaitsForAStepInAnotherThreadAlthoughItIsInterrupted() {
     start(c -> {
-      var unused = chargeBeside(c);
+      var _ = chargeBeside(c);
       charging.get(30, TimeUnit.SECONDS);
       c.step(
           "ship",

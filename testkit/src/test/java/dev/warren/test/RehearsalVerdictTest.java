@@ -107,7 +107,7 @@ class RehearsalVerdictTest {
               Map.of("amount", 200),
               Map.of("cents", "two euros"))) {
         refunds.clear();
-        var unused = store(way, written);
+        var _ = store(way, written);
 
         Rehearsal rehearsal = probe.drain().rehearse();
         if (written instanceof Map<?, ?> fields && !fields.keySet().equals(Set.of("cents"))) {

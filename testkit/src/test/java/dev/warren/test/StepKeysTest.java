@@ -141,7 +141,7 @@ class StepKeysTest extends UndoFixture {
           c.step("charge", () -> cutOff("charge", c));
         });
 
-    var unused = acceptRetryFrom(stored(retried(id)), "mail");
+    var _ = acceptRetryFrom(stored(retried(id)), "mail");
     probe.drain();
 
     assertThat(distinct("mail", 2)).isEqualTo(2);

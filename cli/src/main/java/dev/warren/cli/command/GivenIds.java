@@ -27,7 +27,7 @@ final class GivenIds {
    */
   int each(ApiCommand command, Function<String, Answer> request) {
     int exitCode = ExitCode.DONE;
-    var unused = command.api(); // wrong settings are no outcome of an id
+    var _ = command.api(); // wrong settings are no outcome of an id
     try (Output.Series answers = command.output().series()) {
       for (String id : all()) {
         if (exitCode == ExitCode.UNAVAILABLE) { // each further request would wait for its timeout

@@ -81,6 +81,6 @@ final class GroupFile implements AutoCloseable {
 
   @Override
   public void close() {
-    var unused = copy.toFile().delete();
+    var _ = copy.toFile().delete();
   }
 }

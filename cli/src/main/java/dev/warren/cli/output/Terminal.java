@@ -63,7 +63,8 @@ public record Terminal(boolean interactive, int width, boolean colours) {
       Process test = new ProcessBuilder("sh", "-c", "test -t " + descriptor).inheritIO().start();
       return test.onExit().join().exitValue() == 0;
     } catch (IOException e) {
-      return System.console() instanceof Console console && console.isTerminal(); // Windows
+      Console console = System.console(); // Windows
+      return console != null && console.isTerminal();
     }
   }
 

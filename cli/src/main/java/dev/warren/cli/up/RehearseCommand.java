@@ -81,7 +81,7 @@ public final class RehearseCommand implements Callable<Integer> {
             .onExit()
             .thenApply(ended -> true)
             .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
-    var unused = inTime.thenRun(process.toHandle()::destroyForcibly);
+    var _ = inTime.thenRun(process.toHandle()::destroyForcibly);
     Deque<String> last = new ArrayDeque<>();
     boolean hasReported = report(process, last);
     int exitCode = process.waitFor();

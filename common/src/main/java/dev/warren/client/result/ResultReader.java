@@ -83,7 +83,7 @@ public final class ResultReader implements AutoCloseable {
           }
         };
     deletions.add(deletion);
-    var unused = result.whenComplete((value, failure) -> begin(deletion));
+    var _ = result.whenComplete((value, failure) -> begin(deletion));
   }
 
   private synchronized void begin(Runnable deletion) {

@@ -75,7 +75,7 @@ final class AwaitedResults {
   <R> CompletableFuture<TaskStatus<R>> follow(
       TaskId<R> id, Follower<R> follower, BooleanSupplier isOnItsWay) {
     Handle<R> handle = add(new Handle<>(id, isOnItsWay, follower));
-    var unused =
+    var _ =
         handle
             .future()
             .whenComplete(
@@ -94,9 +94,9 @@ final class AwaitedResults {
       warren.requireOpen();
       handles.computeIfAbsent(handle.id(), first -> new ArrayList<>(1)).add(handle);
     }
-    var unused = handle.future().whenComplete((value, failure) -> forget(handle));
+    var _ = handle.future().whenComplete((value, failure) -> forget(handle));
     if (handle.watchLocally()) {
-      var unusedId = correlationId(); // it ends the handle at the close
+      var _ = correlationId(); // it ends the handle at the close
     } else {
       watchSoon(handle.id());
     }
@@ -162,7 +162,7 @@ final class AwaitedResults {
                 }
               },
               closed);
-      var unused =
+      var _ =
           closed.whenComplete((never, why) ->
               all()
                   .forEach(handle ->
@@ -194,7 +194,7 @@ final class AwaitedResults {
     for (int from = 0; from < ids.size(); from += IDS_OF_A_REQUEST) {
       List<String> some = ids.subList(from, Math.min(ids.size(), from + IDS_OF_A_REQUEST));
       CompletableFuture<Void> sent = new CompletableFuture<>();
-      var unused =
+      var _ =
           sent.whenComplete((never, why) -> {
             if (why instanceof EngineUnavailableException none) {
               some.forEach(id -> of(id).forEach(handle -> handle.fail(none)));
@@ -276,7 +276,7 @@ final class AwaitedResults {
       LocalEngine engine = follower == null ? line.onlyEngine() : null;
       if (engine != null && isWatchedLocally.compareAndSet(false, true)) {
         Runnable cancel = engine.watch(task.uuid(), this);
-        var unused = future().whenComplete((value, failure) -> cancel.run());
+        var _ = future().whenComplete((value, failure) -> cancel.run());
         return true;
       }
       return isWatchedLocally.get();
@@ -369,7 +369,7 @@ final class AwaitedResults {
       boolean isFirst = fail(new TaskRevokedException(id(), "cancelled by its caller"));
       if (isFirst) {
         CompletableFuture<JsonNode> cancelled = line.future();
-        var unused =
+        var _ =
             cancelled.whenComplete((answer, failure) -> {
               if (failure != null) {
                 log.warn(
@@ -385,7 +385,7 @@ final class AwaitedResults {
 
     /** Asks again while the broker or the engines are unavailable. */
     private void askToCancel(CompletableFuture<JsonNode> cancelled, Deadline deadline) {
-      var unused =
+      var _ =
           line.ask(Operation.CANCEL, Map.of("id", id()))
               .whenComplete((answer, failure) -> {
                 if (failure == null) {

@@ -46,7 +46,7 @@ record ClientSchedules(StoredTasks tasks, Management engine) implements Schedule
 
   private void send(TaskCall<?> change) {
     try {
-      var unused = tasks.enqueue(change);
+      var _ = tasks.enqueue(change);
     } catch (TaskRefusedException e) {
       throw new RequestRefusedException(e.reason());
     }

@@ -130,7 +130,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     }
     CompletableFuture<T> future = new CompletableFuture<>();
     open.add(future);
-    var unused = future.whenComplete((value, failure) -> open.remove(future));
+    var _ = future.whenComplete((value, failure) -> open.remove(future));
     return future;
   }
 
@@ -138,7 +138,7 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
   String listen(Consumer<ReplyMessage> listener, CompletableFuture<?> until) {
     String id = Long.toString(numbers.incrementAndGet());
     listeners.put(id, listener);
-    var unused = until.whenComplete((value, failure) -> listeners.remove(id));
+    var _ = until.whenComplete((value, failure) -> listeners.remove(id));
     return id;
   }
 

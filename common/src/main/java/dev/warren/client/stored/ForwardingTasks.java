@@ -218,7 +218,7 @@ public abstract class ForwardingTasks implements StoredTasks {
   @Override
   public <T> void signal(TaskId<?> id, Signal<T> signal, T value) {
     if (hasOpenTransaction()) {
-      var unused = enqueue(signal.to(id, value));
+      var _ = enqueue(signal.to(id, value));
       return;
     }
     requireStored(id);

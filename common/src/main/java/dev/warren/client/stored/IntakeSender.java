@@ -253,7 +253,7 @@ final class IntakeSender {
             && line.hasSharedEngine()
             && batch.stream().anyMatch(Waiting::isPlainRow)
             && batch.stream().allMatch(one -> one.isPlainRow || one.mayOvertake);
-    return batch;
+    return List.copyOf(batch);
   }
 
   private void publish(Lane lane, List<Waiting> batch) {
@@ -283,7 +283,7 @@ final class IntakeSender {
         Runnable unanswered =
             isPersistent ? () -> answer.complete(MissingNode.getInstance()) : toDisk;
         long ahead = abandoned.get();
-        var unused =
+        var _ =
             answer.thenAccept(
                 value -> drained.accumulateAndGet(value.isMissingNode() ? 0 : ahead, Math::max));
         line.publish(
@@ -294,7 +294,7 @@ final class IntakeSender {
             answer,
             () -> confirmed(answer, unanswered));
       }
-      var unused =
+      var _ =
           answer.whenComplete((value, failure) -> {
             if (failure != null || value.isMissingNode()) {
               abandoned.incrementAndGet();
@@ -313,7 +313,7 @@ final class IntakeSender {
             }
             sendWaiting(lane);
           });
-      var unusedToo = commit.whenComplete((value, failure) -> settle(batch, true, value, failure));
+      var _ = commit.whenComplete((value, failure) -> settle(batch, true, value, failure));
     } catch (RuntimeException e) {
       ended(lane, batch);
       batch.forEach(one -> one.sent.completeExceptionally(e));
@@ -344,7 +344,7 @@ final class IntakeSender {
           }
         };
     line.after(PATIENCE, answer, giveUp);
-    var unused =
+    var _ =
         engine
             .accept(batch.stream().map(one -> one.entry.call()).toList(), false)
             .whenComplete((refusals, failure) -> {
@@ -411,7 +411,7 @@ final class IntakeSender {
   private void sendToDisk(
       WireMessage message, Deadline deadline, CompletableFuture<JsonNode> answer) {
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
-    var unused =
+    var _ =
         sent.handle((done, failure) ->
             failure == null
                 ? answer.complete(MissingNode.getInstance())

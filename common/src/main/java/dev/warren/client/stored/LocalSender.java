@@ -53,7 +53,7 @@ record LocalSender(EngineLine line, LocalEngine engine) {
 
   private CompletableFuture<Void> handOver(
       Intake.Entry entry, boolean mayBlock, CompletableFuture<Void> sent) {
-    var unused =
+    var _ =
         engine
             .accept(List.of(entry.call()), mayBlock)
             .whenComplete((refusals, failure) -> {

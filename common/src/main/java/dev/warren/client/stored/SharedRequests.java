@@ -83,7 +83,7 @@ final class SharedRequests {
         bytes = 0;
       }
     }
-    var unused = over.whenComplete((done, failure) -> ended(all.size()));
+    var _ = over.whenComplete((done, failure) -> ended(all.size()));
   }
 
   private void ended(int requests) {
@@ -96,7 +96,7 @@ final class SharedRequests {
 
   private void publish(List<Asked> some) {
     CompletableFuture<?> until = answered(some);
-    var unused =
+    var _ =
         until.whenComplete((done, failure) -> {
           if (failure != null) {
             some.forEach(one -> one.answer.completeExceptionally(failure));

@@ -43,7 +43,7 @@ public final class Acceptances {
     if (isAwaited) {
       awaited.incrementAndGet();
     }
-    var unused =
+    var _ =
         handle
             .acceptedFuture()
             .whenComplete((done, failure) -> {

@@ -79,7 +79,7 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
   /** Begins to tell the sender what happens. Call it before the chunk is published. */
   void follow() {
     handle.isReadBy(this);
-    var unused = handle.acceptedFuture().whenComplete((done, failure) -> sender.hasLeft());
+    var _ = handle.acceptedFuture().whenComplete((done, failure) -> sender.hasLeft());
     var ignored = handle.future().whenComplete(this::ended);
   }
 

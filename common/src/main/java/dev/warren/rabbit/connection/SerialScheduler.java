@@ -148,7 +148,7 @@ public final class SerialScheduler extends AbstractExecutorService
 
   @Override
   public void execute(Runnable job) {
-    var unused = schedule(job, 0, NANOSECONDS);
+    var _ = schedule(job, 0, NANOSECONDS);
   }
 
   @Override
@@ -214,7 +214,7 @@ public final class SerialScheduler extends AbstractExecutorService
     try {
       POOL.execute(this::drain);
     } catch (OutOfMemoryError e) {
-      var unused = TIMER.schedule(this::borrowThread, 1, SECONDS);
+      var _ = TIMER.schedule(this::borrowThread, 1, SECONDS);
       log.error("{}: failed to start a thread; trying again in a second", name, e);
     }
   }

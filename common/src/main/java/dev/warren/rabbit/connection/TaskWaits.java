@@ -97,7 +97,7 @@ public final class TaskWaits {
     if (runsTasks && !Thread.currentThread().getName().equals("main")) { // it works for no task
       Made made = new Made(queue);
       UNFINISHED.add(made);
-      var unused = end.handle((value, failure) -> UNFINISHED.remove(made));
+      var _ = end.handle((value, failure) -> UNFINISHED.remove(made));
     }
   }
 

@@ -94,7 +94,7 @@ final class ExpiryProbe {
     }
     since = null;
     channel.queuePurge(queue);
-    var unused =
+    var _ =
         publisher
             .publish(queue, new BasicProperties(), new byte[0])
             .thenAccept(

@@ -67,7 +67,7 @@ public final class InProcessBroker implements AutoCloseable {
   public InProcessBroker(Clock clock) {
     this.clock = clock;
     this.host = new VirtualHost(clock);
-    var unused =
+    var _ =
         timer.scheduleWithFixedDelay(
             this::expire, EXPIRY_MILLIS, EXPIRY_MILLIS, TimeUnit.MILLISECONDS);
   }

@@ -17,7 +17,7 @@ final class NegativeZero extends JsonNodeDeserializer {
   public JsonNode deserialize(JsonParser parser, DeserializationContext context) {
     return super.deserialize(
         new JsonParserDelegate(parser) {
-          /** Jackson reads a number as a {@code double} if this says that no decimal holds it. */
+          // Jackson reads a number as a double if this says that no decimal holds it.
           @Override
           public boolean isNaN() {
             return super.isNaN()

@@ -26,7 +26,7 @@ class ResultReaderTest {
     CompletableFuture<String> result = new CompletableFuture<>();
     reader.discardAfter(result, () -> false, List.of("finished"));
     reader.discardAfter(new CompletableFuture<>(), () -> false, List.of("unfinished"));
-    var unused = result.thenRun(reader::close); // the last stage runs first
+    var _ = result.thenRun(reader::close); // the last stage runs first
 
     result.complete("done");
 

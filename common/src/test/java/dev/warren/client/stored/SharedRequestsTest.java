@@ -53,7 +53,7 @@ class SharedRequestsTest implements SharedRequests.Line {
 
   private void ask(String... ids) {
     for (String id : ids) {
-      var unused = ask(id, 1);
+      var _ = ask(id, 1);
     }
   }
 
@@ -106,9 +106,9 @@ class SharedRequestsTest implements SharedRequests.Line {
   void messagesStaySmall() {
     CompletableFuture<String> first = ask("a", 1);
     for (String id : List.of("b", "c", "d")) {
-      var unused = ask(id, 100_000);
+      var _ = ask(id, 100_000);
     }
-    var unused = ask("huge", 2_000_000);
+    var _ = ask("huge", 2_000_000);
 
     first.complete("done");
 

@@ -79,7 +79,7 @@ class SerialSchedulerTest {
   void aRepeatingJobOutlivesItsFailures() throws Exception {
     CountDownLatch runs = new CountDownLatch(3);
 
-    var unused =
+    var _ =
         one.scheduleAtFixedRate(
             () -> {
               runs.countDown();

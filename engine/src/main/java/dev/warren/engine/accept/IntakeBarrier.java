@@ -71,7 +71,7 @@ public final class IntakeBarrier implements AutoCloseable {
   @SuppressWarnings("CollectionUndefinedEquality") // by identity
   public void include(CompletableFuture<?> commit) {
     bypassing.add(commit);
-    var unused = commit.whenComplete((done, failure) -> bypassing.remove(commit));
+    var _ = commit.whenComplete((done, failure) -> bypassing.remove(commit));
   }
 
   private boolean pass() {

@@ -96,7 +96,7 @@ public record WorkersApi(WorkerRegistry registry, ObserveProperties observe) {
     return registry.all().stream()
         .filter(worker -> worker.isOnline() && among.test(worker.name()))
         .filter(worker -> worker.event().warren("tasks").isString())
-        .sorted(Comparator.comparing(worker -> worker.event().warren("uptime").asLong(0)))
+        .sorted(Comparator.comparingLong(worker -> worker.event().warren("uptime").asLong(0)))
         .filter(worker -> kinds.add(worker.event().warren("tasks")))
         .map(WorkersApi::describe)
         .toList();

@@ -169,7 +169,7 @@ public final class ClaimLoop implements AutoCloseable {
   }
 
   private void round() throws InterruptedException {
-    var unused = wake.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = wake.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS);
     wake.drainPermits();
     long owner = lease.id();
     if (loop.isStopping() || !keeps.lease().serves() || !lease.isValid(owner)) {

@@ -89,7 +89,7 @@ public final class InstanceLease implements AutoCloseable {
 
   synchronized void start(Listener follower) {
     listener = follower;
-    var unused =
+    var _ =
         thread.scheduleAtFixedRate(this::tick, 0, RENEW_EVERY.toMillis(), TimeUnit.MILLISECONDS);
   }
 

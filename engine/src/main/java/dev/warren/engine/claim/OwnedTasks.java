@@ -259,7 +259,7 @@ public final class OwnedTasks implements AutoCloseable {
 
     @Override
     public void report(ReplyMessage progress) {
-      var unused = ends.add(progress);
+      var _ = ends.add(progress);
     }
 
     @Override
@@ -285,7 +285,7 @@ public final class OwnedTasks implements AutoCloseable {
 
     private void commit(
         Supplier<CompletableFuture<Boolean>> write, CompletableFuture<Boolean> committed) { // I1
-      var unused =
+      var _ =
           write
               .get()
               .whenComplete((isRecorded, failure) -> {

@@ -48,8 +48,7 @@ public final class H2Compaction {
   /** Does nothing for another database. */
   void start() {
     if (String.valueOf(pool.getJdbcUrl()).startsWith("jdbc:h2:file:")) {
-      var unused =
-          thread.scheduleWithFixedDelay(this::round, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = thread.scheduleWithFixedDelay(this::round, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

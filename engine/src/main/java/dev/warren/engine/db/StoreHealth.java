@@ -101,7 +101,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
     FutureTask<Boolean> mine = new FutureTask<>(this::ask);
     FutureTask<Boolean> asked =
         asking.updateAndGet(known -> known == null || known.isDone() ? mine : known);
-    if (asked == mine) {
+    if (mine.equals(asked)) {
       Threads.named("warren-store-health").newThread(mine).start();
     }
     return asked == null ? mine : asked;

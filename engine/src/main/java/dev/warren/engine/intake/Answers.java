@@ -52,8 +52,7 @@ final class Answers {
     ReplyMessage reply =
         new ReplyMessage(to.correlationId(), status, result, error, null, 0, null, null);
     if (within == null) {
-      var unused =
-          shared.publish(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()), true);
+      var _ = shared.publish(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()), true);
     } else {
       within.accept(reply);
     }

@@ -29,7 +29,7 @@ record CeleryRevocations(
           isTerminate
               || (command.arguments().get("terminate") instanceof JsonNode flag
                   && flag.asBoolean(false));
-      var unused =
+      var _ =
           queries
               .intakePassed()
               .thenRunAsync(() -> ids.forEach(id -> cancel(id, interrupts)), blockingExecutor)

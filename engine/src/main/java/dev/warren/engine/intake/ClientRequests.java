@@ -115,7 +115,7 @@ record ClientRequests(
 
   private void answer(Request request, Deadline wanted) {
     if (!guarded(request, wanted, false)) {
-      var unused =
+      var _ =
           barrier
               .passed()
               .thenAcceptAsync(

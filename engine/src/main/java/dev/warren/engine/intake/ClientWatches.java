@@ -50,7 +50,7 @@ record ClientWatches(
         });
     answers.answer(to, Map.of("watched", ids));
     if (!unknown.isEmpty()) {
-      var unused =
+      var _ =
           store
               .intakePassed()
               .thenAcceptAsync(

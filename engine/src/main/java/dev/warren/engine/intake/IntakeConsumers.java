@@ -174,7 +174,7 @@ public final class IntakeConsumers implements AutoCloseable {
     if (store != null && running.isEmpty() && !isClosed) {
       running = consumers.apply(store);
       running.forEach(consumer -> {
-        var unused = consumer.start(); // it tries again by itself
+        var _ = consumer.start(); // it tries again by itself
       });
     }
   }

@@ -68,7 +68,7 @@ final class LocalWatches implements AutoCloseable {
       if (isArriving(id)) {
         Threads.later(timer, ARRIVAL.toMillis(), handle::lookUpUnlessArrived);
       } else {
-        var unused = lookups.add(handle); // if that fails, the poll reads it
+        var _ = lookups.add(handle); // if that fails, the poll reads it
       }
     }
     return handle::cancel;
@@ -149,13 +149,13 @@ final class LocalWatches implements AutoCloseable {
 
     void watchAgain() {
       if (register()) {
-        var unused = lookups.add(this);
+        var _ = lookups.add(this);
       }
     }
 
     void lookUpUnlessArrived() {
       if (!isCancelled && !cache.isJustUnderWay(id)) {
-        var unused = lookups.add(this);
+        var _ = lookups.add(this);
       }
     }
 

@@ -112,7 +112,7 @@ record OutputRequests(
                   change.complete(null);
                 }
               });
-      var unused =
+      var _ =
           change.thenAccept(now -> {
             registration.cancel();
             if (now == null) {

@@ -81,7 +81,7 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
           new TaskRefusedException(request.task().toString(), String.valueOf(e.getMessage())));
       return;
     }
-    var unused = steps.add(call).exceptionally(answer::completeExceptionally);
+    var _ = steps.add(call).exceptionally(answer::completeExceptionally);
   }
 
   @Override

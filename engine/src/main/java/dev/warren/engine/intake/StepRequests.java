@@ -36,7 +36,7 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
         Call call =
             new Call(
                 StepRequestReader.read(request.body().path("request")), new CompletableFuture<>());
-        var unused =
+        var _ =
             call.answer.whenComplete((answer, failure) -> send(request.from(), answer, failure));
         calls.add(call);
       } catch (IllegalArgumentException e) {

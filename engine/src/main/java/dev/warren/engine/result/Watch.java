@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
@@ -256,8 +257,7 @@ public abstract class Watch<V> implements SmartLifecycle {
     read(
         List.copyOf(pending.keySet()),
         value ->
-            pending
-                .remove(id(value))
+            Objects.requireNonNull(pending.remove(id(value)))
                 .forEach(registration ->
                     registration.deliver(value, changes.getOrDefault(registration, 0))));
     pending.values().stream()

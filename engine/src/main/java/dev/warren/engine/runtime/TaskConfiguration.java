@@ -413,7 +413,7 @@ class TaskConfiguration {
   /** A queue that was learned is its workers' to declare. */
   private static void redeclare(Broker broker, String queue) {
     if (broker.settings().queues().containsKey(queue)) {
-      var unused = broker.redeclare(queue);
+      var _ = broker.redeclare(queue);
     }
   }
 }

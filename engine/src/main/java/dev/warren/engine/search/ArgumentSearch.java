@@ -165,7 +165,10 @@ public final class ArgumentSearch {
       case ">=" -> order >= 0;
       case "<" -> order < 0;
       case "<=" -> order <= 0;
-      default -> order * value.decimalValue().compareTo(new BigDecimal(numbers.group(2))) <= 0;
+      default -> { // a range, from either end
+        int other = value.decimalValue().compareTo(new BigDecimal(numbers.group(2)));
+        yield (order <= 0 && other >= 0) || (order >= 0 && other <= 0);
+      }
     };
   }
 

@@ -240,43 +240,42 @@ public final class TaskConditions {
   }
 
   private String sql(String column, Value value) {
-    if (value instanceof TaskFilter.Both both) {
-      return sql(column, both.one()) + " and " + sql(column, both.other());
+    return switch (value) {
+      case TaskFilter.Both(Value one, Value other) ->
+          sql(column, one) + " and " + sql(column, other);
+      case TaskFilter.Text(String pattern) -> matches(column, pattern);
+      case TaskFilter.Start(String text) ->
+          "position(" + parameter(text) + " in " + column + ") = 1";
+      case TaskFilter.Exact(String text) -> column + " = " + parameter(text);
+      case TaskFilter.TextRange range -> between(column, range.first(), range.last());
+      case TaskFilter.Numbers numbers -> between(column, numbers.first(), numbers.last());
+      case TaskFilter.Id id -> column + " = " + parameter(id.id());
+      case TaskFilter.Label label ->
+          "name = "
+              + parameter(label.name())
+              + (label.value() == null ? "" : " and label_value = " + parameter(label.value()));
+      case TaskFilter.Time time ->
+          column + (time.isAfter() ? " >= " : " < ") + parameter(SqlValues.time(time.limit()));
+      case TaskFilter.Length length ->
+          column
+              + (length.isAbove() ? " > " : " < ")
+              + parameter(length.limit().toMillis() / 1000.0);
+      case TaskFilter.States _, TaskFilter.Argument _ ->
+          throw new IllegalArgumentException("no column holds " + value);
+    };
+  }
+
+  private String matches(String column, String pattern) {
+    String asText = column.equals("id") ? "cast(id as varchar)" : column;
+    // H2's LIKE tries every way to spread a text over the wildcards.
+    if (!isPostgres && pattern.indexOf('*') != pattern.lastIndexOf('*')) {
+      return asText + " regexp " + parameter(Wildcards.regex(pattern));
     }
-    if (value instanceof TaskFilter.Text text) {
-      String asText = column.equals("id") ? "cast(id as varchar)" : column;
-      // H2's LIKE tries every way to spread a text over the wildcards.
-      if (!isPostgres && text.pattern().indexOf('*') != text.pattern().lastIndexOf('*')) {
-        return asText + " regexp " + parameter(Wildcards.regex(text.pattern()));
-      }
-      return asText + " like " + parameter(like(text.pattern())) + " escape '\\'";
-    }
-    if (value instanceof TaskFilter.Start start) {
-      return "position(" + parameter(start.text()) + " in " + column + ") = 1";
-    }
-    if (value instanceof TaskFilter.Exact exact) {
-      return column + " = " + parameter(exact.text());
-    }
-    if (value instanceof TaskFilter.TextRange range) {
-      return column + " between " + parameter(range.first()) + " and " + parameter(range.last());
-    }
-    if (value instanceof TaskFilter.Id id) {
-      return column + " = " + parameter(id.id());
-    }
-    if (value instanceof TaskFilter.Label label) {
-      return "name = "
-          + parameter(label.name())
-          + (label.value() == null ? "" : " and label_value = " + parameter(label.value()));
-    }
-    if (value instanceof TaskFilter.Time time) {
-      return column + (time.isAfter() ? " >= " : " < ") + parameter(SqlValues.time(time.limit()));
-    }
-    if (value instanceof TaskFilter.Length length) {
-      double seconds = length.limit().toMillis() / 1000.0;
-      return column + (length.isAbove() ? " > " : " < ") + parameter(seconds);
-    }
-    TaskFilter.Numbers numbers = (TaskFilter.Numbers) value;
-    return column + " between " + parameter(numbers.first()) + " and " + parameter(numbers.last());
+    return asText + " like " + parameter(like(pattern)) + " escape '\\'";
+  }
+
+  private String between(String column, Object first, Object last) {
+    return column + " between " + parameter(first) + " and " + parameter(last);
   }
 
   private static String like(String pattern) {

@@ -262,7 +262,7 @@ public final class ArrivalRows {
       throw Database.lostRace("another engine has replaced a refused call meanwhile");
     }
     retention.remove(refused);
-    return known;
+    return Map.copyOf(known);
   }
 
   /** Returns the contexts of the first calls with these ids. */

@@ -22,7 +22,6 @@ import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
-import dev.warren.engine.task.TaskOptions;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Gathering;
 import dev.warren.wire.codec.Causes;
@@ -97,7 +96,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   private volatile boolean draining;
 
   /**
-   * @param trace the trace of the calling thread, see {@link TaskOptions#traceParent}
+   * @param trace the header {@code traceparent} of the calling thread
    */
   public StoredSubmissions(
       Route route,

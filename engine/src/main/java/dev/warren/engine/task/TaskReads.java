@@ -202,15 +202,14 @@ public final class TaskReads {
         "update task set publish_at = ?, accepted = true where id = ?",
         due,
         (to, id) -> to.timestamp(until).id(id));
-    List<Claim> claims =
-        new ArrayList<>(
-            database
-                .sql(CLAIMED)
-                .param("ids", SqlValues.ids(due))
-                .query((row, index) -> claim(row, index, until))
-                .list());
-    claims.sort(Comparator.comparingInt(claim -> due.indexOf(claim.task().id())));
-    return claims;
+    return database
+        .sql(CLAIMED)
+        .param("ids", SqlValues.ids(due))
+        .query((row, index) -> claim(row, index, until))
+        .list()
+        .stream()
+        .sorted(Comparator.comparingInt(claim -> due.indexOf(claim.task().id())))
+        .toList();
   }
 
   private static Claim claim(ResultSet row, int index, Instant until) throws SQLException {

@@ -78,7 +78,7 @@ public final class WorkerTasks {
     online.keySet().removeAll(asked.keySet());
     if (!online.isEmpty()) {
       online.forEach((worker, event) -> asked.put(worker, new Asked(event, Deadline.in(VALID))));
-      var unused =
+      var _ =
           commands
               .askEach(List.copyOf(online.keySet()), "registered", Map.of(), TIMEOUT)
               .thenAccept(answers -> answers.forEach(this::note));

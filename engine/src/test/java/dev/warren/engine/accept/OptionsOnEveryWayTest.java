@@ -68,7 +68,7 @@ class OptionsOnEveryWayTest {
           "unique",
           "debounce");
 
-  private enum Way {
+  enum Way {
     TASK,
     GROUP,
     FOLLOW_UP,

@@ -62,7 +62,7 @@ class MyOrdersController {
       return emitter;
     }
     CompletableFuture<?> watch = tasks.watch(delivery, status -> send(emitter, status));
-    var unused = watch.whenComplete((last, failure) -> emitter.complete());
+    var _ = watch.whenComplete((last, failure) -> emitter.complete());
     emitter.onTimeout(emitter::complete);
     emitter.onCompletion(() -> watch.cancel(false));
     return emitter;

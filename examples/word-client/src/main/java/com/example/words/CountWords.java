@@ -64,7 +64,8 @@ public final class CountWords {
       List<String> texts = pieces.stream().map(Piece::text).toList();
       AsyncResult<List<Integer>> counts =
           warren.pool().mapAsync(WORD_COUNT, texts, 1, Callbacks.none());
-      if (asked || (System.console() instanceof Console console && console.isTerminal())) {
+      Console console = System.console();
+      if (asked || (console != null && console.isTerminal())) {
         drawUntilReady(counts);
       }
       words = counts.get();

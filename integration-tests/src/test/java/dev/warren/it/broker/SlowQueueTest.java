@@ -89,7 +89,7 @@ class SlowQueueTest {
     String before = System.setProperty(Pace.PROPERTY, "60");
     try {
       Warren warren = Warren.connect(proxy.before(server.uri()));
-      var unused = warren.pool(queue);
+      var _ = warren.pool(queue);
       return warren;
     } finally {
       System.setProperty(Pace.PROPERTY, before);

@@ -135,7 +135,7 @@ public final class DurableWorkload implements Workload {
     for (int i = 0; i < AT_ONCE; i++) {
       begin(stack::enqueue);
       if (i % 2 == 0) {
-        signal(unsignalled.remove(unsignalled.size() - 1));
+        signal(unsignalled.removeLast());
       }
     }
     Deadline.await("steps are recorded", Deadline.HEALED, () -> steps() > steps);

@@ -125,7 +125,7 @@ class ChildCallsParentTest {
 
     @Task("forget")
     public void forget(int count) throws InterruptedException {
-      var unused =
+      var _ =
           warren
               .pool()
               .mapAsync(

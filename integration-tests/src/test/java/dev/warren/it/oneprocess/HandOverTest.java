@@ -77,7 +77,7 @@ class HandOverTest {
 
     one.transaction.executeWithoutResult(open -> {
       one.jdbc.execute("lock table store.task_content in share mode");
-      var unused = intake.commit(row);
+      var _ = intake.commit(row);
       assertThat(one.ofEngine(IntakeBarrier.class).passed().join()).isFalse();
     });
 

@@ -128,7 +128,7 @@ class LocalTasksTest {
         List.of(
             pool.applyAsync(STEP, -1),
             pool.applyAsync(STEP.with(-2).countdown(Duration.ofMillis(200))));
-    var unused = pool.mapAsync(STEP, numbers(0, 5_000));
+    var _ = pool.mapAsync(STEP, numbers(0, 5_000));
     var unread = pool.imap(STEP, numbers(5_000, 10_000));
     gate.countDown();
 
@@ -158,7 +158,7 @@ class LocalTasksTest {
     startWorker(1);
     var blocking = warren.pool().applyAsync(STEP, -1);
     atTheGate.await();
-    var unused = pool.mapAsync(STEP, numbers(0, 40));
+    var _ = pool.mapAsync(STEP, numbers(0, 40));
 
     pool.terminate();
     Thread.currentThread().interrupt();

@@ -215,7 +215,7 @@ class SeveralInstancesTest {
     startB();
     assertThat(a.result(early)).isEqualTo("b");
 
-    var unused = b.beans.getBean(Warren.class).pool().applyAsync(WAIT, "in its only slot");
+    var _ = b.beans.getBean(Warren.class).pool().applyAsync(WAIT, "in its only slot");
     awaitEvents("b begins in its only slot");
     List<TaskId<String>> ids = new ArrayList<>();
     Deadline.awaitAsserted(

@@ -150,7 +150,7 @@ public record OutputController(
             lastEvent == null || lastEvent.isEmpty() ? given : offset("Last-Event-ID", lastEvent));
     Outputs.State first = state(tasks.own(Parameters.id(id)));
     if (first.isFinished()) {
-      var unused =
+      var _ =
           read(
               first,
               name,

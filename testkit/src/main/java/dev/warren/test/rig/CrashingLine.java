@@ -41,7 +41,7 @@ final class CrashingLine implements StepLine {
         return store.ask(request);
       }
       if (!isFirstAt.test(names)) {
-        var unused = store.ask(request);
+        var _ = store.ask(request);
       }
       hasCrashed = true;
     }

@@ -87,7 +87,7 @@ final class ProbeResult<R> implements AsyncResult<R>, GuardedHandle {
 
   @Override
   public boolean isSuccessful() {
-    var unused = isReady();
+    var _ = isReady();
     return handle.isSuccessful();
   }
 

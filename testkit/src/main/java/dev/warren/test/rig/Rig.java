@@ -287,7 +287,7 @@ public final class Rig implements AutoCloseable {
   /** Creates or replaces a limit. */
   public void limit(String name, Map<String, ?> definition) {
     try {
-      var unused =
+      var _ =
           apart(() ->
               site.engine
                   .bean(LimitsApi.class)

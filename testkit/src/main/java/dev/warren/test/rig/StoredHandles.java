@@ -21,7 +21,7 @@ final class StoredHandles {
   /** Returns a handle that runs tasks when somebody waits for it. */
   <R> AsyncResult<R> of(AsyncResult<R> handle) {
     open.add(handle);
-    var unused = handle.toCompletableFuture().whenComplete((value, failure) -> open.remove(handle));
+    var _ = handle.toCompletableFuture().whenComplete((value, failure) -> open.remove(handle));
     return new ProbeResult<>(
         handle,
         rig.drain,

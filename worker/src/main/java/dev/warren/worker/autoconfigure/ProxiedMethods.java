@@ -72,6 +72,7 @@ final class ProxiedMethods {
     return new BeanMethod(receiver, method, invocable, targetClass, declared, way.isStored);
   }
 
+  @SuppressWarnings("ReferenceEquality") // the same bean, whatever its equals says
   private Object receiver(Object bean) {
     if (!(bean instanceof Advised proxy)) {
       return bean;

@@ -100,7 +100,7 @@ final class StoredFuture<T> extends AwaitedFuture<T> {
     } else {
       origin.afterCommit();
     }
-    var unused =
+    var _ =
         origin.transaction.whenComplete((status, timeout) -> {
           if (timeout != null) {
             future.end(null, origin.stillOpen());
@@ -120,7 +120,7 @@ final class StoredFuture<T> extends AwaitedFuture<T> {
    * @param before the wait for a future that the caller was in at the last look, or null
    */
   private void watchCaller(Duration interval, @Nullable Object before) {
-    var unused =
+    var _ =
         origin
             .transaction
             .copy()
@@ -147,7 +147,7 @@ final class StoredFuture<T> extends AwaitedFuture<T> {
     try {
       AsyncResult<T> handle = tasks.result(id);
       origin.handle = handle;
-      var unused = handle.toCompletableFuture().whenComplete(this::end);
+      var _ = handle.toCompletableFuture().whenComplete(this::end);
     } catch (WarrenException | IllegalStateException e) {
       end(null, e);
     }
@@ -177,7 +177,7 @@ final class StoredFuture<T> extends AwaitedFuture<T> {
     AsyncResult<?> handle = origin.handle;
     try {
       if (handle != null) {
-        var unused = handle.await(Duration.ZERO); // the test kit runs tasks for those who wait
+        var _ = handle.await(Duration.ZERO); // the test kit runs tasks for those who wait
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

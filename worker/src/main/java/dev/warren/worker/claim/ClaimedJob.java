@@ -233,7 +233,7 @@ final class ClaimedJob implements Job, HeldTask {
       log.error("failed to settle a task; it counts as lost", e);
       written = claim.giveBack(GiveBack.lost("its worker has failed to settle it: " + e));
     }
-    var unused =
+    var _ =
         written.whenComplete((committed, failure) -> {
           done.complete(null);
           source.isSettled();

@@ -65,7 +65,7 @@ public final class ChunkLog {
   /** Begins the items from one index to before another. Returns false if they are given away. */
   boolean begin(int from, int to) {
     if (from == 0) {
-      long unused = (long) LONGS.getAndAdd(head, BEGUN, (long) to);
+      var _ = (long) LONGS.getAndAdd(head, BEGUN, (long) to);
       return true;
     }
     return LONGS.compareAndSet(head, BEGUN, (long) from, (long) to);

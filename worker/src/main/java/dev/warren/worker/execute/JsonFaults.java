@@ -112,8 +112,7 @@ public final class JsonFaults {
           .formatted(name);
     }
     if (!reader.properties().hasNext() && reader.getValueInstantiator().canCreateUsingDefault()) {
-      var unused =
-          mapper.writeValueAsString(mapper.readValue("{}", type)); // throws if it shows nothing
+      var _ = mapper.writeValueAsString(mapper.readValue("{}", type)); // throws if it shows nothing
     }
     return first(SealedTypes.plainTypes(reader));
   }

@@ -159,25 +159,19 @@ final class PythonValues {
 
     @Override
     public void serialize(Object value, JsonGenerator json, SerializationContext context) {
-      if (value instanceof UUID id) {
-        begin(json, "uuid")
-            .writeStartObject()
-            .writeStringProperty("hex", id.toString().replace("-", ""))
-            .writeEndObject()
-            .writeEndObject();
-      } else if (value instanceof LocalDate date) {
-        typed(json, "date", date.toString());
-      } else if (value instanceof LocalTime time) {
-        typed(json, "time", TIME.format(time));
-      } else if (value instanceof LocalDateTime time) {
-        typed(json, "datetime", LOCAL.format(time));
-      } else {
-        TemporalAccessor time =
-            value instanceof Date date ? date.toInstant() : (TemporalAccessor) value;
-        typed(
-            json,
-            "datetime",
-            OFFSET.format(time instanceof Instant at ? at.atOffset(ZoneOffset.UTC) : time));
+      switch (value) {
+        case UUID id ->
+            begin(json, "uuid")
+                .writeStartObject()
+                .writeStringProperty("hex", id.toString().replace("-", ""))
+                .writeEndObject()
+                .writeEndObject();
+        case LocalDate date -> typed(json, "date", date.toString());
+        case LocalTime time -> typed(json, "time", TIME.format(time));
+        case LocalDateTime time -> typed(json, "datetime", LOCAL.format(time));
+        case Date date -> serialize(date.toInstant(), json, context);
+        case Instant at -> serialize(at.atOffset(ZoneOffset.UTC), json, context);
+        default -> typed(json, "datetime", OFFSET.format((TemporalAccessor) value));
       }
     }
   }

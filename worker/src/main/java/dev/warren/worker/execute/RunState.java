@@ -138,7 +138,7 @@ final class RunState {
 
   /** Lets another run follow at once. */
   void runAgain() {
-    var unused = backOff(Duration.ZERO, Snooze.of(Duration.ZERO));
+    var _ = backOff(Duration.ZERO, Snooze.of(Duration.ZERO));
   }
 
   /** Says what the exception of the method means; null leaves that to the task's retries. */

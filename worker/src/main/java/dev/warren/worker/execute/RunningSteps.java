@@ -296,7 +296,7 @@ final class RunningSteps implements Steps {
   public <T extends @Nullable Object, E extends Exception> T stepOnce(
       String name, Retry retry, Class<T> type, StepBody<T, E> body) throws E {
     try {
-      var unused = once.get();
+      var _ = once.get();
     } catch (DoNotRetry e) {
       throw journal.hold(String.valueOf(e.getMessage()));
     }

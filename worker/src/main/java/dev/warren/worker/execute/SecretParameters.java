@@ -186,7 +186,7 @@ public final class SecretParameters {
               return collector;
             }
           });
-      return all;
+      return List.copyOf(all);
     } catch (RuntimeException e) { // a type that can be read need not be one that can be written
       return List.of();
     }

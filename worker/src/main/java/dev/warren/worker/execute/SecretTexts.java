@@ -67,7 +67,7 @@ final class SecretTexts {
   private void sort() {
     texts =
         Stream.concat(ofArguments.stream(), ofSteps.stream())
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .toList();
   }
 

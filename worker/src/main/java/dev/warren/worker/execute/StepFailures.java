@@ -151,7 +151,7 @@ final class StepFailures {
       return;
     }
     Failure newest = Collections.max(thrown.values(), Comparator.comparingInt(Failure::place));
-    var unused =
+    var _ =
         state.hold(
             ("the repair has run no step, and the task throws %1$s. The failure of '%2$s' is not its"
                     + " cause, so it counts as handled. To repeat it, resume from '%2$s' or an earlier step,"

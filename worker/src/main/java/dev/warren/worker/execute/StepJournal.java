@@ -375,7 +375,7 @@ final class StepJournal {
       try {
         wait(POLL.toMillis());
       } catch (InterruptedException e) {
-        var unused = state.unwind();
+        var _ = state.unwind();
         afterInterrupt = Objects.requireNonNullElse(afterInterrupt, Deadline.in(CANCEL_TIMEOUT));
         interrupted = afterInterrupt;
       }

@@ -21,7 +21,7 @@ final class StepTimer {
    */
   StepTimer(@Nullable Duration limit) {
     if (limit != null) {
-      var unused =
+      var _ =
           ended.completeOnTimeout(false, limit.toNanos(), TimeUnit.NANOSECONDS).thenRun(this::pass);
     }
   }

@@ -115,7 +115,7 @@ public final class MemoryWorker {
     List<String> names = turns.stream().map(queue -> queue.name).distinct().toList();
     SpareSlots spare = new SpareSlots(threads, LENDING_CHECK, () -> names, this::resizeBy);
     long period = LENDING_CHECK.toMillis();
-    var unused = timer.scheduleWithFixedDelay(spare::update, period, period, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(spare::update, period, period, TimeUnit.MILLISECONDS);
     turns.stream().distinct().forEach(queue -> queue.workers.add(this));
     wake();
   }
@@ -299,7 +299,7 @@ public final class MemoryWorker {
               this::progressed,
               System::nanoTime,
               (pause, action) -> {
-                var unused = timer.schedule(action, pause.toNanos(), TimeUnit.NANOSECONDS);
+                var _ = timer.schedule(action, pause.toNanos(), TimeUnit.NANOSECONDS);
               })) {
         outcome =
             runner.attempt(

@@ -243,7 +243,7 @@ final class TaskQueues {
       size += next.bytes();
     }
     queue.taken++;
-    return run;
+    return List.copyOf(run);
   }
 
   private static boolean joins(TaskQueue.Entry next, TaskQueue.Entry first, long bytes) {

@@ -216,7 +216,7 @@ public final class Worker implements AutoCloseable {
           parts,
           (runtime, worker) -> {
             runtime.start();
-            var unused = runtime.spent().thenRunAsync(worker::close);
+            var _ = runtime.spent().thenRunAsync(worker::close);
             return worker;
           });
     }

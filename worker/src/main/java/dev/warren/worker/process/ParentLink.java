@@ -242,7 +242,7 @@ public final class ParentLink implements LocalWorkers.Parent {
     public void submit(String queue, TaskMessage task, int bytes, boolean waitsForRoom)
         throws InterruptedException {
       WireMessage message = wire.writeAttempt(task);
-      var unused = session();
+      var _ = session();
       ask(
           queue,
           LinkRequest.SUBMIT,
@@ -256,7 +256,7 @@ public final class ParentLink implements LocalWorkers.Parent {
 
     @Override
     public void submitsUntil(CompletableFuture<?> end) {
-      var unused = session();
+      var _ = session();
       askBriefly("", LinkRequest.MAP_BEGINS, ProcessHandle.current().pid());
       var ignored = end.whenComplete((value, failure) -> tell(LinkRequest.MAP_ENDS));
     }
@@ -270,7 +270,7 @@ public final class ParentLink implements LocalWorkers.Parent {
 
     @Override
     public QueueStatus status(String queue) {
-      var unused = session();
+      var _ = session();
       FieldFrames.Fields status = askBriefly(queue, LinkRequest.STATUS, queue);
       return new QueueStatus(
           queue, status.number(), status.countOrNull(), status.count(), status.number(), 0);

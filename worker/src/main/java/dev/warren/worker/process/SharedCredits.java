@@ -37,7 +37,7 @@ record SharedCredits(ByteBuffer memory, int offset) implements MemoryQueue.Credi
 
   @Override
   public void add(int count) {
-    int unused = (int) INTS.getAndAdd(memory, offset, count);
+    var _ = (int) INTS.getAndAdd(memory, offset, count);
   }
 
   @Override

@@ -153,7 +153,7 @@ public final class DeclaredLimits {
                 null)
             .dueAt(broker.clock().instant().plus(LONGEST_WAIT));
     String intake = broker.settings().intake();
-    var unused =
+    var _ =
         replies
             .announceConfirmed(delivery, task, waits)
             .thenCompose(told ->

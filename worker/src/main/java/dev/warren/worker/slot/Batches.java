@@ -176,8 +176,7 @@ public final class Batches {
     if (isAlone || !waits || batch.calls.size() == rules.size()) {
       close(batch);
     } else if (batch.calls.size() == 1) {
-      var unused =
-          timer.schedule(() -> ask(batch), rules.maxWait().toNanos(), TimeUnit.NANOSECONDS);
+      var _ = timer.schedule(() -> ask(batch), rules.maxWait().toNanos(), TimeUnit.NANOSECONDS);
     }
     return batch;
   }

@@ -34,7 +34,7 @@ final class EarlierRuns {
     String id = isCutOff(run) ? WireFormat.taskId(run.message()) : null;
     if (id != null) {
       ended.put(id, run);
-      var unused = run.done().thenRunAsync(() -> ended.remove(id, run), AFTER_REDELIVERY);
+      var _ = run.done().thenRunAsync(() -> ended.remove(id, run), AFTER_REDELIVERY);
     }
   }
 
