@@ -32,7 +32,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  *       path is below the working directory, with or without {@code ./}. Settings that the store
  *       depends on are added to the URL if they are missing.
  *   <li>PostgreSQL: a timeout of 3 s for a server that no longer answers, inserts of many rows at
- *       once, and {@link PostgresConnections}.
+ *       once, {@link PostgresConnections} and {@link PromptReconnection}.
  * </ul>
  */
 public final class DatabaseSettings {
@@ -76,7 +76,7 @@ public final class DatabaseSettings {
       pool.setTransactionIsolation(null); // each connection has the store's own
       pool.setDataSource(
           new PostgresConnections(
-              driver(pool, pool.getDataSourceProperties()),
+              new PromptReconnection(driver(pool, pool.getDataSourceProperties())),
               pool.getConnectionInitSql() == null
                   ? List.of(PostgresConnections.ALWAYS_BY_INDEX, PostgresConnections.LIMIT_SESSION)
                   : List.of(),
