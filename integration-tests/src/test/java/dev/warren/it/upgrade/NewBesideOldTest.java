@@ -40,6 +40,7 @@ class NewBesideOldTest {
 
   private static final Pattern RESULT = Pattern.compile("(?m)^result (\\S+) of (\\S+)$");
   private static final String TAKES_OVER = "This instance runs the stored tasks now; 0 ";
+  private static final String LONG_STEP = "long-step";
   private static final Duration STEP = Duration.ofMinutes(5);
 
   /** The tasks that each worker runs while all run side by side. */
@@ -79,6 +80,8 @@ class NewBesideOldTest {
     Producer oldProducer = producer(earlier, "old");
     whilePosting("the old producer is ready", () -> isReady(oldProducer));
     site.beginHalfDoneTasks(oldProducer.rest(), SiteApplication.SHORT_WAIT);
+    String longStep = oldProducer.api().accepted("site.long-step", LONG_STEP);
+    whilePosting("the old worker is in a step", () -> !effectsOfLongStep().isEmpty());
     AppProcess oldClient = client(earlier, "old");
     posting.add(oldProducer);
     whilePosting("the old release works", () -> runs("old").size() >= 50);
@@ -102,8 +105,9 @@ class NewBesideOldTest {
     posting.remove(oldProducer);
     oldProducer.process().sigterm();
     oldWorker.sigterm();
-    whilePosting(
-        "the old processes end", () -> !oldProducer.process().isAlive() && !oldWorker.isAlive());
+    whilePosting("the old producer ends", () -> !oldProducer.process().isAlive());
+    site.journal.note(LONG_STEP, "may end");
+    whilePosting("the old worker ends", () -> !oldWorker.isAlive());
     whilePosting(
         "the new engine takes over", () -> newProducer.process().log().contains(TAKES_OVER));
     int goal = runs("new").size() + 100;
@@ -122,11 +126,22 @@ class NewBesideOldTest {
     System.out.printf(
         "[upgrade] %d tasks, %d of them over REST, ran once each: %d on the old worker, %d on the new%n",
         ran.size(), postedTags.size(), runs("old").size(), runs("new").size());
+    assertThat(newProducer.api().awaitDone(longStep, STEP).path("result").asString(""))
+        .isEqualTo(LONG_STEP);
+    assertThat(effectsOfLongStep())
+        .as("a step that outlasts the old engine")
+        .containsExactly("begin", "may end");
     site.finishStream(uri);
     site.assertAllSucceed(newProducer.rest(), STEP);
     System.out.printf(
         "[upgrade] %d durable, ordered, limited and once tasks had their effects once%n",
         site.journal.calls().size());
+  }
+
+  private List<String> effectsOfLongStep() {
+    return site.journal.effectsByTag().getOrDefault(LONG_STEP, List.of()).stream()
+        .map(SiteJournal.Effect::what)
+        .toList();
   }
 
   /** Posts a task to each serving producer between two looks at the condition. */

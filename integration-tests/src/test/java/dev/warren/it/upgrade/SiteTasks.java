@@ -8,6 +8,7 @@ import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -57,6 +58,21 @@ public class SiteTasks implements TaskInterceptor {
     String result = context.awaitSignal("approval", APPROVED);
     context.step("after", () -> journal.note(tag, "after"));
     return result;
+  }
+
+  /** Stays in its step until the journal has a second effect of its tag. */
+  @Durable("site.long-step")
+  public String longStep(String tag, TaskContext context) {
+    return context.step(
+        "long",
+        String.class,
+        () -> {
+          journal.note(tag, "begin");
+          while (journal.count("effect where tag = '" + tag + "'") < 2) {
+            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+          }
+          return tag;
+        });
   }
 
   /** Lasts long enough for an overlap to show. */
