@@ -67,8 +67,9 @@
 
   <properties>
     <java.version>25</java.version>
-    <!-- Tests run for seconds: the second compiler costs more than it gives. Tutorials and the compose stack verify the bytecode. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.pages}</argLine>
+    <!-- Tests run for seconds: the second compiler costs more than it gives. Tutorials and the compose stack verify the bytecode.
+         Tests block in runAsync, whose pool would have one thread on two cores. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=16 ${test.pages}</argLine>
     <test.pages/>
     <module.name>dev.warren.application</module.name>
     <surefire.skip>${skipTests}</surefire.skip>

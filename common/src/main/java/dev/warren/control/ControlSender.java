@@ -8,6 +8,7 @@ import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.LeaderlessQueues;
 import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.QueueState;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -157,7 +157,7 @@ public final class ControlSender implements AutoCloseable {
       return;
     }
     awaitingRetry.addAndGet(batch.size());
-    CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
+    Threads.perJobAfter("warren-revoke", PAUSE)
         .execute(() -> {
           awaitingRetry.addAndGet(-batch.size());
           publishRevoked(batch, attempt + 1);

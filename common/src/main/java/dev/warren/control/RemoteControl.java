@@ -74,8 +74,7 @@ public final class RemoteControl implements AutoCloseable {
         answers.put(worker, answer);
       }
       if (expected > 0 && answers.size() >= expected) {
-        CompletableFuture.delayedExecutor(others.toMillis(), TimeUnit.MILLISECONDS)
-            .execute(() -> answered.complete(null));
+        answered.completeOnTimeout(null, others.toMillis(), TimeUnit.MILLISECONDS);
       }
     }
   }

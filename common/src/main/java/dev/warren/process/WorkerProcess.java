@@ -1,5 +1,6 @@
 package dev.warren.process;
 
+import dev.warren.rabbit.connection.Threads;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -38,6 +39,7 @@ final class WorkerProcess {
   }
 
   private final Process process;
+  private final CompletableFuture<Void> exit;
   private final LastLines last = new LastLines();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
   private final CompletableFuture<Void> outputEnd = new CompletableFuture<>();
@@ -46,13 +48,14 @@ final class WorkerProcess {
 
   private WorkerProcess(Process process) {
     this.process = process;
+    this.exit = Threads.exitOf(process);
   }
 
   static WorkerProcess start(JvmCommand command, ProcessOrders orders) throws IOException {
     Process process = new ProcessBuilder(command.words()).redirectErrorStream(true).start();
     ALL.add(process);
-    process.onExit().thenRun(() -> ALL.remove(process));
     WorkerProcess owned = new WorkerProcess(process);
+    owned.exit.thenRun(() -> ALL.remove(process));
     Thread reader =
         new Thread(() -> owned.attend(orders.toLine()), "warren-pool-process-" + process.pid());
     reader.setDaemon(true);
@@ -71,9 +74,7 @@ final class WorkerProcess {
 
   /** Completes with the exit code when the process has ended and its last output was read. */
   CompletableFuture<Integer> end() {
-    return process
-        .onExit()
-        .thenCompose( // a child of the process may keep its output open
+    return exit.thenCompose( // a child of the process may keep its output open
             gone -> outputEnd.completeOnTimeout(null, LAST_WORDS_MILLIS, TimeUnit.MILLISECONDS))
         .thenApply(heard -> process.exitValue());
   }

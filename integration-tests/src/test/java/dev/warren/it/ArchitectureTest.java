@@ -98,6 +98,22 @@ class ArchitectureTest {
                           .matches(
                               ".*(Executors.new\\w*Scheduled|(ScheduledThreadPoolExecutor|util.Timer|TaskScheduler).<init>).*")));
 
+  /** On two cores that pool has one thread, and any task or caller may occupy it. */
+  @ArchTest
+  static final ArchRule nothingBesideUsersCodeWaitsForTheCommonPool =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("dev.warren.benchmark..", "dev.warren.cli..")
+          .should()
+          .callCodeUnitWhere(
+              DescribedPredicate.describe(
+                  "it uses the common ForkJoinPool",
+                  (JavaCall<?> call) ->
+                      call.getTarget()
+                          .getFullName()
+                          .matches(
+                              "java\\..*(Complet\\w+\\.(\\w+Async|delayedExecutor)\\((?!.*Executor).*|\\.(commonPool|onExit|parallel|parallelStream)\\(\\))")));
+
   @ArchTest
   static final ArchRule theBrokersTypesStayWhereTheBrokerIsSpokenTo =
       noClasses()

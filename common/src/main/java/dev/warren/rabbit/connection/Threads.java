@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -43,6 +44,34 @@ public final class Threads {
       thread.setDaemon(true);
       return thread;
     };
+  }
+
+  /**
+   * Runs each job on a new thread, for rare work. A future's default executor is the JVM's common
+   * pool, which users' code may occupy for any time: on two cores it has one thread.
+   */
+  public static Executor perJob(String name) {
+    return job -> named(name).newThread(job).start();
+  }
+
+  /** As {@link #perJob}, after a delay. */
+  public static Executor perJobAfter(String name, Duration delay) {
+    return CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, perJob(name));
+  }
+
+  /** Completes when a process has exited. {@link Process#onExit} would need the common pool. */
+  public static CompletableFuture<Void> exitOf(Process process) {
+    return CompletableFuture.runAsync(
+        () -> {
+          while (process.isAlive()) {
+            try {
+              process.waitFor();
+            } catch (InterruptedException e) {
+              log.debug("Interrupted; still waiting for the exit of process {}", process.pid());
+            }
+          }
+        },
+        perJob("warren-exit-" + process.pid()));
   }
 
   /**

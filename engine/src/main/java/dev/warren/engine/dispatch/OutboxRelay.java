@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -338,7 +337,8 @@ public final class OutboxRelay implements AutoCloseable {
       marker.postponed(answer.lease(), clock.instant().plus(TRY_AGAIN));
     } else if (answer.failure() instanceof EncodingException e) { // above the broker's own limit
       // Not on this thread, which publishes for everybody.
-      ForkJoinPool.commonPool().execute(Threads.guarded("warren-relay", () -> tooLarge(task, e)));
+      Threads.perJob("warren-relay")
+          .execute(Threads.guarded("warren-relay", () -> tooLarge(task, e)));
     } else if (outcome == null) {
       marker.postponed(answer.lease(), clock.instant().plus(TRY_AGAIN));
     } // UNKNOWN: the lease ends, and the relay tries again

@@ -24,16 +24,17 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.Gathering;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -61,7 +62,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
   private static final int BATCH = 500;
   private static final long REPEATED_NANOS = FirstPublish.TIMEOUT.toNanos() / 2;
   private static final Executor LATER =
-      CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+      Threads.perJobAfter("warren-repeated-submission", Duration.ofMillis(50));
 
   /**
    * The store as this door needs it.

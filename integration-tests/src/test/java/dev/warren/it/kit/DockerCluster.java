@@ -1,5 +1,6 @@
 package dev.warren.it.kit;
 
+import dev.warren.rabbit.connection.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,8 @@ final class DockerCluster implements TestCluster {
     try {
       CompletableFuture.allOf( // a node of RabbitMQ 4 waits for the others
               cluster.nodes.stream()
-                  .map(node -> CompletableFuture.runAsync(node::launch))
+                  .map(node ->
+                      CompletableFuture.runAsync(node::launch, Threads.perJob("cluster-start")))
                   .toArray(CompletableFuture<?>[]::new))
           .join();
       cluster.awaitWhole();

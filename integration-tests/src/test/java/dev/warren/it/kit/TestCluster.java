@@ -1,5 +1,6 @@
 package dev.warren.it.kit;
 
+import dev.warren.rabbit.connection.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -58,7 +59,8 @@ public interface TestCluster extends TestServers.Closable {
   default void start(List<? extends TestBroker> stopped) {
     CompletableFuture.allOf(
             stopped.stream()
-                .map(node -> CompletableFuture.runAsync(node::start))
+                .map(node ->
+                    CompletableFuture.runAsync(node::start, Threads.perJob("cluster-start")))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
   }

@@ -11,6 +11,7 @@ import dev.warren.client.WarrenClient;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
@@ -216,7 +217,8 @@ public final class Worker implements AutoCloseable {
           parts,
           (runtime, worker) -> {
             runtime.start();
-            var _ = runtime.spent().thenRunAsync(worker::close);
+            var _ =
+                runtime.spent().thenRunAsync(worker::close, Threads.perJob("warren-worker-close"));
             return worker;
           });
     }

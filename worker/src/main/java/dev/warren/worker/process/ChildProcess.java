@@ -75,7 +75,7 @@ final class ChildProcess {
 
   /** Runs an action when the process has exited. */
   void onExit(Runnable action) {
-    process.onExit().thenRun(action);
+    Threads.exitOf(process).thenRun(action);
   }
 
   /** Completes when the child is gone. */
@@ -146,11 +146,11 @@ final class ChildProcess {
 
   private void reap() {
     try {
-      if (process.isAlive()) {
-        process.onExit().get(LAST_WORDS_MILLIS, TimeUnit.MILLISECONDS);
+      if (!process.waitFor(LAST_WORDS_MILLIS, TimeUnit.MILLISECONDS)) {
+        log.debug("{} has closed its socket, but is still running", this);
       }
-    } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      log.debug("{} has closed its socket, but is still running", this);
+    } catch (InterruptedException e) {
+      log.debug("Failed to wait for the exit of {}", this);
     }
     String because = killedBecause;
     kill("it has closed its socket");

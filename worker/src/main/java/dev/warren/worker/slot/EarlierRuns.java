@@ -1,14 +1,14 @@
 package dev.warren.worker.slot;
 
+import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.settle.Delivery;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class EarlierRuns {
   /** A run's reply and its redelivery both follow the reconnect, in either order. */
   private static final Executor AFTER_REDELIVERY =
-      CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
+      Threads.perJobAfter("warren-earlier-runs", Duration.ofMinutes(1));
 
   private final RunningTasks running;
   private final Map<String, Delivery> ended = new ConcurrentHashMap<>(); // by task id
