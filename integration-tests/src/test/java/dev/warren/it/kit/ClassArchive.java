@@ -16,6 +16,7 @@ final class ClassArchive {
   private final String libraries;
   private final Path classList = LoggedProcess.folder().resolve(TestBroker.uniqueName("classes"));
   private final Path archive = Path.of(classList + ".jsa");
+  private boolean hasStarted;
   private LoggedProcess dump;
 
   ClassArchive(List<String> jars) {
@@ -26,8 +27,12 @@ final class ClassArchive {
   /** Returns the options of the next start, with the jars and then this folder as class path. */
   synchronized List<String> jvmOptions(Path classes) throws IOException {
     String classPath = libraries + File.pathSeparator + classes;
-    if (!Files.exists(classList)) {
+    if (!hasStarted) { // two JVMs would mix their lines
+      hasStarted = true;
       return List.of("-XX:DumpLoadedClassList=" + classList, "-cp", classPath);
+    }
+    if (!Files.exists(classList)) {
+      return List.of("-cp", classPath);
     }
     if (dump == null) {
       dump = startDump();
