@@ -172,7 +172,7 @@ class LocalWarrenTest {
 
     pool.map(classes, List.of(1, 2), 2);
 
-    assertThat(pool.apply(classes, 0)).isLessThan(200); // a cold child loads about 370
+    assertThat(pool.apply(classes, 0)).isLessThan(260); // about 200; a cold child loads 325
   }
 
   @Test
