@@ -8,7 +8,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.3</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -87,11 +87,24 @@
     <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <rabbit-amqp-client.version>5.39.0</rabbit-amqp-client.version><!-- as in bom/pom.xml -->
-    <springdoc.version>3.1.1</springdoc.version><!-- later ones are for Spring Boot 4.2 -->
+    <springdoc.version>3.4.0</springdoc.version>
     <lit-html.version>3.3.2</lit-html.version>
     <spotless.version>3.12.0</spotless.version>
     <google-java-format.version>2.0.0</google-java-format.version>
+    <!-- Newer than Spring Boot's choices. A user's application keeps those, and .ci/boot-versions tests them. -->
+    <awaitility.version>4.4.1</awaitility.version>
+    <flyway.version>13.15.0</flyway.version>
+    <h2.version>2.6.260</h2.version>
+    <hibernate-validator.version>9.2.0.Final</hibernate-validator.version>
+    <jackson-2-bom.version>2.23.1</jackson-2-bom.version>
+    <jackson-bom.version>3.3.1</jackson-bom.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <logback.version>1.6.10</logback.version>
+    <mariadb.version>4.0.0</mariadb.version>
+    <mockito.version>5.25.0</mockito.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <rabbitmq-client.version>5.39.0</rabbitmq-client.version><!-- as in bom/pom.xml -->
+    <selenium.version>4.55.0</selenium.version>
   </properties>
 
   <dependencyManagement>
@@ -275,8 +288,8 @@
                   <!-- A line for each advisory, and for each patch that .ci/patches finds: the build then
                        needs no network to notice. -->
                   <excludes>
-                    <exclude>org.springframework.boot:spring-boot:(,4.1.3)</exclude>
-                    <exclude>org.springdoc:*:(,3.1.1)</exclude>
+                    <exclude>org.springframework.boot:spring-boot:(,4.2.1)</exclude>
+                    <exclude>org.springdoc:*:(,3.4.0)</exclude>
                     <exclude>com.tngtech.archunit:*:(,1.5.1)</exclude>
                     <exclude>com.rabbitmq:amqp-client:(,5.37.0)</exclude>
                     <exclude>org.apache.tomcat.embed:tomcat-embed-core:(,11.0.25)</exclude>

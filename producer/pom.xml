@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-amqp</artifactId>
+      <artifactId>spring-boot-starter-rabbitmq</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -121,7 +121,7 @@
   <properties>
     <module.name>dev.warren.producer</module.name>
     <!-- Makes a client of the REST API in a test. -->
-    <openapi-generator.version>7.29.0</openapi-generator.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
     <skipTests>false</skipTests>
   </properties>
 

@@ -23,6 +23,11 @@
       <groupId>dev.warren</groupId>
       <artifactId>warren-worker</artifactId>
     </dependency>
+    <!-- The kit assembles the engine with Spring, also for the tests of a plain program. -->
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-client-spring-boot-starter</artifactId>
+    </dependency>
     <!-- Without Spring Boot's modules for JDBC, Flyway, validation and health: they would configure the application. -->
     <dependency>
       <groupId>dev.warren</groupId>

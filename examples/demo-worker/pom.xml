@@ -23,7 +23,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.warren</groupId>
-      <artifactId>warren-worker</artifactId>
+      <artifactId>warren-worker-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-rabbitmq</artifactId>
     </dependency>
     <!-- Metrics at warren.worker.management.port. -->
     <dependency>

@@ -29,9 +29,9 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-amqp</artifactId>
+      <artifactId>spring-boot-starter</artifactId>
     </dependency>
-    <!-- From Spring Boot 4.2 on, that starter is for AMQP 1.0 and lacks this. -->
+    <!-- Only the library, for the connection: Boot's starters for AMQP would configure the application. -->
     <dependency>
       <groupId>org.springframework.amqp</groupId>
       <artifactId>spring-rabbit</artifactId>

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.web.server.autoconfigure.ServerProperties.ForwardHeadersStrategy;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.web.access.AccessDeniedHandler;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 
@@ -41,7 +41,13 @@ final class LoopbackFilter extends OncePerRequestFilter {
   private static final List<String> FORWARDED =
       List.of("X-Forwarded-For", "Forwarded", "X-Forwarded-Host", "X-Real-IP", "Via");
 
-  private static final String FORWARD_STRATEGY = "server.forward-headers-strategy";
+  /** The names of the strategy that the running Spring Boot reads: 4.2 has added the first. */
+  private static final List<String> FORWARD_STRATEGIES =
+      ClassUtils.isPresent(
+              "org.springframework.boot.web.server.autoconfigure.ForwardedHeaderStrategy",
+              LoopbackFilter.class.getClassLoader())
+          ? List.of("server.request.header.forwarded.strategy", "server.forward-headers-strategy")
+          : List.of("server.forward-headers-strategy");
 
   private static final String SITE = "Sec-Fetch-Site";
   private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
@@ -77,17 +83,19 @@ final class LoopbackFilter extends OncePerRequestFilter {
         return setting;
       }
     }
+    boolean isOff = false;
+    for (String setting : FORWARD_STRATEGIES) {
+      String strategy = Binder.get(environment).bind(setting, String.class).orElse("").strip();
+      if (strategy.equalsIgnoreCase("none")) {
+        isOff = true;
+      } else if (!strategy.isEmpty()) {
+        return setting;
+      }
+    }
     CloudPlatform platform = CloudPlatform.getActive(environment);
-    ForwardHeadersStrategy otherwise =
-        platform != null && platform.isUsingForwardHeaders()
-            ? ForwardHeadersStrategy.NATIVE
-            : ForwardHeadersStrategy.NONE;
-    return Binder.get(environment)
-                .bind(FORWARD_STRATEGY, ForwardHeadersStrategy.class)
-                .orElse(otherwise)
-            == ForwardHeadersStrategy.NONE
-        ? null
-        : FORWARD_STRATEGY;
+    return !isOff && platform != null && platform.isUsingForwardHeaders()
+        ? FORWARD_STRATEGIES.getFirst()
+        : null;
   }
 
   /**

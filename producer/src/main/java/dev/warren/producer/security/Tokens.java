@@ -26,7 +26,6 @@ import org.springframework.security.oauth2.server.resource.web.BearerTokenResolv
 import org.springframework.security.oauth2.server.resource.web.DefaultBearerTokenResolver;
 import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationFilter;
 import org.springframework.security.web.AuthenticationEntryPoint;
-import org.springframework.web.client.RestTemplate;
 
 /**
  * Authenticates callers by OAuth2 tokens (JWT), which Spring Boot verifies: {@code
@@ -63,11 +62,13 @@ class Tokens {
 
   /** Sets timeouts for fetching the keys, for which Spring would wait forever. */
   @Bean
+  @SuppressWarnings("removal") // Spring Security 7.2 takes no RestClient here
   JwkSetUriJwtDecoderBuilderCustomizer boundedFetchOfKeys() {
     SimpleClientHttpRequestFactory requests = new SimpleClientHttpRequestFactory();
     requests.setConnectTimeout(KEYS_TIMEOUT);
     requests.setReadTimeout(KEYS_TIMEOUT);
-    return decoder -> decoder.restOperations(new RestTemplate(requests));
+    return decoder ->
+        decoder.restOperations(new org.springframework.web.client.RestTemplate(requests));
   }
 
   /** Verifies a token that does not come in a header. */
