@@ -26,8 +26,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * The properties {@code spring.rabbitmq.*} that describe a connection, with the meaning that Spring
- * Boot gives them. From Boot 4.2 on, Boot itself reads them only with a starter that earlier
- * versions lack, so Warren's starters cannot depend on it.
+ * Boot gives them. Boot itself reads them only with its starter for RabbitMQ, which Warren's
+ * starters do not bring, because it would configure the application.
  */
 final class RabbitSettings {
 

@@ -17,8 +17,8 @@ import org.springframework.util.ClassUtils;
  * How a Spring application reaches its broker. Where Spring Boot has configured a connection
  * factory, Warren copies it. Else {@link RabbitSettings} makes one from the same properties.
  *
- * <p>No class of Spring Boot's support for RabbitMQ is linked here, because each of Boot 3.5, 4.0
- * and 4.2 has them in another package.
+ * <p>No class of Spring Boot's support for RabbitMQ is linked here, because Boot 4.1 and 4.2 have
+ * them in different packages.
  *
  * @param addresses in random order unless {@code spring.rabbitmq.address-shuffle-mode} is set
  */
@@ -26,7 +26,6 @@ record SpringConnection(ConnectionFactory factory, List<Address> addresses) {
 
   private static final List<String> DETAILS =
       List.of(
-          "org.springframework.boot.autoconfigure.amqp.RabbitConnectionDetails",
           "org.springframework.boot.amqp.autoconfigure.RabbitConnectionDetails",
           "org.springframework.boot.rabbitmq.autoconfigure.RabbitConnectionDetails");
 

@@ -9,30 +9,43 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 
 /** Adds health indicators: whether the broker can be used, and whether tasks leave the outbox. */
 @AutoConfiguration(after = WarrenAutoConfiguration.class)
+@ConditionalOnClass(HealthIndicator.class)
 @ConditionalOnBean(Broker.class)
 public class WarrenHealthAutoConfiguration {
 
   private static final String OUTBOX = "management.health.warren-outbox.enabled";
 
-  private static HealthReport report(Broker broker) {
-    Broker.State state = broker.state();
-    return HealthReport.of(state == Broker.State.UP, Map.of("broker", state));
+  @Bean
+  HealthIndicator warrenHealthIndicator(Broker broker) {
+    return () -> {
+      Broker.State state = broker.state();
+      return (state == Broker.State.UP ? Health.up() : Health.down())
+          .withDetail("broker", state)
+          .build();
+    };
   }
 
-  private static HealthReport report(OutboxBacklog outbox) {
+  @Bean
+  @ConditionalOnBean(TransactionOutbox.class)
+  @ConditionalOnBooleanProperty(name = OUTBOX, matchIfMissing = true)
+  HealthIndicator warrenOutboxHealthIndicator(ObjectProvider<TransactionOutbox> outbox) {
+    return () -> health(outbox.getObject().backlog());
+  }
+
+  private static Health health(OutboxBacklog outbox) {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("rows", outbox.rows());
     details.put("oldest", outbox.oldest().stream().map(row -> row(row)).toList());
     if (outbox.lastError() != null) {
       details.put("lastError", outbox.lastError());
     }
-    return HealthReport.of(!outbox.isStuck(), details);
+    return (outbox.isStuck() ? Health.down() : Health.up()).withDetails(details).build();
   }
 
   private static Map<String, Object> row(OutboxBacklog.Row row) {
@@ -44,40 +57,5 @@ public class WarrenHealthAutoConfiguration {
       details.put("lastError", row.lastError());
     }
     return details;
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(HealthIndicator.class)
-  static class Boot4 {
-
-    @Bean
-    HealthIndicator warrenHealthIndicator(Broker broker) {
-      return HealthReport.Boot4.indicator(() -> report(broker));
-    }
-
-    @Bean
-    @ConditionalOnBean(TransactionOutbox.class)
-    @ConditionalOnBooleanProperty(name = OUTBOX, matchIfMissing = true)
-    HealthIndicator warrenOutboxHealthIndicator(ObjectProvider<TransactionOutbox> outbox) {
-      return HealthReport.Boot4.indicator(() -> report(outbox.getObject().backlog()));
-    }
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(name = HealthReport.BOOT_3)
-  static class Boot3 {
-
-    @Bean
-    static HealthReport.Boot3 warrenHealthIndicator(ObjectProvider<Broker> broker) {
-      return new HealthReport.Boot3(() -> report(broker.getObject()));
-    }
-
-    @Bean
-    @ConditionalOnBean(TransactionOutbox.class)
-    @ConditionalOnBooleanProperty(name = OUTBOX, matchIfMissing = true)
-    static HealthReport.Boot3 warrenOutboxHealthIndicator(
-        ObjectProvider<TransactionOutbox> outbox) {
-      return new HealthReport.Boot3(() -> report(outbox.getObject().backlog()));
-    }
   }
 }

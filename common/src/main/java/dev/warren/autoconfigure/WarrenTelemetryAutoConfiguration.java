@@ -25,12 +25,8 @@ import org.springframework.core.annotation.Order;
 /** Records the spans of tasks if the application traces. */
 @AutoConfiguration(
     before = WarrenAutoConfiguration.class,
-    afterName = {
-      "org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTracingAutoConfiguration",
-      // Spring Boot 3
-      "org.springframework.boot.actuate.autoconfigure.tracing.MicrometerTracingAutoConfiguration",
-      "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration"
-    })
+    afterName =
+        "org.springframework.boot.micrometer.tracing.autoconfigure.MicrometerTracingAutoConfiguration")
 @ConditionalOnClass({ObservationRegistry.class, Tracer.class})
 @ConditionalOnBooleanProperty(name = "management.opentelemetry.enabled", matchIfMissing = true)
 @ConditionalOnBean({ObservationRegistry.class, Tracer.class, Propagator.class})

@@ -30,10 +30,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(
     after = WarrenAutoConfiguration.class,
     before = {WarrenHealthAutoConfiguration.class, WarrenMetersAutoConfiguration.class},
-    afterName = {
-      "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
-      "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
-    })
+    afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnClass(name = "org.springframework.jdbc.datasource.DataSourceUtils")
 @ConditionalOnBean({DataSource.class, Warren.class})
 @ConditionalOnBooleanProperty(name = "warren.jdbc.enabled", matchIfMissing = true)

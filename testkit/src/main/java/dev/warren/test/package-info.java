@@ -38,7 +38,7 @@
  *       tables or Spring MVC stays off, with a warning.
  *   <li>Has {@code warren.enabled=false}: has no beans. A {@code @Stored} method runs as Spring
  *       alone would run it. {@code @WarrenTest} overrides the setting, except on a real broker.
- *   <li>Is cached while another one runs: takes no tasks, from Spring Boot 4.0 on.
+ *   <li>Is cached while another one runs: takes no tasks.
  * </ul>
  */
 @NullMarked

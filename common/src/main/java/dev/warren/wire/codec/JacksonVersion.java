@@ -16,8 +16,7 @@ final class JacksonVersion {
       Class.forName("com.fasterxml.jackson.annotation.JsonSerializeAs", false, loader);
     } catch (ClassNotFoundException e) {
       throw new ConfigurationException(
-          "Warren needs jackson-databind 3.1 and jackson-annotations 2.21, or later ones; upgrade"
-              + " Spring Boot to at least 3.5.16 or 4.0.10, or set these versions yourself",
+          "Warren needs jackson-databind 3.1 and jackson-annotations 2.21, or later ones; set these versions in your build",
           e);
     }
   }

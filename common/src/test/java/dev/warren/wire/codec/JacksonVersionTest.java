@@ -14,8 +14,8 @@ class JacksonVersionTest {
 
   @ParameterizedTest
   @ValueSource(classes = {DelegatingSerializer.class, JsonSerializeAs.class})
-  void theJacksonOfAnOldSpringBootIsRefusedWithTheRemedy(Class<?> missing) {
+  void anOldJacksonIsRefusedWithTheRemedy(Class<?> missing) {
     assertThatThrownBy(() -> JacksonVersion.require(new FilteredClassLoader(missing)))
-        .hasMessageContaining("upgrade Spring Boot");
+        .hasMessageContaining("set these versions");
   }
 }

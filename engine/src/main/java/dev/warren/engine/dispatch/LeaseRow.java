@@ -17,7 +17,7 @@ final class LeaseRow {
   private static final String RABBITMQ = "rabbitmq";
 
   /** Raise it in a release whose engines must not run tasks beside those of the last one. */
-  private static final int PROTOCOL = 2;
+  private static final int PROTOCOL = 3;
 
   /** As above, for all instances without a broker. */
   private static final String STORE = "store";

@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -96,15 +95,13 @@ record ClientRequests(
 
   void answer(List<Request> requests) {
     Deadline wanted = Deadline.in(IntakeTopology.REQUEST_TIMEOUT);
-    Map<Boolean, List<Request>> bySteps =
-        requests.stream().collect(Collectors.partitioningBy(runs.steps::takes));
-    runs.steps.answer(bySteps.getOrDefault(true, List.of()));
-    for (Request request : bySteps.getOrDefault(false, List.of())) {
+    runs.steps.answer(requests.stream().filter(StepRequests::is).toList());
+    for (Request request : requests) {
       if (request.body.path("operation").asString("").equals(Operation.REHEARSE.name())) {
         blockingExecutor.execute(() -> guarded(request, wanted, false));
       } else if (SLOW.contains(request.body.path("operation").asString(""))) {
         threads.run(request.from, () -> answer(request, wanted));
-      } else {
+      } else if (!StepRequests.is(request)) {
         answer(request, wanted);
       }
     }

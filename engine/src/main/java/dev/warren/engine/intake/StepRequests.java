@@ -20,18 +20,8 @@ import tools.jackson.databind.util.RawValue;
 
 /** Answers the requests of durable tasks' runs, many in one transaction. One thread; blocks. */
 record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
-
-  /**
-   * Returns whether a request is for this class. A worker of the last release may outlast its
-   * engines in a rollout. It claims no more durable tasks then, but the steps of its running ones
-   * must be recorded, or they would run again.
-   */
-  boolean takes(Request request) {
+  static boolean is(Request request) {
     String operation = request.body().path("operation").asString("");
-    if (operation.equals("STRICT_STEP")) { // that release's name for STEP
-      String verb = request.body().path("request").path("verb").asString("");
-      return !lease.awaitsOtherRelease() && !verb.equals(StepRequest.Verb.CLAIM.name());
-    }
     return IntakeFormat.Operation.STEP.name().equals(operation);
   }
 

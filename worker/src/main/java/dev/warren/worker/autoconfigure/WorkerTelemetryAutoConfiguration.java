@@ -12,11 +12,8 @@ import org.springframework.context.annotation.Bean;
 /** Records the worker's meters if the application has a meter registry. */
 @AutoConfiguration(
     before = WorkerAutoConfiguration.class,
-    afterName = {
-      "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
-      // Spring Boot 3
-      "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration"
-    })
+    afterName =
+        "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean(type = "io.micrometer.core.instrument.MeterRegistry")
 public class WorkerTelemetryAutoConfiguration {

@@ -2,7 +2,6 @@ package dev.warren.worker.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.autoconfigure.HealthReport;
 import dev.warren.worker.consume.SlotCount;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -15,9 +14,7 @@ class WorkerSlotsTest {
 
   @Test
   void healthTellsHowManySlotsTakeTasks() {
-    Health health =
-        HealthReport.Boot4.indicator(() -> WorkerSlotsAutoConfiguration.Reports.slots(fewer))
-            .health();
+    Health health = WorkerSlotsAutoConfiguration.SlotsHealth.health(fewer);
 
     assertThat(health.getStatus()).isEqualTo(Status.UP);
     assertThat(health.getDetails())
