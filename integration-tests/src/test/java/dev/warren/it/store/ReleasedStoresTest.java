@@ -52,7 +52,7 @@ class ReleasedStoresTest {
   @TempDir private Path folder;
 
   static Stream<Arguments> stores() {
-    return Stream.of("90ec123", "1699a8be", "b9dd35bb", "6e656701")
+    return Stream.of("90ec123", "1699a8be", "b9dd35bb", "6e656701", "fabbe99d")
         .flatMap(name -> Stream.of(Arguments.of(name, "h2"), Arguments.of(name, "postgresql")));
   }
 

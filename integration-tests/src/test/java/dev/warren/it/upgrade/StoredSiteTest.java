@@ -55,7 +55,14 @@ class StoredSiteTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"b9dd35bb, h2", "b9dd35bb, postgresql", "6e656701, h2", "6e656701, postgresql"})
+  @CsvSource({
+    "b9dd35bb, h2",
+    "b9dd35bb, postgresql",
+    "6e656701, h2",
+    "6e656701, postgresql",
+    "fabbe99d, h2",
+    "fabbe99d, postgresql"
+  })
   void whatSleptOrWaitedRunsOnceAndInItsOrder(String release, String vendor) throws Exception {
     String name = release + "-site";
     ReleasedStore store = new ReleasedStore(name, vendor, folder, DOWNTIME);
