@@ -30,8 +30,9 @@ COPY --from=build /app/dependencies/ ./
 COPY --from=build /app/spring-boot-loader/ ./
 COPY --from=build /app/snapshot-dependencies/ ./
 COPY --from=build /app/application/ ./
+COPY deploy/image/start.sh ./
 # A trial start leaves a cache of loaded classes, with which a start takes half the processor time.
-RUN java -XX:AOTCacheOutput=classes.aot -Xlog:aot*=off -Dspring.context.exit=onRefresh -jar warren-producer-app.jar \
+RUN sh start.sh --make-cache warren-producer-app.jar \
       --server.address=127.0.0.1 --warren.producer.trust-localhost=true --warren.producer.data=/tmp/data && rm -r /tmp/data
 # For the database file of a producer that is given no database: mount a volume here.
 RUN mkdir -m 700 /var/lib/warren && chown 10001:10001 /var/lib/warren
@@ -43,6 +44,4 @@ EXPOSE 8080
 # have no curl.
 HEALTHCHECK --start-period=60s --interval=5s --timeout=5s --retries=6 \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8081 && printf 'GET /actuator/health/readiness HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n' >&3 && read -r -t 4 status <&3 && [[ $status == *' 200'* ]]"]
-# Flags here and not in JAVA_TOOL_OPTIONS, which stays free for the users of the image.
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=75", "-XX:+ExitOnOutOfMemoryError", \
-  "-XX:AOTCache=classes.aot", "-Xlog:aot*=off", "-jar", "warren-producer-app.jar"]
+ENTRYPOINT ["sh", "start.sh", "warren-producer-app.jar"]

@@ -30,13 +30,12 @@ COPY --from=build /app/dependencies/ ./
 COPY --from=build /app/spring-boot-loader/ ./
 COPY --from=build /app/snapshot-dependencies/ ./
 COPY --from=build /app/application/ ./
+COPY deploy/image/start.sh ./
 # A trial start leaves a cache of loaded classes, with which a start takes half the processor time.
-RUN java -XX:AOTCacheOutput=classes.aot -Xlog:aot*=off -Dspring.context.exit=onRefresh -jar warren-demo-worker.jar
+RUN sh start.sh --make-cache warren-demo-worker.jar
 USER 10001:10001
 # The worker writes this file anew every 2 s while it is connected and takes tasks.
 ENV WARREN_WORKER_READYFILE=/tmp/warren-worker.ready
 HEALTHCHECK --start-period=60s --interval=5s --timeout=5s --retries=6 \
   CMD ["bash", "-c", "[ $(($(date +%s) - $(stat -c %Y $WARREN_WORKER_READYFILE))) -lt 15 ]"]
-# Flags here and not in JAVA_TOOL_OPTIONS: what a worker starts would inherit them with the environment.
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=75", "-XX:+ExitOnOutOfMemoryError", \
-  "-XX:AOTCache=classes.aot", "-Xlog:aot*=off", "-jar", "warren-demo-worker.jar"]
+ENTRYPOINT ["sh", "start.sh", "warren-demo-worker.jar"]

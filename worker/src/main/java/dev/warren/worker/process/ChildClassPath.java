@@ -3,10 +3,14 @@ package dev.warren.worker.process;
 import dev.warren.process.JvmCommand;
 import dev.warren.schedule.Hash;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -44,6 +48,13 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
       List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 
   /**
+   * Options that keep machine code out of the archive. Its folder may be in an image or on a shared
+   * disk, and another processor may lack the instructions of this one (JDK-8388703).
+   */
+  private static final List<String> WITHOUT_MACHINE_CODE =
+      List.of("-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
+
+  /**
    * The code of this JVM's application.
    *
    * @param cache the folder that outlives the worker; null for none
@@ -71,11 +82,17 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
     }
   }
 
-  /** The name of the folder for a jar, which differs for another jar of the same name. */
-  private static String name(Path jar) throws IOException {
-    String what = jar + " " + Files.size(jar) + " " + Files.getLastModifiedTime(jar);
-    byte[] hash = Hash.sha256().digest(what.getBytes(StandardCharsets.UTF_8));
-    return HexFormat.of().formatHex(hash, 0, NAME_BYTES);
+  /**
+   * Names the folder after the jar's content. Builds can give different jars the same size and
+   * time, and Java 25.0.3 takes classes from an archive even if their jar has changed.
+   */
+  static String name(Path jar) throws IOException {
+    MessageDigest hash = Hash.sha256();
+    hash.update(jar.getFileName().toString().getBytes(StandardCharsets.UTF_8));
+    try (InputStream content = new DigestInputStream(Files.newInputStream(jar), hash)) {
+      content.transferTo(OutputStream.nullOutputStream());
+    }
+    return HexFormat.of().formatHex(hash.digest(), 0, NAME_BYTES);
   }
 
   /** Unpacks a jar. Several workers may do so at a time; the folder of the first one stays. */
@@ -124,6 +141,8 @@ record ChildClassPath(String classPath, @Nullable Path archive) {
   }
 
   private static List<String> with(String... options) {
-    return Stream.concat(WHERE_IT_WAS_MADE_FOR.stream(), Stream.of(options)).toList();
+    return Stream.of(WHERE_IT_WAS_MADE_FOR, WITHOUT_MACHINE_CODE, List.of(options))
+        .flatMap(List::stream)
+        .toList();
   }
 }
