@@ -26,7 +26,7 @@
 {{- $settings := include "warren.settings" (dict "root" . "queues" $queues) | fromJson -}}
 {{- $_ := set $settings "spring.datasource.url" .Values.database.url -}}
 {{- $_ = merge $settings (dict "server.address" "0.0.0.0" "server.port" 8080 "management.server.address" "0.0.0.0" "management.server.port" 8081) -}}
-{{- if and $ingress.enabled (not (hasKey (default dict $own.settings) "server.forward-headers-strategy")) -}}
+{{- if and $ingress.enabled (not (pick (default dict $own.settings) "server.forward-headers-strategy" "server.request.header.forwarded.strategy")) -}}
 {{- $_ = set $settings "server.forward-headers-strategy" "framework" -}}
 {{- end -}}
 {{- range $name, $key := .Values.apiKeys -}}

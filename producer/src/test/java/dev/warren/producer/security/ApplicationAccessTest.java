@@ -57,6 +57,9 @@ class ApplicationAccessTest {
   @ParameterizedTest
   @CsvSource({
     "server.forward-headers-strategy, framework",
+    "server.forward-headers-strategy, native",
+    "server.request.header.forwarded.strategy, framework",
+    "server.request.header.forwarded.strategy, web-server",
     "server.tomcat.remoteip.remote-ip-header, X-Forwarded-For",
     "server.tomcat.remoteip.protocol-header, X-Forwarded-Proto"
   })

@@ -66,14 +66,15 @@ class AuthenticationModeTest {
   }
 
   /** Their headers tell that a caller is elsewhere, and Spring takes these out of a request. */
-  @Test
-  void withoutKeysItDoesNotStartBehindAProxy() {
-    environment.setProperty("server.forward-headers-strategy", "framework");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"server.forward-headers-strategy", "server.request.header.forwarded.strategy"})
+  void withoutKeysItDoesNotStartBehindAProxy(String strategy) {
+    environment.setProperty(strategy, "framework");
 
     assertThatThrownBy(() -> admission(NONE, "127.0.0.1", null))
         .isInstanceOf(ConfigurationException.class)
-        .hasMessageContainingAll(
-            "warren.producer.api-keys", "server.forward-headers-strategy", "trust-localhost");
+        .hasMessageContainingAll("warren.producer.api-keys", strategy, "trust-localhost");
     assertThatCode(() -> admission(ONE, "127.0.0.1", null)).doesNotThrowAnyException();
   }
 
