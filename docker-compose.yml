@@ -17,7 +17,7 @@
 #   WARREN_DATABASE_PASSWORD     of the producer's role in PostgreSQL. Default: producer-dev
 #   WARREN_POSTGRES_PASSWORD     of PostgreSQL's superuser. Default: postgres-dev. Both are set when the
 #                                database is made, and later with ALTER ROLE
-#   WARREN_RABBITMQ_IMAGE        the broker's image. Default: rabbitmq:4.2-management. A volume opens on the
+#   WARREN_RABBITMQ_IMAGE        the broker's image. Default: rabbitmq:4.3-management. A volume opens on the
 #                                version that wrote it, and on the next minor version
 #   WARREN_HTTP_PORT             port of the REST API. Default: 8080
 #   WARREN_MANAGEMENT_PORT       port of RabbitMQ's management pages. Default: 15672
@@ -55,7 +55,7 @@ x-settings: &settings
 services:
   rabbitmq:
     <<: *service
-    image: ${WARREN_RABBITMQ_IMAGE:-rabbitmq:4.2-management}
+    image: ${WARREN_RABBITMQ_IMAGE:-rabbitmq:4.3-management}
     hostname: rabbitmq # the broker files its data under its host's name
     user: rabbitmq # as root the image would only change the owner of its data and come to this
     entrypoint: [bash, /etc/warren/rabbitmq.sh]
@@ -85,6 +85,8 @@ services:
 
   postgres:
     <<: *service
+    # No major version opens the files of another, and from 18 on the image has another path for them.
+    # So a change of this version needs a dump and a new volume. 17 is supported until November 2029.
     image: postgres:17
     user: postgres # as root the image would only change the owner of its data and come to this
     read_only: true
@@ -144,7 +146,7 @@ services:
   prometheus:
     <<: *service
     profiles: [observability]
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.2
     read_only: true
     volumes:
       - prometheus-data:/prometheus
@@ -157,7 +159,7 @@ services:
   grafana:
     <<: *service
     profiles: [observability]
-    image: grafana/grafana:12.1.1
+    image: grafana/grafana:13.2.0
     environment: # nobody can log in; everybody on this machine can look
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"

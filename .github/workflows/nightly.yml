@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 150
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -29,7 +29,7 @@ jobs:
             -Dwarren.cluster.seconds="${SECONDS_OF_FAULTS:-3600}" -Dwarren.cluster.tasks=10000 -Dit.timeout=8400
         env:
           SECONDS_OF_FAULTS: ${{ inputs.seconds }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: logs
@@ -41,7 +41,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the last release is built from the history
       - uses: actions/setup-java@v5
@@ -54,5 +54,5 @@ jobs:
       - name: Run the starters on each version of Spring Boot
         run: |
           sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server
-          .ci/boot-versions --all
-          .ci/boot-versions --all --gradle
+          .ci/boot-versions
+          .ci/boot-versions --gradle

@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 60
     environment: release
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -35,7 +35,7 @@ jobs:
           .ci/archive
       - name: Pack the Helm chart
         run: helm package deploy/helm --destination dist/target
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: archive
           path: dist/target/warren-*gz
@@ -63,7 +63,7 @@ jobs:
       PREFIX: ${{ vars.IMAGE_PREFIX }}
       ARCHITECTURE: ${{ matrix.architecture }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: Sign in to the registry
         run: printf %s "$PASSWORD" | docker login "${PREFIX%%/*}" --username "$USERNAME" --password-stdin
         env:
@@ -98,7 +98,7 @@ jobs:
             image=$PREFIX/$name:${GITHUB_REF_NAME#v}
             docker buildx imagetools create --tag "$image" "$image-amd64" "$image-arm64"
           done
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: archive
       - name: Publish the archive with its checksum

@@ -19,7 +19,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the history tells which files are new
       - uses: actions/setup-java@v5
@@ -27,7 +27,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: .ci/lint
@@ -37,7 +37,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -55,7 +55,7 @@ jobs:
       matrix:
         rabbitmq: ["3.13", "4.0", "4.1", "4.2", "4.3"]
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the Java API is compared with released commits
       - uses: actions/setup-java@v5
@@ -67,7 +67,7 @@ jobs:
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends python3-celery prometheus pgbouncer
       - name: Test on RabbitMQ ${{ matrix.rabbitmq }}
         run: ./warren test --all -B -ntp -Dwarren.test.rabbitmq-image=rabbitmq:${{ matrix.rabbitmq }}-management
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: logs-rabbitmq${{ matrix.rabbitmq }}

@@ -26,7 +26,7 @@ final class ContainerBroker extends OwnBroker {
     return Machine.find("docker").isPresent()
             && Machine.output("docker", "image", "inspect", floating).isPresent()
         ? floating
-        : "rabbitmq:4.2-management";
+        : "rabbitmq:4.3-management";
   }
 
   /** Whether a Docker engine answers and has the image, or can fetch it. */

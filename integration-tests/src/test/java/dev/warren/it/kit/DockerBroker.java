@@ -13,7 +13,7 @@ final class DockerBroker implements TestBroker {
 
   static final DockerImageName IMAGE =
       DockerImageName.parse(
-          System.getProperty("warren.test.rabbitmq-image", "rabbitmq:4.2-management"));
+          System.getProperty("warren.test.rabbitmq-image", "rabbitmq:4.3-management"));
   private static final int AMQP = 5672;
   private static final int STOP_SECONDS = 30;
 

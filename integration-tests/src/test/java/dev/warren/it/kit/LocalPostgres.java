@@ -63,6 +63,10 @@ final class LocalPostgres implements TestPostgres {
   }
 
   private static @Nullable Path findPrograms() {
+    String chosen = System.getProperty("warren.test.postgresql", "");
+    if (!chosen.isEmpty()) {
+      return Path.of(chosen);
+    }
     Stream<Path> onPath =
         Stream.of(System.getenv("PATH").split(":")).filter(d -> !d.isEmpty()).map(Path::of);
     return Stream.concat(onPath, packaged())
