@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Four applications as a user writes them. .ci/boot-versions copies them, and fills in the versions. -->
+<!-- Applications as a user writes them. .ci/boot-versions copies them, and fills in the versions. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -20,6 +20,9 @@
     <module>worker</module>
     <module>monitored</module>
     <module>embedded</module>
+    <module>plain</module>
+    <module>sender</module>
+    <module>sender-with-warren</module>
   </modules>
   <build>
     <finalName>app</finalName>

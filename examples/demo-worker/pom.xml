@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.warren</groupId>
-      <artifactId>warren-worker-spring-boot-starter</artifactId>
+      <artifactId>warren-worker</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -2,6 +2,7 @@ package dev.warren;
 
 import dev.warren.client.LocalWarren;
 import dev.warren.client.RabbitWarren;
+import dev.warren.logging.DefaultLogging;
 import dev.warren.telemetry.WarrenTelemetry;
 import java.util.List;
 import tools.jackson.core.type.TypeReference;
@@ -52,6 +53,7 @@ public interface Warren extends AutoCloseable {
    *     which needs Micrometer
    */
   static Warren connect(String uri, WarrenSettings settings, WarrenTelemetry telemetry) {
+    DefaultLogging.installIfAbsent();
     return RabbitWarren.connect(uri, settings, telemetry);
   }
 
@@ -82,6 +84,7 @@ public interface Warren extends AutoCloseable {
 
   /** Like {@link #local(Object...)}, with settings. */
   static Warren local(WarrenSettings settings, Object... tasks) {
+    DefaultLogging.installIfAbsent();
     return LocalWarren.start(settings, List.of(tasks));
   }
 

@@ -37,6 +37,7 @@ import dev.warren.wire.WireFormat;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -190,8 +191,11 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
       return localPool(workers(), port(), queue, processes);
     }
     ReplyListener listener = replies(replyQueueType()).awaitOpen();
-    ProcessOrders orders =
-        PoolProcesses.orders(this, queue, processes, broker.connectionProperties());
+    Map<String, String> given = new HashMap<>(broker.connectionProperties());
+    if (ownsBroker && !wire().payloads().hasCodecs()) {
+      given.put(ProcessOrders.PLAIN_PARENT, "true");
+    }
+    ProcessOrders orders = PoolProcesses.orders(this, queue, processes, given);
     QueuePool pool =
         new QueuePool(
             this,

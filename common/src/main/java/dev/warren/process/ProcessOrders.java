@@ -34,6 +34,9 @@ public record ProcessOrders(
    */
   public static final String STARTING = "warren.pool.process.starting";
 
+  /** Is among the properties if the pool's process has nothing that only Spring's settings give. */
+  public static final String PLAIN_PARENT = "warren-plain-parent";
+
   private static final List<String> LOCALE =
       List.of("user.language", "user.script", "user.country", "user.variant");
 

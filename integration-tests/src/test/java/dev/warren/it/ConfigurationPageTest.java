@@ -232,7 +232,7 @@ class ConfigurationPageTest {
       case "Integer" -> "integer";
       case "Double" -> "number";
       case "Boolean" -> "boolean";
-      case "DataSize" -> "size";
+      case "DataSize", "MemorySize" -> "size";
       case "List", "Set" -> "list";
       case "Map" -> "map";
       case "Path" -> "path";

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
-import org.springframework.util.unit.DataSize;
 
 /**
  * The worker's settings, {@code warren.worker.*}. An unset value (null) gets its default here, and
@@ -426,7 +425,7 @@ public record WorkerProperties(
   public record ChildProperties(
       @Nullable Integer maxTasks,
       @Nullable Duration maxAge,
-      @Nullable DataSize maxMemory,
+      @Nullable MemorySize maxMemory,
       Duration startTimeout,
       Duration silence,
       List<String> jvmArgs,
@@ -439,7 +438,7 @@ public record WorkerProperties(
     public ChildProperties(
         @Nullable Integer maxTasks,
         @Nullable Duration maxAge,
-        @Nullable DataSize maxMemory,
+        @Nullable MemorySize maxMemory,
         @Nullable Duration startTimeout,
         @Nullable Duration silence,
         @Nullable List<String> jvmArgs,
@@ -449,9 +448,9 @@ public record WorkerProperties(
       atLeast("warren.worker.child.max-tasks", 1, maxTasks);
       this.maxTasks = maxTasks;
       this.maxAge = positive("warren.worker.child.max-age", maxAge);
-      if (maxMemory != null && maxMemory.toBytes() <= 0) {
+      if (maxMemory != null && maxMemory.bytes() <= 0) {
         throw new IllegalArgumentException(
-            "warren.worker.child.max-memory must be more than 0: " + maxMemory);
+            "warren.worker.child.max-memory must be more than 0: " + maxMemory.bytes());
       }
       this.maxMemory = maxMemory;
       Duration start = positive("warren.worker.child.start-timeout", startTimeout);
@@ -480,7 +479,7 @@ public record WorkerProperties(
     }
 
     /** Returns these settings with another {@link #maxMemory()}. */
-    public ChildProperties withMaxMemory(@Nullable DataSize value) {
+    public ChildProperties withMaxMemory(@Nullable MemorySize value) {
       return with(draft -> draft.maxMemory = value);
     }
 
@@ -533,7 +532,7 @@ public record WorkerProperties(
     private final class ChildDraft {
       @Nullable Integer maxTasks = maxTasks();
       @Nullable Duration maxAge = maxAge();
-      @Nullable DataSize maxMemory = maxMemory();
+      @Nullable MemorySize maxMemory = maxMemory();
       Duration startTimeout = startTimeout();
       Duration silence = silence();
       List<String> jvmArgs = jvmArgs();

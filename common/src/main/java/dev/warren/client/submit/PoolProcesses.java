@@ -20,10 +20,10 @@ public final class PoolProcesses {
    * A short drain timeout is enough: when a process is asked to stop, only cancelled tasks may
    * still run.
    */
-  private static final String DRAIN = "5s";
+  private static final String DRAIN = "PT5S";
 
   /** All processes know the same tasks, so no other process could run an unknown task. */
-  private static final String UNKNOWN_TASK_TTL = "0s";
+  private static final String UNKNOWN_TASK_TTL = "PT0S";
 
   private PoolProcesses() {}
 

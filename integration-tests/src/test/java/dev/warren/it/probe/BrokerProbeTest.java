@@ -73,7 +73,7 @@ class BrokerProbeTest extends ProbeContract {
                     .split(File.pathSeparator))
             .filter(entry ->
                 entry.matches(
-                    ".*(test-classes|(common|worker)/target/[^/]*|(amqp-client|jackson-(core|databind|annotations)|slf4j-api|netty-[^/]*)-[^/]*jar)"))
+                    ".*(test-classes|(common|worker)/target/[^/]*|(amqp-client|jackson-(core|databind|annotations)|slf4j-api)-[^/]*jar)"))
             .collect(Collectors.joining(File.pathSeparator));
 
     String output =

@@ -9,16 +9,12 @@ import dev.warren.worker.execute.DeclaredTask;
 import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.process.PlainChild;
-import java.lang.reflect.AnnotatedElement;
+import dev.warren.worker.process.SpringNeed;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The task classes of a local pool. Only its children create objects of them. A child starts Spring
@@ -28,41 +24,12 @@ final class PoolClasses {
 
   private static final String POOL_WORKER = "dev.warren.worker.pool.PoolWorker";
 
-  /** The annotations that have no effect without Spring. */
-  private static final Pattern SPRINGS =
-      Pattern.compile(
-          "org\\.springframework\\..*|jakarta\\.(inject|transaction)\\..*|jakarta\\.annotation\\.(PostConstruct|PreDestroy|Resource)");
-
   private final List<Class<?>> classes;
   private final boolean usesSpring;
 
   PoolClasses(List<Class<?>> given, boolean isInSpring) {
     this.classes = given.stream().distinct().toList();
-    this.usesSpring =
-        (isInSpring || classes.stream().anyMatch(PoolClasses::needsSpring)) && hasSpring();
-  }
-
-  private static boolean hasSpring() {
-    return PoolClasses.class.getResource("/org/springframework/boot/SpringApplication.class")
-        != null;
-  }
-
-  private static boolean needsSpring(Class<?> type) {
-    return !PlainChild.canCreate(type)
-        || PlainTasks.of(type).stream().anyMatch(DeclaredTask::isOnce)
-        || Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-            .flatMap(PoolClasses::withMembers)
-            .flatMap(element -> Arrays.stream(element.getAnnotations()))
-            .anyMatch(
-                annotation -> SPRINGS.matcher(annotation.annotationType().getName()).matches());
-  }
-
-  private static Stream<AnnotatedElement> withMembers(Class<?> type) {
-    List<AnnotatedElement> all = new ArrayList<>(List.of(type));
-    all.addAll(List.of(type.getDeclaredConstructors()));
-    all.addAll(List.of(type.getDeclaredFields()));
-    all.addAll(List.of(type.getDeclaredMethods()));
-    return all.stream();
+    this.usesSpring = SpringNeed.of(classes, isInSpring);
   }
 
   /**
@@ -77,21 +44,14 @@ final class PoolClasses {
     } else {
       classes.forEach(type -> found.put(type, PlainTasks.of(type)));
     }
-    found.forEach((type, tasks) -> tasks.forEach(task -> register(type, task, registry)));
+    found.forEach((type, tasks) ->
+        tasks.forEach(task -> task.register(registry, BeanMethod.inChild(type, task.method()))));
     if (registry.names().isEmpty()) {
       throw new ConfigurationException(
           "the pool's classes %s have no task: annotate a public method with @Task, or implement an interface with @TaskApi"
               .formatted(classes.stream().map(Class::getName).toList()),
           null);
     }
-  }
-
-  private void register(Class<?> type, DeclaredTask task, TaskRegistry registry) {
-    if (task.isOnce() && !usesSpring) {
-      throw new ConfigurationException(
-          "task %s needs Spring on the class path, for once".formatted(task.name()), null);
-    }
-    task.register(registry, BeanMethod.inChild(type, task.method()));
   }
 
   /**

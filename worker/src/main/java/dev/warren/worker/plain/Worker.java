@@ -8,6 +8,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
 import dev.warren.client.LocalWarren;
 import dev.warren.client.WarrenClient;
+import dev.warren.logging.DefaultLogging;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
@@ -21,6 +22,7 @@ import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.DeclaredTask;
+import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.execute.IsolationRouter;
 import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.TaskExecutor;
@@ -38,6 +40,7 @@ import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -65,9 +68,14 @@ public final class Worker implements AutoCloseable {
 
   private static final String NAME = "warren-worker";
 
+  static {
+    DefaultLogging.installIfAbsent();
+  }
+
   private final BooleanSupplier isReady;
   private final Runnable stop;
   private boolean isClosed; // guarded by this
+  final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   private Worker(BooleanSupplier isReady, Runnable stop) {
     this.isReady = isReady;
@@ -105,7 +113,11 @@ public final class Worker implements AutoCloseable {
   public synchronized void close() {
     if (!isClosed) {
       isClosed = true;
-      stop.run();
+      try {
+        stop.run();
+      } finally {
+        closed.complete(null);
+      }
     }
   }
 
@@ -210,6 +222,13 @@ public final class Worker implements AutoCloseable {
      */
     public Worker start() {
       Parts parts = assemble();
+      new Initializer(
+              parts.registry,
+              parts.registry.wire().mapper(),
+              () -> {},
+              parts.own.initializer(),
+              parts.own.initializerArgs())
+          .run();
       if (owner != null) {
         return inMemory(parts, (MemorySource) owner.workers());
       }
@@ -286,13 +305,14 @@ public final class Worker implements AutoCloseable {
       if (tasks.isEmpty()) {
         throw new ConfigurationException("this worker knows no task: register an object", null);
       }
-      if (properties.initializer() != null || properties.readyFile() != null) {
+      if (properties.readyFile() != null) {
         throw new ConfigurationException(
-            "an initializer and a ready file need a worker with Spring; remove that setting", null);
+            "a ready file needs a worker with Spring; remove that setting", null);
       }
       for (DeclaredTask task : tasks) {
-        if (task.isOnce() || task.method().getAnnotationsByType(Schedule.class).length > 0) {
-
+        if (task.isOnce()
+            || (properties.declareSchedules()
+                && task.method().getAnnotationsByType(Schedule.class).length > 0)) {
           throw new ConfigurationException(
               "task %s needs a worker with Spring, for once or @Schedule".formatted(task.name()),
               null);

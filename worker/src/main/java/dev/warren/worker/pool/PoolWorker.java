@@ -1,7 +1,10 @@
 package dev.warren.worker.pool;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.logging.DefaultLogging;
 import dev.warren.process.ProcessOrders;
+import dev.warren.worker.plain.PlainPoolWorker;
+import dev.warren.worker.process.SpringNeed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,9 +18,10 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
- * A worker process of a pool that owns its processes: a Spring application with only the pool's
- * task classes and the worker. A task class can add more, for instance with
- * {@code @EnableAutoConfiguration}. The application's own {@code application.properties} apply.
+ * A worker process of a pool that owns its processes: a plain worker, unless {@link SpringNeed}
+ * says otherwise. Then it is a Spring application with only the pool's task classes and the worker.
+ * A task class can add more, for instance with {@code @EnableAutoConfiguration}. The application's
+ * own {@code application.properties} apply.
  *
  * <p>The first line of the standard input is a {@link ProcessOrders}. When that input ends, the
  * pool's own process is gone, and this process halts at once.
@@ -43,6 +47,7 @@ public final class PoolWorker {
     System.setIn(InputStream.nullInputStream()); // tasks must not read it
     ProcessOrders orders = ProcessOrders.of(line);
     orders.setSystemProperties();
+    DefaultLogging.installIfAbsent();
     System.setProperty(ProcessOrders.STARTING, "true");
     try {
       run(orders);
@@ -72,8 +77,13 @@ public final class PoolWorker {
   }
 
   private static void run(ProcessOrders orders) {
+    List<Class<?>> classes = orders.sources().stream().<Class<?>>map(PoolWorker::load).toList();
+    if (!SpringNeed.of(classes, !orders.properties().containsKey(ProcessOrders.PLAIN_PARENT))) {
+      new PlainPoolWorker(orders).start(classes);
+      return;
+    }
     List<Class<?>> sources = new ArrayList<>(List.of(PoolWorker.class));
-    orders.sources().forEach(name -> sources.add(load(name)));
+    sources.addAll(classes);
     SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
     application.setWebApplicationType(WebApplicationType.NONE);
     application.run(arguments(orders.properties()));

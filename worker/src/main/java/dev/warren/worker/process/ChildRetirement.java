@@ -40,9 +40,9 @@ final class ChildRetirement {
     }
     if (settings.maxMemory() != null) {
       Long resident = HostFacts.residentBytes(child.pid());
-      if (resident != null && resident > settings.maxMemory().toBytes()) {
+      if (resident != null && resident > settings.maxMemory().bytes()) {
         return "it has %d MB of memory, more than %d"
-            .formatted(resident >> 20, settings.maxMemory().toMegabytes());
+            .formatted(resident >> 20, settings.maxMemory().bytes() >> 20);
       }
     }
     return null;

@@ -75,7 +75,7 @@ public record PlainChild(
         Stream.of(tasks, carriers, interceptors, codecs).flatMap(List::stream).toList()) {
       if (!canCreate(type)) {
         throw new ConfigurationException(
-            "a child process creates its own %s, which needs a constructor without parameters, or in a local Warren one that takes only the Warren; make it a top-level or static class with one, or run the tasks in threads"
+            "a child process creates its own %s, which needs a constructor without parameters, or in a pool or a local Warren one that takes only the Warren; make it a top-level or static class with one, or run the tasks in threads"
                 .formatted(type.getName()),
             null);
       }
@@ -88,6 +88,11 @@ public record PlainChild(
         && !Modifier.isAbstract(type.getModifiers())
         && Arrays.stream(type.getDeclaredConstructors())
             .anyMatch(one -> one.getParameterCount() == 0 || takesWarren(one));
+  }
+
+  /** Returns whether a class has a constructor that takes only a {@link Warren}. */
+  public static boolean takesWarren(Class<?> type) {
+    return Arrays.stream(type.getDeclaredConstructors()).anyMatch(PlainChild::takesWarren);
   }
 
   private static boolean takesWarren(Constructor<?> constructor) {
@@ -157,7 +162,7 @@ public record PlainChild(
             .retryingByDefault(Integer.parseInt(text(orders, RETRIES)));
     List<Object> objects = orders.sources().stream().map(creation).toList();
     objects.stream()
-        .filter(object -> !PlainTasks.of(object.getClass()).isEmpty())
+        .filter(PlainChild::hasTasks)
         .forEach(object -> PlainTasks.register(object, registry));
     registry.intercept(
         create(orders, CARRIERS, ContextCarrier.class, creation),
@@ -192,7 +197,8 @@ public record PlainChild(
                 one -> one.getKey().substring(EXCEPTION.length()), Map.Entry::getValue));
   }
 
-  private static void initialize(Object object) {
+  /** Runs the methods with {@code @PoolInitializer} of an object. */
+  public static void initialize(Object object) {
     Set<String> done = new HashSet<>(); // a method that is overridden runs once
     for (Method method : PlainTasks.methods(object.getClass()).toList()) {
       if (method.isAnnotationPresent(PoolInitializer.class) && done.add(method.getName())) {
@@ -206,12 +212,16 @@ public record PlainChild(
     return text(orders, list).lines().map(creation).map(type::cast).toList();
   }
 
-  private static Object create(String name, @Nullable Warren warren) {
+  /** Returns whether an object of a pool's class has tasks, and not only initializers. */
+  public static boolean hasTasks(Object object) {
+    return !PlainTasks.of(object.getClass()).isEmpty();
+  }
+
+  /** Creates an object of a class, with the Warren if a constructor takes it. */
+  public static Object create(String name, @Nullable Warren warren) {
     try {
       Class<?> type = ChildMain.load(name);
-      boolean getsWarren =
-          warren != null
-              && Arrays.stream(type.getDeclaredConstructors()).anyMatch(PlainChild::takesWarren);
+      boolean getsWarren = warren != null && takesWarren(type);
       Constructor<?> constructor =
           getsWarren ? type.getDeclaredConstructor(Warren.class) : type.getDeclaredConstructor();
       constructor.setAccessible(true);
