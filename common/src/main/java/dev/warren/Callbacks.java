@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * callbacks of a {@link Warren}, one after the other, so callbacks need no locks among themselves.
  * An exception from a callback is logged and has no other effect.
  *
- * <p>A callback must return within 10 s. After that, its handle becomes ready anyway, and Warren
- * drops all further callbacks until this one returns; their handles still become ready. A callback
- * must not wait for another handle that has callbacks.
+ * <p>A callback must return within 30 s. After that, its handle becomes ready anyway. Until it
+ * returns, no other callback can run, and each handle whose callback is due fails with a {@link
+ * WarrenException} that says so. A callback must not wait for another handle that has callbacks.
  *
  * @param onSuccess receives the value, which is null if the task returned none; or null for no
  *     callback

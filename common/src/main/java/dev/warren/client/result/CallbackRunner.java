@@ -14,6 +14,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,14 +25,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A callback is user code: it may throw, and it may never return. Its handle completes in any
  * case (I7). A callback delays its own handle and the callbacks behind it by {@link #LIMIT} at
- * most. Until such a callback returns, all further callbacks are dropped, which bounds the number
- * of waiting callbacks.
+ * most. Until such a callback returns, no other one can run, and their handles fail. So a handle
+ * never succeeds without its callback.
  *
  * <p>A {@link StageExecutor} runs the stages that users add to the futures of handles.
  */
 public final class CallbackRunner implements AutoCloseable {
 
-  public static final Duration LIMIT = Duration.ofSeconds(10);
+  public static final Duration LIMIT = Duration.ofSeconds(30);
 
   private static final Logger log = LoggerFactory.getLogger(CallbackRunner.class);
 
@@ -66,27 +67,18 @@ public final class CallbackRunner implements AutoCloseable {
    * Queues a callback and returns. The handle completes after the callback.
    *
    * @param complete completes the handle; may be called twice
+   * @param fail fails the handle in place of both; gets the reason why the callback cannot run
    */
-  void run(Runnable callback, Runnable complete) {
-    AtomicBoolean isOpen = new AtomicBoolean(true);
+  void run(Runnable callback, Runnable complete, Consumer<String> fail) {
     open.incrementAndGet();
-    Turn turn =
-        new Turn(
-            callback,
-            () -> {
-              complete.run();
-              if (isOpen.getAndSet(false)) {
-                open.decrementAndGet();
-              }
-            });
+    Turn turn = new Turn(callback, complete, fail);
     try {
       thread.execute(turn);
       if (isStuck() && thread.remove(turn)) {
-        turn.drop();
+        turn.failBehindStuck();
       }
     } catch (RejectedExecutionException e) {
-      log.warn("a callback does not run, because its Warren is closed");
-      turn.complete.run();
+      turn.fail("its Warren is closed");
     }
   }
 
@@ -136,11 +128,14 @@ public final class CallbackRunner implements AutoCloseable {
   private final class Turn implements Runnable {
     private final Runnable callback;
     private final Runnable complete;
+    private final Consumer<String> fail;
+    private final AtomicBoolean isOpen = new AtomicBoolean(true);
     private volatile @Nullable Thread runner;
 
-    Turn(Runnable callback, Runnable complete) {
+    Turn(Runnable callback, Runnable complete, Consumer<String> fail) {
       this.callback = callback;
       this.complete = complete;
+      this.fail = fail;
     }
 
     @Override
@@ -156,7 +151,7 @@ public final class CallbackRunner implements AutoCloseable {
       } finally {
         current = null;
         limit.cancel(false);
-        complete.run();
+        end(complete);
       }
     }
 
@@ -169,17 +164,28 @@ public final class CallbackRunner implements AutoCloseable {
       List<Runnable> behind = new ArrayList<>();
       thread.getQueue().drainTo(behind);
       log.error(
-          "a callback has not returned after {} ms; its handle completes, and callbacks are dropped"
-              + " until it returns",
+          "A callback has not returned after {} ms. Its handle completes, and other handles with callbacks fail until it returns",
           limitMillis);
-      complete.run();
-
-      behind.forEach(turn -> ((Turn) turn).drop());
+      end(complete);
+      behind.forEach(turn -> ((Turn) turn).failBehindStuck());
     }
 
-    private void drop() {
-      log.error("a callback is dropped: another one has not returned for {} ms", limitMillis);
-      complete.run();
+    private void failBehindStuck() {
+      fail(
+          "another callback has not returned for %d ms; move long work from callbacks to toCompletableFuture()"
+              .formatted(limitMillis));
+    }
+
+    private void fail(String why) {
+      log.error("A callback cannot run, so its handle fails: {}", why);
+      end(() -> fail.accept(why));
+    }
+
+    private void end(Runnable ending) {
+      ending.run();
+      if (isOpen.getAndSet(false)) {
+        open.decrementAndGet();
+      }
     }
   }
 }

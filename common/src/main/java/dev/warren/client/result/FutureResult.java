@@ -63,7 +63,14 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
     if (callback == null) {
       result.complete(value);
     } else {
-      runner.run(() -> callback.accept(value), () -> result.complete(value));
+      runner.run(
+          () -> callback.accept(value),
+          () -> result.complete(value),
+          why ->
+              result.completeExceptionally(
+                  new WarrenException(
+                      "task %s has succeeded, but its callback was not called: %s"
+                          .formatted(id, why))));
     }
     return true;
   }
@@ -78,7 +85,10 @@ public abstract class FutureResult<R> implements AsyncResult<R> {
     if (callback == null) {
       result.completeExceptionally(failure);
     } else {
-      runner.run(() -> callback.accept(failure), () -> result.completeExceptionally(failure));
+      runner.run(
+          () -> callback.accept(failure),
+          () -> result.completeExceptionally(failure),
+          why -> result.completeExceptionally(failure));
     }
     return true;
   }

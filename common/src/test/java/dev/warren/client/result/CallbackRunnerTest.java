@@ -1,6 +1,7 @@
 package dev.warren.client.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.Callbacks;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +26,8 @@ class CallbackRunnerTest {
       List<String> order = new ArrayList<>();
       CompletableFuture<Void> completed = new CompletableFuture<>();
 
-      runner.run(
+      run(
+          runner,
           () -> order.add("callback"),
           () -> {
             order.add("complete");
@@ -42,12 +45,13 @@ class CallbackRunnerTest {
       CompletableFuture<Void> first = new CompletableFuture<>();
       CompletableFuture<Void> second = new CompletableFuture<>();
 
-      runner.run(
+      run(
+          runner,
           () -> {
             throw new AssertionError("thrown by a callback");
           },
           () -> first.complete(null));
-      runner.run(() -> {}, () -> second.complete(null));
+      run(runner, () -> {}, () -> second.complete(null));
 
       first.get(DEADLINE_SECONDS, TimeUnit.SECONDS);
       second.get(DEADLINE_SECONDS, TimeUnit.SECONDS);
@@ -55,18 +59,21 @@ class CallbackRunnerTest {
   }
 
   @Test
-  void aCallbackThatDoesNotReturnHoldsNothingBackForLongerThanTheLimit() throws Exception {
+  void aHandleFailsIfItsCallbackCannotRunBehindOneThatDoesNotReturn() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     try (CallbackRunner runner = new CallbackRunner(Duration.ofMillis(50))) {
       CompletableFuture<Void> stuck = new CompletableFuture<>();
-      CompletableFuture<Void> behind = new CompletableFuture<>();
       List<String> called = new ArrayList<>();
 
-      runner.run(() -> awaitForEver(never), () -> stuck.complete(null));
-      runner.run(() -> called.add("behind"), () -> behind.complete(null));
-
+      run(runner, () -> awaitForEver(never), () -> stuck.complete(null));
+      PendingResult<String> behind = succeeded(runner, called::add);
       stuck.get(DEADLINE_SECONDS, TimeUnit.SECONDS);
-      behind.get(DEADLINE_SECONDS, TimeUnit.SECONDS);
+      PendingResult<String> later = succeeded(runner, called::add);
+
+      for (PendingResult<String> handle : List.of(behind, later)) {
+        assertThatThrownBy(() -> handle.get(Duration.ofSeconds(DEADLINE_SECONDS)))
+            .hasMessageContaining("its callback was not called: another callback has not returned");
+      }
       assertThat(called).isEmpty();
     } finally {
       never.countDown();
@@ -81,7 +88,8 @@ class CallbackRunnerTest {
 
       for (int i = 0; i < 6; i++) {
         int number = i;
-        runner.run(
+        run(
+            runner,
             () -> {
               LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(250));
               called.add(number);
@@ -104,7 +112,8 @@ class CallbackRunnerTest {
     try (CallbackRunner runner = new CallbackRunner(Duration.ofMillis(50))) {
       CompletableFuture<Void> stuck = new CompletableFuture<>();
       CompletableFuture<Void> returned = new CompletableFuture<>();
-      runner.run(
+      run(
+          runner,
           () -> awaitForEver(go),
           () -> {
             if (!stuck.complete(null)) {
@@ -116,21 +125,21 @@ class CallbackRunnerTest {
       returned.get(DEADLINE_SECONDS, TimeUnit.SECONDS);
       CompletableFuture<String> called = new CompletableFuture<>();
 
-      runner.run(() -> called.complete("called"), () -> {}); // a slow start may pass the limit, too
+      run(
+          runner,
+          () -> called.complete("called"),
+          () -> {}); // a slow start may pass the limit, too
 
       assertThat(called.get(DEADLINE_SECONDS, TimeUnit.SECONDS)).isEqualTo("called");
     }
   }
 
   @Test
-  void aHandleThatEndsAfterCloseCompletesWithoutItsCallback() {
+  void aHandleWhoseCallbackIsDueAfterCloseFails() {
     CallbackRunner runner = new CallbackRunner(Duration.ofSeconds(DEADLINE_SECONDS));
     runner.close();
-    CompletableFuture<Void> completed = new CompletableFuture<>();
 
-    runner.run(() -> {}, () -> completed.complete(null));
-
-    assertThat(completed).isCompleted();
+    assertThat(succeeded(runner, value -> {}).isSuccessful()).isFalse();
   }
 
   @Test
@@ -154,6 +163,17 @@ class CallbackRunnerTest {
     } finally {
       never.countDown();
     }
+  }
+
+  private static void run(CallbackRunner runner, Runnable callback, Runnable complete) {
+    runner.run(callback, complete, why -> {});
+  }
+
+  private static PendingResult<String> succeeded(CallbackRunner runner, Consumer<String> callback) {
+    PendingResult<String> handle =
+        new PendingResult<>("id", "task", null, null, Callbacks.onSuccess(callback), runner, null);
+    handle.succeed("done");
+    return handle;
   }
 
   private static void awaitForEver(CountDownLatch never) {
