@@ -85,9 +85,8 @@ public interface BoundedQueue<T> extends AutoCloseable {
   boolean offer(@Nullable T item);
 
   /**
-   * Adds items in their order, and waits for room without a time limit. On RabbitMQ this is many
-   * times faster than a put for each. There, an item may overtake earlier ones of the same call if
-   * another producer fills the queue meanwhile, or the connection breaks.
+   * Adds items in their order, and waits for room without a time limit. On a queue of RabbitMQ
+   * without a bound, this is many times faster than a put for each.
    *
    * @see #put(Object) for the exceptions; the items before the one at fault are in the queue
    */

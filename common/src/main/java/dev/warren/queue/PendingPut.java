@@ -12,7 +12,6 @@ import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.PublishRetries;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -98,12 +97,24 @@ final class PendingPut {
     }
   }
 
-  /** Publishes the item unless an answer is outstanding, and does not wait. */
-  void begin() {
+  /** Publishes the item, and does not wait. The action runs if the queue has not accepted it. */
+  void begin(Runnable ifFailed) {
+    var unused =
+        begin()
+            .whenComplete((outcome, failure) -> {
+              if (outcome != PublishOutcome.ACCEPTED) {
+                ifFailed.run();
+              }
+            });
+  }
+
+  /** Publishes the item unless an answer is outstanding. */
+  private CompletableFuture<PublishOutcome> begin() {
     if (published == null) {
       requireOpen();
       published = broker.publisher().publish(queue.name(), properties, body);
     }
+    return published;
   }
 
   int bytes() {
@@ -111,8 +122,7 @@ final class PendingPut {
   }
 
   private PublishOutcome answer() throws InterruptedException {
-    begin();
-    CompletableFuture<PublishOutcome> answer = Objects.requireNonNull(published);
+    CompletableFuture<PublishOutcome> answer = begin();
     try {
       PublishOutcome outcome = Waits.get(answer, Deadline.NEVER); // the publisher sets the limit
       published = null;

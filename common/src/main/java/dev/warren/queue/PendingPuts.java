@@ -3,12 +3,12 @@ package dev.warren.queue;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 
 /**
- * Publishes many items without waiting for each confirm. It sends at once only as many as the queue
- * has room for, because the broker might reject one item and accept the next.
+ * Publishes many items to a queue without a bound, and does not wait for each confirm. Once an item
+ * has failed, no later one is sent before it is in the queue.
  */
 final class PendingPuts {
   private static final int MAX_AT_ONCE = 1_000;
@@ -16,22 +16,22 @@ final class PendingPuts {
 
   private PendingPuts() {}
 
-  /**
-   * Puts all items, and waits for room without a limit.
-   *
-   * @param room asks the broker how many items fit now
-   */
-  static <T> void run(Iterator<T> items, IntSupplier room, Function<T, PendingPut> putting)
+  /** Puts all items in their order. */
+  static <T> void run(Iterator<T> items, Function<T, PendingPut> putting)
       throws InterruptedException {
     while (items.hasNext()) {
-      int count = Math.max(1, Math.min(MAX_AT_ONCE, room.getAsInt()));
       List<PendingPut> sent = new ArrayList<>();
+      AtomicBoolean hasFailed = new AtomicBoolean();
       try {
-        for (int bytes = 0; sent.size() < count && bytes < MAX_BYTES_AT_ONCE && items.hasNext(); ) {
+        for (int bytes = 0;
+            sent.size() < MAX_AT_ONCE && bytes < MAX_BYTES_AT_ONCE && items.hasNext(); ) {
           PendingPut put = putting.apply(items.next());
-          put.begin();
           sent.add(put);
           bytes += put.bytes();
+          if (hasFailed.get()) {
+            break; // finish publishes it after those before it
+          }
+          put.begin(() -> hasFailed.set(true));
         }
       } catch (RuntimeException e) { // the items before it are put all the same
         finish(sent);

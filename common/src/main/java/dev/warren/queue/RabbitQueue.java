@@ -82,8 +82,14 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
 
   @Override
   public void putAll(Iterable<? extends @Nullable T> items) throws InterruptedException {
-    PendingPuts.run(
-        items.iterator(), this::remainingCapacity, item -> putting(item, Deadline.NEVER));
+    if (queue.bound() == Integer.MAX_VALUE) {
+      PendingPuts.run(items.iterator(), item -> putting(item, Deadline.NEVER));
+      return;
+    }
+    // One at a time, because a queue at its bound may reject one item and accept the next.
+    for (T item : items) {
+      put(item);
+    }
   }
 
   @Override

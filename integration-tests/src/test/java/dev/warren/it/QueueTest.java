@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -762,6 +763,26 @@ class QueueTest {
   private static void done(CompletableFuture<?> future)
       throws InterruptedException, ExecutionException, TimeoutException {
     future.get(60, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void putAllKeepsEachProducersOrderWhileOthersTakeTheRoom() throws Exception {
+    BoundedQueue<Integer> queue = queue(20);
+    int each = 150;
+    for (int producer = 0; producer < 4; producer++) {
+      List<Integer> items =
+          IntStream.range(producer * each, (producer + 1) * each).boxed().toList();
+      Thread.startVirtualThread(
+          () -> assertThatCode(() -> queue.putAll(items)).doesNotThrowAnyException());
+    }
+
+    List<Integer> taken = new ArrayList<>();
+    while (taken.size() < 4 * each) {
+      taken.add(queue.take(Deadline.TASK));
+    }
+
+    assertThat(taken.stream().collect(Collectors.groupingBy(item -> item / each)).values())
+        .allSatisfy(ofOne -> assertThat(ofOne).isSorted());
   }
 
   @Test
