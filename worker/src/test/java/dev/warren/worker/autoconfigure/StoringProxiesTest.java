@@ -385,12 +385,77 @@ class StoringProxiesTest {
     void throughTheProxy() {
       self.run("");
     }
+
+    void throughTheProxyInInnerClasses(Caller given) {
+      new Runnable() {
+        @Override
+        public void run() {
+          self.run("");
+          given.run("");
+          (self == null ? Caller.this : self).run(toString());
+        }
+      }.run();
+      new Handed(self).onlyProxy(self);
+    }
+
+    void besideTheProxy(long[] numbers, double weight) {
+      self.run("");
+      run(
+          numbers[0]++ << 2 > weight
+              ? "a" + -weight
+              : switch (numbers.length) {
+                case 1 -> "b";
+                default -> "c";
+              });
+    }
+
+    void inAnAnonymousClass() {
+      new Runnable() {
+        @Override
+        public void run() {
+          List.of("").forEach(text -> Caller.this.run(text));
+        }
+      }.run();
+    }
+
+    class Inner {
+      class Innermost {
+        void call() {
+          run("");
+        }
+      }
+
+      void create() {
+        new Innermost().call();
+      }
+    }
+
+    record Handed(Caller bean) {
+      void call() {
+        bean.run("");
+      }
+
+      void onlyProxy(Caller proxy) {
+        proxy.run("");
+      }
+    }
+
+    void handOver() {
+      new Inner().create();
+      new Handed(this).call();
+    }
   }
 
   @Test
   void aCallThroughThisIsRefused() {
     assertThatThrownBy(() -> start(Caller.class))
-        .hasMessageContaining("through this in [direct, byReference]");
+        .hasMessageContainingAll(
+            "through this in [direct, byReference, besideTheProxy, ",
+            "Caller$2.lambda$run",
+            "Innermost.call",
+            "Handed.call")
+        .message()
+        .doesNotContain("throughTheProxy", "Caller$1", "onlyProxy");
   }
 
   static class Faulty {
