@@ -4,6 +4,7 @@ import dev.warren.OutboxBacklog;
 import dev.warren.StoredTasks;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.autoconfigure.MemoryDatabase;
 import dev.warren.client.stored.Intake;
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.Deadline;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets tasks commit with the transactions of plain JDBC. A task is a row of {@code warren_outbox}
@@ -49,6 +51,8 @@ public final class Outbox implements AutoCloseable {
   private volatile String catalog = ""; // written by the first callers, all with the same
 
   private volatile String url = ""; // the same
+
+  private volatile @Nullable MemoryDatabase memory; // written by Spring, before the first task
 
   private Outbox(StoredTasks direct, DataSource source, JdbcSettings settings) {
     this.direct = direct;
@@ -101,6 +105,20 @@ public final class Outbox implements AutoCloseable {
    */
   public OutboxBacklog backlog() {
     return sender.backlog();
+  }
+
+  Outbox guardedBy(MemoryDatabase guard) {
+    memory = guard;
+    return this;
+  }
+
+  /** Refuses a transaction whose database in memory would lose its tasks. */
+  Connection requireKeepsTasks(Connection connection) throws SQLException {
+    MemoryDatabase guard = memory;
+    if (guard != null) {
+      guard.requireKeepsTasks(String.valueOf(connection.getMetaData().getURL()));
+    }
+    return connection;
   }
 
   /** Returns whether committed rows wait. */

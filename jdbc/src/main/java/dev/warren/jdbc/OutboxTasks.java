@@ -94,7 +94,7 @@ final class OutboxTasks extends ForwardingTasks {
                   .recent()
                   .add(
                       OutboxRows.insert(
-                          connection,
+                          outbox.requireKeepsTasks(connection),
                           entries,
                           outbox.series(),
                           System.currentTimeMillis() + dueIn.toMillis())));

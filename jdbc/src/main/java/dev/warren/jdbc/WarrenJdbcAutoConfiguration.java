@@ -6,6 +6,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.IdleWorker;
+import dev.warren.autoconfigure.MemoryDatabase;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.autoconfigure.WarrenHealthAutoConfiguration;
@@ -23,6 +24,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -59,12 +61,14 @@ public class WarrenJdbcAutoConfiguration {
       SpringTransactions transactions,
       JdbcSettings settings,
       Environment environment,
-      ListableBeanFactory beans) {
+      ApplicationContext beans) {
     try {
-      return EmbeddedSettings.isChildOfEmbedded(environment)
-              || EmbeddedSettings.isRehearsal(environment)
-          ? Outbox.forOthersToSend(warren.stored(), transactions.source(), settings)
-          : Outbox.start(warren.stored(), transactions.source(), settings);
+      Outbox outbox =
+          EmbeddedSettings.isChildOfEmbedded(environment)
+                  || EmbeddedSettings.isRehearsal(environment)
+              ? Outbox.forOthersToSend(warren.stored(), transactions.source(), settings)
+              : Outbox.start(warren.stored(), transactions.source(), settings);
+      return outbox.guardedBy(new MemoryDatabase(beans));
     } catch (ConfigurationException e) {
       IdleWorker.tolerate(beans, "outbox", e);
       return Outbox.withoutTables(warren.stored(), transactions.source(), settings);

@@ -6,6 +6,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.EarlyEngine;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.IdleWorker;
+import dev.warren.autoconfigure.MemoryDatabase;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schema.OwnDatabase;
@@ -49,12 +50,14 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
 
   private final ApplicationContext application;
   private final EngineSettings settings;
+  private final MemoryDatabase memory;
   private volatile @Nullable Running running; // written by the thread that starts or stops
   private volatile boolean isOff; // for lack of a database; written by the thread that starts
 
   EmbeddedEngine(ApplicationContext application, EngineSettings settings) {
     this.application = application;
     this.settings = settings;
+    this.memory = new MemoryDatabase(application);
   }
 
   @Override
@@ -69,6 +72,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     HikariDataSource pool;
     try {
       pool = EngineAddress.pool(settings, application.getBeanProvider(DataSource.class));
+      memory.requireKeepsTasks(pool.getJdbcUrl());
     } catch (ConfigurationException e) {
       IdleWorker.tolerate(application, "engine", e);
       application.getBean(Broker.class).ownEngine().stopped();
