@@ -151,8 +151,9 @@ public final class Api {
     connection.setConnectTimeout(millis);
     connection.setReadTimeout(millis);
     headers.forEach(connection::setRequestProperty);
-    if (settings.token() != null) {
-      connection.setRequestProperty("Authorization", "Bearer " + settings.token());
+    String credential = settings.credential();
+    if (credential != null) {
+      connection.setRequestProperty("Authorization", "Bearer " + credential);
     }
     try {
       if (body != null) {

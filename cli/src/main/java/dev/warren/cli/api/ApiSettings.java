@@ -27,13 +27,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The URL comes from {@code --url}, {@code WARREN_URL}, the profile, or the stack that runs from
  * this checkout, in this order. The token comes from {@code WARREN_TOKEN} or the profile's {@code
- * token-file}, and for an address of this machine also from {@link LocalKey}; never from the
- * command line, which other users can read.
+ * token-file}, and for a server of this user also from {@link LocalKey}; never from the command
+ * line, which other users can read.
  *
  * @param url the producer's address, without a path of the API
- * @param token the API key or token; null if there is none
+ * @param token the API key or token that the user has given; null if there is none
+ * @param localKey the file of the local key; null unless the address is of this machine
  */
-public record ApiSettings(URI url, @Nullable String token) {
+public record ApiSettings(URI url, @Nullable String token, @Nullable Path localKey) {
 
   private static final String DEFAULT_URL = "http://127.0.0.1:8080";
   private static final Pattern LOOPBACK =
@@ -85,7 +86,12 @@ public record ApiSettings(URI url, @Nullable String token) {
     URI uri = parse(found);
     String token = token(tokenFile, environment);
     boolean isLocal = LOOPBACK.matcher(uri.getHost()).matches();
-    return new ApiSettings(uri, token == null && isLocal ? LocalKey.read(environment) : token);
+    return new ApiSettings(uri, token, isLocal ? LocalKey.file(environment) : null);
+  }
+
+  /** Returns the key or token for a request. A port may change its owner between two requests. */
+  @Nullable String credential() {
+    return token != null || localKey == null ? token : LocalKey.forServer(localKey, url);
   }
 
   private static URI parse(String url) {

@@ -1,8 +1,13 @@
 package dev.warren.cli.api;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +25,32 @@ public final class LocalKey {
 
   /** Returns the key, or null if there is none yet. */
   public static @Nullable String read(Map<String, String> environment) {
+    return read(file(environment));
+  }
+
+  private static @Nullable String read(Path file) {
     try {
-      return Files.readString(file(environment)).strip();
+      return Files.readString(file).strip();
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Returns the key if a server of this user listens at a URL right now, and else null. Such a
+   * server holds the lock that the producer's {@code ServerLock} describes. Synchronized, so that
+   * one thread does not take the probe of another for that lock.
+   */
+  static synchronized @Nullable String forServer(Path file, URI url) {
+    int port = url.getPort() >= 0 ? url.getPort() : url.getScheme().equals("https") ? 443 : 80;
+    try {
+      String address = HexFormat.of().formatHex(InetAddress.getByName(url.getHost()).getAddress());
+      try (FileChannel lock =
+          FileChannel.open(file.resolveSibling("servers").resolve(address + "-" + port))) {
+        return lock.tryLock(0, Long.MAX_VALUE, true) == null ? read(file) : null;
+      }
+    } catch (OverlappingFileLockException e) { // the server runs in this JVM
+      return read(file);
     } catch (IOException e) {
       return null;
     }

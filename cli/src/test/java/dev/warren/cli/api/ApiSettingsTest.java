@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.cli.exit.CliException;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,17 +66,30 @@ class ApiSettingsTest {
   }
 
   @Test
-  void theLocalKeyGoesOnlyToThisMachine() throws IOException {
+  void theLocalKeyGoesOnlyToAnAddressThatAServerOfThisUserHasLocked() throws IOException {
     Files.delete(profiles);
     Map<String, String> environment = Map.of("HOME", home.toString());
     Path file = LocalKey.file(environment);
-    Files.createDirectories(file.getParent());
+    Path lock = Files.createDirectories(file.resolveSibling("servers")).resolve("7f000001-8091");
     Files.writeString(file, "wrn_local\n");
+    List<ApiSettings> servers =
+        Stream.of(
+                "http://127.0.0.1:8091/warren",
+                "http://127.0.0.1:8092",
+                "http://[::1]:8091",
+                "http://localhost.example:8091")
+            .map(url -> ApiSettings.find(url, null, null, environment, warnings::add))
+            .toList();
 
-    assertThat(
-            Stream.of("http://localhost:8091/warren", "http://[::1]", "http://localhost.example")
-                .map(url -> ApiSettings.find(url, null, null, environment, warnings::add).token()))
-        .containsExactly("wrn_local", "wrn_local", null);
+    try (FileChannel server =
+        FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      server.lock();
+      assertThat(servers)
+          .map(ApiSettings::credential)
+          .containsExactly("wrn_local", null, null, null);
+    }
+
+    assertThat(servers.getFirst().credential()).as("after the server's crash").isNull();
   }
 
   @Test
@@ -127,7 +142,8 @@ class ApiSettingsTest {
     ApiSettings settings =
         ApiSettings.find(null, null, null, Map.of("HOME", home.toString()), warnings::add);
 
-    assertThat(settings).isEqualTo(new ApiSettings(URI.create("http://windows:1"), "wrn_secret"));
+    assertThat(settings)
+        .isEqualTo(new ApiSettings(URI.create("http://windows:1"), "wrn_secret", null));
     assertThat(warnings).isEmpty();
   }
 

@@ -2,8 +2,10 @@ package dev.warren.it.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.it.kit.AppJar;
 import dev.warren.it.kit.Browser;
 import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.CommandLine;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.LocalKey;
 import dev.warren.it.kit.Rest;
@@ -11,6 +13,7 @@ import dev.warren.it.kit.ShopProcess;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestNginx;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.process.JvmCommand;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +66,25 @@ class PlainApplicationTest {
                 "logging.level.root",
                 "info"));
     application.awaitReady();
+  }
+
+  @Test
+  void theCommandLineKnowsTheApplicationAsThisUsers() {
+    String url = "--url=" + application.rest().base() + "/warren";
+
+    assertThat(
+            CommandLine.output(
+                List.of(
+                    JvmCommand.java(),
+                    "-jar",
+                    AppJar.CLI.file().toString(),
+                    "task",
+                    "list",
+                    "-o",
+                    "json",
+                    url),
+                Map.of()))
+        .contains("[");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.warren.producer.embed;
 
 import dev.warren.engine.embed.EmbeddedEngine;
+import dev.warren.producer.security.ServerLock;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.Servlet;
@@ -30,6 +31,11 @@ public class WarrenConsoleAutoConfiguration {
   @Bean(destroyMethod = "stop")
   EmbeddedConsole warrenConsole(WebApplicationContext context, EmbeddedConsoleSettings settings) {
     return new EmbeddedConsole(context, settings);
+  }
+
+  @Bean
+  ServerLock warrenServerLock(Environment environment) {
+    return new ServerLock(environment);
   }
 
   @Bean

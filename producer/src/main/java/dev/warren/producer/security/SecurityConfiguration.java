@@ -54,6 +54,11 @@ class SecurityConfiguration {
   }
 
   @Bean
+  ServerLock serverLock(Environment environment) {
+    return new ServerLock(environment);
+  }
+
+  @Bean
   Sessions sessions(
       SessionStore store, ApiKeys keys, ObjectProvider<JwtDecoder> tokens, Clock clock) {
     JwtDecoder decoder = tokens.getIfAvailable();
