@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  *     chunk of a map counts as one. Default: null, which means no limit
  * @param initializer a task that every process runs once, before it takes other tasks; positional
  *     arguments only. Default: null, which means none
- * @param jvmArgs options for the JVMs of the processes. Everybody on the machine can read them.
- *     Default: the serial collector
+ * @param jvmArgs options for the JVMs of the processes, after those that they inherit from this
+ *     JVM: all but agents, a debugger, logs, and the heap with its collector. Everybody on the
+ *     machine can read them. Default: the serial collector
  * @param startTimeout how long a process may take to start, including its initializer. Default: 60s
  */
 public record ProcessPoolSettings(

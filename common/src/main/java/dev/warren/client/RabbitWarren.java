@@ -195,7 +195,7 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
     if (ownsBroker && !wire().payloads().hasCodecs()) {
       given.put(ProcessOrders.PLAIN_PARENT, "true");
     }
-    ProcessOrders orders = PoolProcesses.orders(this, queue, processes, given);
+    ProcessOrders orders = PoolProcesses.orders(this, queue, processes, application(), given);
     QueuePool pool =
         new QueuePool(
             this,

@@ -28,6 +28,7 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import tools.jackson.core.type.TypeReference;
@@ -53,6 +54,9 @@ public abstract class WarrenClient implements Warren, PoolContext {
   private final Interceptors interceptors = new Interceptors();
   private final OwnedPools owned = new OwnedPools();
   private volatile boolean closed;
+
+  /** Written by Spring, before the application gets this client. */
+  private volatile ProcessOrders application = new ProcessOrders(Map.of(), Map.of(), List.of());
 
   WarrenClient(WarrenSettings settings, WireFormat wire, WarrenTelemetry telemetry) {
     this.settings = settings;
@@ -105,6 +109,15 @@ public abstract class WarrenClient implements Warren, PoolContext {
     return new ProcessPool(pool);
   }
 
+  /** Sets what the processes of pools inherit from this client's application. */
+  public final void belongTo(ProcessOrders settings) {
+    application = settings;
+  }
+
+  final ProcessOrders application() {
+    return application;
+  }
+
   private static Class<?> demoTasks() {
     try {
       return Class.forName(
@@ -120,7 +133,8 @@ public abstract class WarrenClient implements Warren, PoolContext {
   final QueuePool localPool(
       LocalWorkers workers, TaskPort port, String queue, ProcessPoolSettings processes) {
     ProcessOrders orders =
-        PoolProcesses.orders(this, queue, processes, Map.of("warren.embedded", "true"));
+        PoolProcesses.orders(
+            this, queue, processes, application, Map.of("warren.embedded", "true"));
     QueuePool pool =
         new QueuePool(
             this,

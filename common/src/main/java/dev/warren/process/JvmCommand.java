@@ -12,33 +12,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
- * The command that starts another JVM with the {@code java} and class path of this JVM. Both
- * processes then have the same classes. Immutable.
+ * The command that starts another JVM with the {@code java}, the code and the {@linkplain
+ * Inheritance options} of this JVM. Immutable.
  */
 public final class JvmCommand {
 
   /**
-   * Variables that configure a JVM. A child has its own JVM, and a debugger's port can be used only
-   * once.
+   * Variables that configure a JVM. A process must not get them: it inherits their options like all
+   * others, without those that it cannot share.
    */
   public static final Set<String> VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private static final String BOOT_LOADER = "org.springframework.boot.loader.";
   private static final String BOOT_LAUNCHER = BOOT_LOADER + "launch.PropertiesLauncher";
-
-  /**
-   * Longer class paths go into a file. One argument has at most 128 KiB on Linux, and all arguments
-   * together have at most 32 KiB on Windows.
-   */
-  private static final int LONGEST_CLASS_PATH = 16 * 1024;
 
   /** The options that name an archive of classes, and keep the JVM quiet if it cannot use it. */
   private static final Pattern CLASS_ARCHIVE =
@@ -48,18 +43,22 @@ public final class JvmCommand {
   private static final Pattern SHARES_CLASSES =
       Pattern.compile("-XX:(AOT|SharedArchive|ArchiveClasses).*|-Xshare:.*");
 
-  private final List<String> words;
-  private final @Nullable Path argumentFile;
+  private final String java = java();
+  private final List<String> inherited;
+  private final List<String> jvmArgs;
+  private final List<String> main;
 
-  private JvmCommand(List<String> words, @Nullable Path argumentFile) {
-    this.words = List.copyOf(words);
-    this.argumentFile = argumentFile;
+  private JvmCommand(List<String> inherited, List<String> jvmArgs, List<String> main) {
+    this.inherited = List.copyOf(inherited);
+    this.jvmArgs = List.copyOf(jvmArgs);
+    this.main = List.copyOf(main);
   }
 
   /**
    * The command that runs a class.
    *
    * @param main the class's name
+   * @param jvmArgs options that take precedence over the inherited ones
    * @throws ConfigurationException if this JVM's own {@code java} is not there
    */
   public static JvmCommand of(String main, List<String> jvmArgs) {
@@ -72,6 +71,9 @@ public final class JvmCommand {
    */
   public static String classPath() {
     String own = System.getProperty("java.class.path");
+    if (System.getProperty(SourceProgram.FILE) != null) {
+      return SourceProgram.classPath() + (own.isEmpty() ? "" : File.pathSeparator + own);
+    }
     if (!(JvmCommand.class.getClassLoader() instanceof URLClassLoader loader)
         || loader.getClass().getName().startsWith(BOOT_LOADER)) {
       return own;
@@ -90,16 +92,19 @@ public final class JvmCommand {
 
   /** As {@link #of(String, List)}, with another class path. */
   public static JvmCommand of(String main, List<String> jvmArgs, String classPath) {
-    List<String> words = new ArrayList<>();
-    words.add(java());
+    List<String> inherited = Inheritance.jvmOptions();
     if (classPath.equals(System.getProperty("java.class.path"))) {
-      words.addAll(classArchive(ManagementFactory.getRuntimeMXBean().getInputArguments(), jvmArgs));
+      inherited.addAll(
+          classArchive(ManagementFactory.getRuntimeMXBean().getInputArguments(), jvmArgs));
     }
-    words.addAll(jvmArgs);
-    Path argumentFile = classPath.length() > LONGEST_CLASS_PATH ? write(classPath) : null;
-    words.addAll(argumentFile == null ? List.of("-cp", classPath) : List.of("@" + argumentFile));
-    words.addAll(main(main, classPath));
-    return new JvmCommand(words, argumentFile);
+    String mainModule = System.getProperty("jdk.module.main");
+    if (mainModule != null && ModuleLayer.boot().findModule(mainModule).isPresent()) {
+      inherited.add("--add-modules=" + mainModule);
+    }
+    if (!classPath.isEmpty()) {
+      inherited.addAll(List.of("-cp", classPath));
+    }
+    return new JvmCommand(inherited, jvmArgs, main(main, classPath));
   }
 
   /**
@@ -137,6 +142,14 @@ public final class JvmCommand {
    * finds the classes.
    */
   private static List<String> main(String main, String classPath) {
+    if (classPath.isEmpty()) { // without -m, the working directory would become the class path
+      String itsPackage = main.substring(0, Math.max(0, main.lastIndexOf('.')));
+      for (Module module : ModuleLayer.boot().modules()) {
+        if (module.getPackages().contains(itsPackage)) {
+          return List.of("-m", module.getName() + "/" + main);
+        }
+      }
+    }
     if (!isBootJar(classPath)) {
       return List.of(main);
     }
@@ -163,31 +176,33 @@ public final class JvmCommand {
     }
   }
 
-  private static Path write(String classPath) {
-    try {
-      Path file = Files.createTempFile("warren-process-", ".args");
-      String quoted = classPath.replace("\\", "\\\\").replace("\"", "\\\"");
-      return Files.writeString(file, "-cp \"" + quoted + "\"\n", launcherCharset());
-    } catch (IOException e) {
-      throw new ConfigurationException(
-          "the class path of a process cannot be written to a file: " + e, e);
-    }
-  }
-
-  /** The words of the command; a caller may put others before them. */
-  public List<String> words() {
+  /**
+   * Returns the words of the command for one process; a caller may put others before them. What the
+   * process inherits goes into a file, because it may hold secrets, or be too long for a command.
+   *
+   * @param argumentFile a path that only this user can read. The caller deletes the file once the
+   *     process has started
+   */
+  public List<String> words(Path argumentFile) throws IOException {
+    String text = inherited.stream().map(JvmCommand::quoted).collect(Collectors.joining("\n"));
+    Files.write(argumentFile, text.getBytes(launcherCharset()));
+    List<String> words = new ArrayList<>(List.of(java, "@" + argumentFile));
+    words.addAll(jvmArgs);
+    words.addAll(main);
     return words;
   }
 
-  /** Deletes the file with the class path. Call it after the last process was started. */
-  public void discard() {
-    if (argumentFile != null) {
-      try {
-        Files.deleteIfExists(argumentFile);
-      } catch (IOException e) { // deleted when this JVM ends
-        argumentFile.toFile().deleteOnExit();
-      }
-    }
+  private static String quoted(String word) {
+    return '"'
+        + word.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r")
+        + '"';
+  }
+
+  /** Returns the orders with the system properties that this JVM has now. */
+  public ProcessOrders inherit(ProcessOrders orders) {
+    Map<String, String> all = Inheritance.systemProperties(jvmArgs);
+    all.putAll(orders.systemProperties());
+    return new ProcessOrders(orders.properties(), all, orders.sources(), orders.defaults());
   }
 
   /** The launcher reads the file in the charset of file names, which on Windows is not UTF-8. */

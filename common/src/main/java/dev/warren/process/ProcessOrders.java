@@ -1,11 +1,8 @@
 package dev.warren.process;
 
-import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TimeZone;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -37,9 +34,6 @@ public record ProcessOrders(
   /** Is among the properties if the pool's process has nothing that only Spring's settings give. */
   public static final String PLAIN_PARENT = "warren-plain-parent";
 
-  private static final List<String> LOCALE =
-      List.of("user.language", "user.script", "user.country", "user.variant");
-
   /** Created only where JSON is used, because that takes time. */
   private static final class Json {
     static final JsonMapper MAPPER = new JsonMapper();
@@ -60,34 +54,13 @@ public record ProcessOrders(
   }
 
   /**
-   * Sets the system properties that the process's own options do not, and disables Spring Boot's
-   * devtools. They would run the main method again, for which there are no orders, and listen on a
-   * port that can be used only once.
+   * Sets the system properties, and disables Spring Boot's devtools. They would run the main method
+   * again, for which there are no orders, and listen on a port that can be used only once.
    */
   public void setSystemProperties() {
-    systemProperties.forEach((name, value) -> {
-      if (!isOwnOption(name)) {
-        System.setProperty(name, value);
-      }
-    });
+    Inheritance.apply(systemProperties);
     System.setProperty("spring.devtools.restart.enabled", "false");
     System.setProperty("spring.devtools.livereload.enabled", "false");
-    // The JVM has read these properties already, and does not read them again.
-    if (systemProperties.containsKey("user.timezone")) {
-      TimeZone.setDefault(null);
-    }
-    if (LOCALE.stream().anyMatch(systemProperties::containsKey)) {
-      Object[] parts = LOCALE.stream().map(name -> System.getProperty(name, "")).toArray();
-      // A tag has no empty parts, and only lvariant carries a variant such as WIN.
-      String tag = "%s-%s-%s-x-lvariant-%s".formatted(parts).replaceAll("[-_]+", "-");
-      Locale.setDefault(Locale.forLanguageTag(tag.replaceFirst("-x-lvariant-$", "")));
-    }
-  }
-
-  private static boolean isOwnOption(String name) {
-    return System.getProperty(name) != null // spares most children the start of JMX
-        && ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .anyMatch(argument -> (argument + "=").startsWith("-D" + name + "="));
   }
 
   /** The orders as one line of JSON. */

@@ -7,6 +7,8 @@ import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,12 +54,22 @@ final class WorkerProcess {
   }
 
   static WorkerProcess start(JvmCommand command, ProcessOrders orders) throws IOException {
-    Process process = new ProcessBuilder(command.words()).redirectErrorStream(true).start();
+    Path arguments = Files.createTempFile("warren-process-", ".args"); // only for its owner
+    Process process;
+    try {
+      ProcessBuilder builder = new ProcessBuilder(command.words(arguments));
+      builder.environment().keySet().removeAll(JvmCommand.VARIABLES);
+      process = builder.redirectErrorStream(true).start();
+    } catch (IOException | RuntimeException e) {
+      Files.delete(arguments);
+      throw e;
+    }
     ALL.add(process);
     WorkerProcess owned = new WorkerProcess(process);
     owned.exit.thenRun(() -> ALL.remove(process));
-    Thread reader =
-        new Thread(() -> owned.attend(orders.toLine()), "warren-pool-process-" + process.pid());
+    CompletableFuture.anyOf(owned.ready, owned.exit).thenRun(arguments.toFile()::delete);
+    String line = command.inherit(orders).toLine();
+    Thread reader = new Thread(() -> owned.attend(line), "warren-pool-process-" + process.pid());
     reader.setDaemon(true);
     reader.start();
     return owned;

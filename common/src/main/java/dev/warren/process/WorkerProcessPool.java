@@ -271,7 +271,6 @@ public final class WorkerProcessPool implements OwnProcesses {
   private void goneIfEmpty() {
     if (processes.isEmpty() && !gone.isDone()) {
       supervisor.shutdown();
-      command.discard();
       try {
         listener.onGone();
       } finally {

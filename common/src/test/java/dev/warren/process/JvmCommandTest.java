@@ -48,18 +48,16 @@ class JvmCommandTest {
   }
 
   @Test
-  void theArgumentFileHasTheCharsetInWhichTheLauncherReadsIt() throws Exception {
+  void theArgumentFileHasTheCharsetInWhichTheLauncherReadsIt(@TempDir Path folder)
+      throws Exception {
+    Path file = folder.resolve("arguments");
     String own = System.setProperty("sun.jnu.encoding", "ISO-8859-1");
-    JvmCommand command;
     try {
-      command = JvmCommand.of("Main", List.of(), "Zo\u00eb".repeat(6_000));
+      JvmCommand.of("Main", List.of(), "Zo\u00eb").words(file);
     } finally {
       System.setProperty("sun.jnu.encoding", own);
     }
-    String file = command.words().stream().filter(w -> w.startsWith("@")).findFirst().orElseThrow();
-    String text = Files.readString(Path.of(file.substring(1)), StandardCharsets.ISO_8859_1);
-    command.discard();
 
-    assertThat(text.substring(0, 9)).isEqualTo("-cp \"Zo\u00ebZ");
+    assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).endsWith("\"Zo\u00eb\"");
   }
 }

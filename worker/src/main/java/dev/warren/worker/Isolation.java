@@ -7,32 +7,30 @@ package dev.warren.worker;
  *
  * <h2>Child processes</h2>
  *
- * <p>A child is the worker's own application with the same classes and settings, in another role
- * ({@code warren.worker.role=child}). It has no web server, no runners ({@code CommandLineRunner})
- * and no {@code @Scheduled} methods, and creates beans only when tasks need them. It skips Spring
- * Boot's SQL init scripts and Hibernate's {@code ddl-auto}, unless {@code spring.datasource.url} is
- * a database in memory. Without that setting, it skips only the scripts. It connects to the broker
- * only to send tasks, when it creates a bean that has a client, such as {@code Warren} or the
- * outbox. It gets its own tasks over a Unix domain socket that only the worker's user can open.
- * Tasks can use a {@code MeterRegistry}, but a child has none of Spring Boot's meters for JVM,
- * process and log. To push those from each child, declare binders such as {@code JvmMemoryMetrics}
- * as beans.
- *
- * <p>A child inherits the configuration of the worker's application: environment variables,
- * arguments, {@code SPRING_APPLICATION_JSON}, system properties, default properties and profiles.
- * It does not inherit three kinds of variables:
+ * <p>A child is the worker's own program in another role ({@code warren.worker.role=child}). It has
+ * the same class path and module path, JVM options, system properties, time zone and locale. It has
+ * the same environment variables, arguments, default properties and profiles, and creates the same
+ * beans. These are the exceptions:
  *
  * <ul>
- *   <li>those of the broker and of a producer: {@code SPRING_RABBITMQ_*}, {@code
- *       WARREN_PRODUCER_*}, also as arguments or system properties;
- *   <li>those that only {@code spring.rabbitmq.*} refers to, such as {@code RABBIT_PASSWORD} in
- *       {@code spring.rabbitmq.password=${RABBIT_PASSWORD}};
- *   <li>options of the JVM: {@code JAVA_TOOL_OPTIONS}, {@code JDK_JAVA_OPTIONS}, {@code
- *       _JAVA_OPTIONS}. Use {@code child.jvm-args}, where a {@code -D} option overrides an
- *       inherited system property.
+ *   <li>Agents, a debugger, remote JMX, and the JVM's logs, recordings and dumps.
+ *   <li>The size of the heap, and its collector.
+ *   <li>Work from outside. Web servers do not listen, and message listeners, Quartz and {@code
+ *       Scheduled} methods do not start.
+ *   <li>Work of the application's start: the {@code main} method, runners, {@code
+ *       ApplicationReadyEvent}, SQL init scripts and Hibernate's {@code ddl-auto}. A database in
+ *       memory is the child's own, and is initialized. Without {@code spring.datasource.url}, a
+ *       child skips only the scripts.
+ *   <li>Spring Boot's meters for JVM, process and log. To push those from each child, declare
+ *       binders such as {@code JvmMemoryMetrics} as beans.
+ *   <li>The variables {@code WARREN_PRODUCER_*} and {@code SPRING_RABBITMQ_*}, and those that only
+ *       such settings refer to. The child's Spring still gets the broker's settings. If a task
+ *       reads such a variable itself, name it in {@code child.environment}.
  * </ul>
  *
- * <p>If a task needs a variable of the first two kinds, name it in {@code child.environment}.
+ * <p>The options in {@code child.jvm-args} take precedence. A child connects to the broker only if
+ * one of its beans has a client, such as {@code Warren}. It gets its own tasks over a Unix domain
+ * socket that only the worker's user can open.
  *
  * <p>The worker starts children when it has tasks for them, reuses them, and replaces those that
  * end. If it cannot start a child, it logs the reason and requeues the tasks for other workers.
@@ -47,6 +45,8 @@ package dev.warren.worker;
  * <ul>
  *   <li>{@code -XX:TieredStopAtLevel=1}: a faster start and less memory, but slower tasks that
  *       compute.
+ *   <li>{@code -Dspring.main.lazy-initialization=true}: a faster start, but only the beans that
+ *       tasks inject are created.
  *   <li>{@code -Xmn32m}: less garbage collection with large arguments, for more memory.
  * </ul>
  *

@@ -163,8 +163,6 @@ final class Applications {
     return List.of(
         "--warren.embedded=true",
         "--spring.main.sources=dev.warren.demo.AllDemoTasks",
-        // Tasks that compute would occupy the carriers of the requests' virtual threads.
-        "--spring.threads.virtual.enabled=false",
         options.workers == 0
             ? "--warren.worker.enabled=false"
             : "--warren.worker.concurrency=" + options.embeddedSlots(),

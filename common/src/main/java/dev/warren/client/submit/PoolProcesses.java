@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 
 /** The settings that a pool passes to its worker processes. */
@@ -30,14 +29,20 @@ public final class PoolProcesses {
   /**
    * Returns the settings for processes that consume from a queue.
    *
+   * @param application the settings of the caller's application, which the pool's own override
    * @param connection how they reach their tasks
    * @throws EncodingException if the initializer's arguments cannot be written as JSON
    */
   public static ProcessOrders orders(
-      PoolContext warren, String queue, ProcessPoolSettings pool, Map<String, String> connection) {
+      PoolContext warren,
+      String queue,
+      ProcessPoolSettings pool,
+      ProcessOrders application,
+      Map<String, String> connection) {
     WarrenSettings settings = warren.settings();
     TaskCall<?> initializer = pool.initializer();
-    Map<String, String> all = new LinkedHashMap<>(connection);
+    Map<String, String> all = new LinkedHashMap<>(application.properties());
+    all.putAll(connection);
     WireFormat wire = warren.portTo(queue) == null ? warren.wire() : warren.localWire();
     all.put("warren.max-message-bytes", String.valueOf(wire.maxMessageBytes()));
     all.put("warren.publish-timeout", settings.publishTimeout().toString());
@@ -57,7 +62,7 @@ public final class PoolProcesses {
     all.put("warren.worker.initializer", initializer == null ? "" : initializer.task().name());
     all.put("warren.worker.initializer-args", initializer == null ? "" : args(warren, initializer));
     List<String> sources = pool.taskClasses().stream().map(Class::getName).toList();
-    return new ProcessOrders(all, trust(), sources);
+    return new ProcessOrders(all, Map.of(), sources, application.defaults());
   }
 
   private static String args(PoolContext warren, TaskCall<?> initializer) {
@@ -67,15 +72,5 @@ public final class PoolProcesses {
       throw new EncodingException(
           "the arguments of the initializer " + initializer + " are no JSON: " + e.getMessage(), e);
     }
-  }
-
-  /**
-   * Returns this JVM's {@code javax.net.ssl} properties, so that the processes trust the same
-   * certificates.
-   */
-  private static Map<String, String> trust() {
-    return System.getProperties().stringPropertyNames().stream()
-        .filter(name -> name.startsWith("javax.net.ssl."))
-        .collect(Collectors.toMap(name -> name, System::getProperty));
   }
 }

@@ -3,13 +3,14 @@ package dev.warren.worker.autoconfigure;
 import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
 import dev.warren.worker.WorkerProperties;
-import java.lang.management.ManagementFactory;
+import dev.warren.worker.process.ChildMain;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,35 +23,32 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * The source classes and the configuration of this application, so that a child can run the same
- * application. The secrets of the broker and of a producer are excluded. Configuration that a child
- * reads itself, such as {@code application.properties}, is not included.
+ * application. A producer's secrets are excluded. Those of the broker travel only in the orders, so
+ * the processes that tasks start do not see them. Configuration that a child reads itself, such as
+ * {@code application.properties}, is not included.
  *
  * @param sources names of classes
  * @param settings settings with the highest precedence: arguments and {@code
  *     SPRING_APPLICATION_JSON}
- * @param systemProperties system properties set by the command line or the application's own code
  * @param defaults settings with the lowest precedence
  * @param secrets environment variables that only secret settings refer to
  */
 record ApplicationOrigin(
     List<String> sources,
     Map<String, String> settings,
-    Map<String, String> systemProperties,
     Map<String, String> defaults,
     Set<String> secrets) {
 
   /** The name of this object among the application's beans. */
   static final String BEAN = "warrenApplicationOrigin";
 
-  private static final List<String> SECRET = List.of("SPRING_RABBITMQ_", "WARREN_PRODUCER_");
+  private static final String BROKER = "SPRING_RABBITMQ_";
+  private static final String PRODUCER = "WARREN_PRODUCER_";
 
   private static final String JSON = "spring.application.json";
 
-  /** System properties that a JVM, its logging or its web server set themselves. */
-  private static final Pattern SET_BY_ITSELF =
-      Pattern.compile(
-          "(java|sun|jdk|os|user|file|path|line|native|stdout|stderr|catalina|warren\\.pool)\\..*"
-              + "|[^.]*");
+  private static final Pattern OF_A_POOL =
+      Pattern.compile("SPRING_(MAIN|RABBITMQ)_|LOGGING_FILE_|WARREN_(WORKER_|VARIABLE_|EMBEDDED)");
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)");
 
@@ -60,7 +58,19 @@ record ApplicationOrigin(
     for (Object source : application.getAllSources()) {
       sources.add(source instanceof Class<?> type ? type.getName() : String.valueOf(source));
     }
-    Map<String, String> settings = all(environment.getPropertySources().get(JSON));
+    Set<String> secrets = secrets(environment);
+    Map<String, String> settings = new LinkedHashMap<>();
+    environment
+        .getSystemEnvironment()
+        .forEach((name, value) -> {
+          if (variable(name).startsWith(BROKER) || secrets.contains(variable(name))) {
+            settings.put(ChildMain.VARIABLE + name, String.valueOf(value));
+          }
+        });
+    System.getProperties().stringPropertyNames().stream()
+        .filter(name -> variable(name).startsWith(BROKER))
+        .forEach(name -> keep(settings, name, System.getProperty(name)));
+    settings.putAll(all(environment.getPropertySources().get(JSON)));
     if (!application.getAdditionalProfiles().isEmpty()) {
       settings.put("spring.profiles.active", String.join(",", environment.getActiveProfiles()));
     }
@@ -71,12 +81,13 @@ record ApplicationOrigin(
         keep(settings, name, String.join(",", values));
       }
     }
+    Map<String, String> defaults = all(environment.getPropertySources().get("defaultProperties"));
+    // Beans such as a SecurityFilterChain can be created only in a web application.
+    defaults.put(
+        "spring.main.web-application-type",
+        Objects.toString(application.getWebApplicationType(), "none"));
     return new ApplicationOrigin(
-        List.copyOf(sources),
-        Map.copyOf(settings),
-        Map.copyOf(ofThisJvm()),
-        Map.copyOf(all(environment.getPropertySources().get("defaultProperties"))),
-        Set.copyOf(secrets(environment)));
+        List.copyOf(sources), Map.copyOf(settings), Map.copyOf(defaults), Set.copyOf(secrets));
   }
 
   private static Map<String, String> all(@Nullable PropertySource<?> source) {
@@ -90,14 +101,14 @@ record ApplicationOrigin(
   }
 
   private static void keep(Map<String, String> settings, String name, @Nullable Object value) {
-    if (!isSecret(name)) {
+    if (!variable(name).startsWith(PRODUCER)) {
       settings.put(name, value == null ? "" : String.valueOf(value));
     }
   }
 
   /** Whether a property, or its environment variable, belongs to the broker or a producer. */
   private static boolean isSecret(String name) {
-    return SECRET.stream().anyMatch(variable(name)::startsWith);
+    return variable(name).startsWith(BROKER) || variable(name).startsWith(PRODUCER);
   }
 
   private static String variable(String property) {
@@ -138,7 +149,18 @@ record ApplicationOrigin(
   ApplicationOrigin with(String name, String value) {
     Map<String, String> more = new LinkedHashMap<>(settings);
     more.put(name, value);
-    return new ApplicationOrigin(sources, more, systemProperties, defaults, secrets);
+    return new ApplicationOrigin(sources, more, defaults, secrets);
+  }
+
+  /** The settings for the processes of a pool, which has its own classes, worker and connection. */
+  ProcessOrders forPools() {
+    return new ProcessOrders(forPools(settings), Map.of(), List.of(), forPools(defaults));
+  }
+
+  private static Map<String, String> forPools(Map<String, String> given) {
+    Map<String, String> all = new LinkedHashMap<>(given);
+    all.keySet().removeIf(name -> OF_A_POOL.matcher(variable(name)).lookingAt());
+    return all;
   }
 
   /** The orders for a child process. */
@@ -152,25 +174,6 @@ record ApplicationOrigin(
     if (properties.initializerArgs() != null) {
       all.put("warren.worker.initializer-args", properties.initializerArgs());
     }
-    return new ProcessOrders(all, systemProperties, sources, defaults);
-  }
-
-  private static Map<String, String> ofThisJvm() {
-    Map<String, String> given = new LinkedHashMap<>();
-    for (String name : System.getProperties().stringPropertyNames()) {
-      if (!SET_BY_ITSELF.matcher(name).matches()) {
-        keep(given, name, System.getProperty(name));
-      }
-    }
-    for (String argument : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-      if (argument.startsWith("-D")) {
-        String[] pair = argument.substring(2).split("=", 2);
-        if (!pair[0].equals("java.io.tmpdir")) {
-          keep(given, pair[0], pair.length == 2 ? pair[1] : "");
-        }
-      }
-    }
-    given.remove(JSON);
-    return given;
+    return new ProcessOrders(all, Map.of(), sources, defaults);
   }
 }

@@ -9,14 +9,16 @@ import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
 /**
- * Leaves Spring Boot's meters of the JVM and the machine out of a child. They slow its start, and a
- * child has no port that could serve them. Tasks still get a meter registry.
+ * Leaves Spring Boot's meters of the JVM and the machine out of a child, and Warren's health
+ * indicators, which would connect to the broker. They slow its start, and a child has no port that
+ * could serve them. Tasks still get a meter registry.
  */
 final class ChildImportFilter implements AutoConfigurationImportFilter, EnvironmentAware {
 
   private static final Pattern PROCESS_METERS =
       Pattern.compile(
-          "org\\.springframework\\.boot\\.(micrometer\\.metrics\\.autoconfigure"
+          "dev\\.warren\\.autoconfigure\\.WarrenHealthAutoConfiguration|"
+              + "org\\.springframework\\.boot\\.(micrometer\\.metrics\\.autoconfigure"
               + "\\.(jvm|system|logging|ssl|startup|task)\\."
               + "|actuate\\.autoconfigure\\.metrics\\.(Jvm|System|Logback|Log4J2|startup|task)).*");
 

@@ -3,6 +3,7 @@ package dev.warren.worker.autoconfigure;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -10,14 +11,19 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.util.ClassUtils;
 
 /**
- * Starts an application's lifecycle beans in a child, except those of Spring AMQP. A child does not
- * talk to the broker, and its listeners would take messages from the worker's listeners.
+ * Starts an application's lifecycle beans in a child, except those that take work from outside:
+ * servers, message listeners and schedulers. That work is the worker's, and so are the ports.
  */
 final class ChildLifecycle extends DefaultLifecycleProcessor {
 
-  private static final String SPRING_AMQP = "org.springframework.amqp.";
+  private static final Pattern TAKES_WORK =
+      Pattern.compile(
+          "org\\.springframework\\.(amqp|scheduling\\.quartz|grpc\\.server"
+              + "|boot\\.(web\\.server|actuate\\.autoconfigure\\.web|rsocket))\\..*"
+              + "|.*Listener(Container|ContainerRegistry|EndpointRegistry)");
 
   private @Nullable ConfigurableListableBeanFactory beans;
 
@@ -27,7 +33,7 @@ final class ChildLifecycle extends DefaultLifecycleProcessor {
     beans = (ConfigurableListableBeanFactory) beanFactory;
   }
 
-  /** As the inherited method, but without Spring AMQP's beans, which are not even created here. */
+  /** As the inherited method, but without the beans that take work. */
   @Override
   protected Map<String, Lifecycle> getLifecycleBeans() {
     ConfigurableListableBeanFactory all = Objects.requireNonNull(beans);
@@ -36,7 +42,7 @@ final class ChildLifecycle extends DefaultLifecycleProcessor {
       Class<?> type = all.getType(name, false);
       boolean isMade = all.containsSingleton(BeanFactoryUtils.transformedBeanName(name));
       if (type != null
-          && !type.getName().startsWith(SPRING_AMQP)
+          && !TAKES_WORK.matcher(ClassUtils.getUserClass(type).getName()).matches()
           && (isMade || SmartLifecycle.class.isAssignableFrom(type))
           && all.getBean(name) instanceof Lifecycle bean
           && bean != this) {

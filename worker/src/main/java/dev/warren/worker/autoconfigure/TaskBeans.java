@@ -57,7 +57,7 @@ final class TaskBeans {
   }
 
   /**
-   * Registers the tasks in a child, whose beans are all lazy.
+   * Registers the tasks in a child, whose beans may be lazy.
    *
    * @param names what {@link #names} returns in the worker
    */

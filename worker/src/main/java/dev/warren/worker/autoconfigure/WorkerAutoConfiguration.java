@@ -15,7 +15,6 @@ import dev.warren.wire.ConsumedQueues;
 import dev.warren.wire.DeclaredTurns;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
-import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.Initializer;
@@ -35,9 +34,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -101,10 +97,6 @@ public class WorkerAutoConfiguration {
   @ConditionalOnProperty(name = ChildMain.ROLE, havingValue = "worker", matchIfMissing = true)
   static class Consuming {
 
-    private static final Logger log = LoggerFactory.getLogger(WorkerAutoConfiguration.class);
-    private static final String SLOT = "warren-slot-";
-    private static final String VIRTUAL_THREADS = "spring.threads.virtual.enabled";
-
     @Bean
     ConsumedQueues warrenConsumedQueues(
         Broker broker, WorkerProperties properties, ListableBeanFactory beans) {
@@ -130,7 +122,8 @@ public class WorkerAutoConfiguration {
               wire,
               registry,
               TaskBeans.withQueues(properties, application, broker.settings().defaultQueue()),
-              slotThreads(properties, application.getEnvironment()),
+              // Never virtual: tasks that compute would occupy the carriers of the web requests.
+              new CustomizableThreadFactory("warren-slot-"),
               timer -> executor(broker, wire, registry, properties, application, timer),
               telemetry.getIfAvailable(() -> WorkerTelemetry.NONE),
               spans.getIfAvailable(() -> WarrenTelemetry.NONE));
@@ -158,21 +151,6 @@ public class WorkerAutoConfiguration {
 
       identity.values().removeIf(String::isBlank);
       return Map.copyOf(identity);
-    }
-
-    /**
-     * Uses virtual threads only if tasks run in threads. A slot whose task runs in a child waits
-     * for a socket, which does not suit a virtual thread.
-     */
-    private static ThreadFactory slotThreads(WorkerProperties properties, Environment environment) {
-      boolean isWanted = environment.getProperty(VIRTUAL_THREADS, Boolean.class, false);
-      boolean isVirtual = isWanted && properties.isolation() == Isolation.THREAD;
-      if (isWanted && !isVirtual) {
-        log.warn("{} has no effect on tasks: they run in processes", VIRTUAL_THREADS);
-      }
-      return isVirtual
-          ? Thread.ofVirtual().name(SLOT, 0).factory()
-          : new CustomizableThreadFactory(SLOT);
     }
 
     private static TaskExecutor executor(
@@ -314,6 +292,11 @@ public class WorkerAutoConfiguration {
     @Bean(AbstractApplicationContext.LIFECYCLE_PROCESSOR_BEAN_NAME)
     static ChildLifecycle warrenChildLifecycle() {
       return new ChildLifecycle();
+    }
+
+    @Bean
+    static ChildBeans warrenChildBeans(Environment environment) {
+      return new ChildBeans(environment.getProperty(ChildMain.FOLDER, ""));
     }
 
     @Bean

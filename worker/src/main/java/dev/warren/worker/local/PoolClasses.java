@@ -63,12 +63,13 @@ final class PoolClasses {
     Map<String, String> system = new HashMap<>(given.systemProperties());
     system.put(ProcessOrders.STARTING, "true");
     if (!usesSpring) {
-      PlainChild.inheritedProperties().forEach(system::putIfAbsent);
       return new PlainChild(classes, List.of(), List.of(), List.of())
           .orders(worker, maxBytes, system);
     }
     List<String> sources = new ArrayList<>(List.of(POOL_WORKER));
     sources.addAll(given.sources());
-    return new ProcessOrders(given.properties(), system, sources);
+    Map<String, String> settings = new HashMap<>(given.properties());
+    settings.put("spring.main.web-application-type", "none");
+    return new ProcessOrders(settings, system, sources, given.defaults());
   }
 }

@@ -39,6 +39,7 @@ import dev.warren.worker.runtime.WorkerRuntime;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -373,8 +374,7 @@ public final class Worker implements AutoCloseable {
       int maxBytes = registry.wire().maxMessageBytes();
       Supplier<ProcessOrders> orders =
           () -> {
-            ProcessOrders plain =
-                parts.child.orders(own, maxBytes, PlainChild.inheritedProperties());
+            ProcessOrders plain = parts.child.orders(own, maxBytes, Map.of());
             return source == null
                 ? plain
                 : plain.withSystemProperty(WarrenClient.PARENT, source.childSocket());

@@ -86,6 +86,7 @@ public final class PoolWorker {
     sources.addAll(classes);
     SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
     application.setWebApplicationType(WebApplicationType.NONE);
+    application.setDefaultProperties(Map.copyOf(orders.defaults()));
     application.run(arguments(orders.properties()));
   }
 

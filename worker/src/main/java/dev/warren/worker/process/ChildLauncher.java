@@ -217,7 +217,7 @@ final class ChildLauncher implements AutoCloseable {
               process, door, TaskFrames.mostBytes(settings.maxMessageBytes()), ChunkLog.in(shared));
       child.over().thenRun(() -> Deletion.of(own));
       if (ordersFrame == null) {
-        ordersFrame = OrderFrames.frame(orders.get());
+        ordersFrame = OrderFrames.frame(java.inherit(orders.get()));
       }
       child.attend(ordersFrame);
       return child;
@@ -230,7 +230,7 @@ final class ChildLauncher implements AutoCloseable {
 
   private Process process(Path own, Path socket, List<String> sharing) throws IOException {
     List<String> command = new ArrayList<>(prefix);
-    List<String> words = java.words();
+    List<String> words = java.words(own.resolve("arguments"));
     command.add(words.get(0));
     String temporary = System.getProperty("java.io.tmpdir"); // a task's file outlives its child
     command.add("-Djava.io.tmpdir=" + temporary);
@@ -248,7 +248,6 @@ final class ChildLauncher implements AutoCloseable {
   @Override
   public void close() {
     starter.shutdown();
-    java.discard();
     folder.close();
   }
 }

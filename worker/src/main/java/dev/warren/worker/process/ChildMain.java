@@ -25,6 +25,12 @@ public final class ChildMain {
   /** The value of {@link #ROLE} in a child. */
   public static final String CHILD = "child";
 
+  /** The property that names a folder which is deleted with the child. */
+  public static final String FOLDER = "warren-child-folder";
+
+  /** The prefix of the settings that are environment variables for a child's application. */
+  public static final String VARIABLE = "warren-variable.";
+
   /** The file beside the socket through which a child shares its {@link ChunkLog}. */
   static final String CHUNK_LOG = "chunk-log";
 
@@ -48,7 +54,8 @@ public final class ChildMain {
       if (PlainChild.isOrdered(orders)) {
         serve(line, chunks, PlainChild.tasks(orders));
       } else {
-        SpringChild.run(orders, tasks -> serve(line, chunks, tasks));
+        SpringChild.run(
+            orders, Path.of(args[0]).resolveSibling(""), tasks -> serve(line, chunks, tasks));
       }
     } catch (Throwable e) {
       line.refuse(cause(e));
@@ -78,7 +85,10 @@ public final class ChildMain {
     try {
       return Class.forName(name, false, Thread.currentThread().getContextClassLoader());
     } catch (ClassNotFoundException e) {
-      throw new ConfigurationException(name + " is not on the class path of a child", e);
+      throw new ConfigurationException(
+          name
+              + " is not on the class path of a child; put its class into a folder or a jar on the class path or the module path",
+          e);
     }
   }
 }

@@ -29,6 +29,9 @@ final class ChildOutput {
   private static final int MOST_A_SECOND = 200;
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
+  /** A JVM that writes a class archive prints its options after this. They may hold secrets. */
+  private static final String JVM_OPTIONS = "Picked up JAVA_TOOL_OPTIONS";
+
   private final Supplier<String> child;
   private final LastLines last = new LastLines();
   private final CompletableFuture<Void> end = new CompletableFuture<>();
@@ -48,7 +51,7 @@ final class ChildOutput {
       last.readAll(
           reader,
           line -> {
-            if (!line.isEmpty()) {
+            if (!line.isEmpty() && !line.startsWith(JVM_OPTIONS)) {
               last.remember(line);
               log(line);
             }

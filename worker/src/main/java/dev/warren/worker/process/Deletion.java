@@ -23,8 +23,11 @@ final class Deletion {
 
   private Deletion() {}
 
-  /** Deletes a folder or a file as far as possible. Only logs failures. */
-  static void of(Path path) {
+  /**
+   * Deletes a folder or a file as far as possible. Only logs failures. Synchronized, because a file
+   * that another thread has just deleted would end the deletion of its folder.
+   */
+  static synchronized void of(Path path) {
     Path absolute = path.toAbsolutePath();
     try (DirectoryStream<Path> place = Files.newDirectoryStream(absolute.getParent())) {
       if (place instanceof SecureDirectoryStream<Path> secure) {

@@ -21,7 +21,6 @@ import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
-import java.lang.management.ManagementFactory;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -63,7 +62,7 @@ public record PlainChild(
   private static final String RETRIES = "plain.default-retries";
   private static final String EXCEPTION = "plain.exception.";
 
-  /** A variable or a system property, as name=value, that leads to the broker. */
+  /** A variable, as name=value, that leads to the broker. */
   private static final Pattern OF_THE_BROKER =
       Pattern.compile("(?i)^spring[._]rabbitmq[._]|amqps?://");
 
@@ -106,19 +105,6 @@ public record PlainChild(
         .map(Map.Entry::getKey)
         .filter(name -> !JvmCommand.VARIABLES.contains(name))
         .toList();
-  }
-
-  /** The system properties of this JVM's command line, without those of the broker. */
-  public static Map<String, String> inheritedProperties() {
-    Map<String, String> given = new HashMap<>();
-    for (String argument : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
-      if (argument.startsWith("-D") && !OF_THE_BROKER.matcher(argument.substring(2)).find()) {
-        String[] pair = argument.substring(2).split("=", 2);
-        given.put(pair[0], pair.length == 2 ? pair[1] : "");
-      }
-    }
-    given.remove("java.io.tmpdir"); // the launcher sets it
-    return given;
   }
 
   /** Returns the orders for such a child. */

@@ -1,6 +1,7 @@
 package dev.warren.worker.process;
 
 import dev.warren.process.ProcessOrders;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,10 +11,12 @@ import java.util.function.Consumer;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * A child that is its worker's Spring application. It has no web server, creates beans only when a
- * task needs them, and skips the application's runners.
+ * A child that is its worker's Spring application, with the same beans. It skips the application's
+ * runners, and {@code ChildLifecycle} keeps its servers and listeners from starting.
  */
 final class SpringChild {
 
@@ -21,12 +24,10 @@ final class SpringChild {
       Map.of(
           ChildMain.ROLE,
           ChildMain.CHILD,
-          "spring.main.web-application-type",
-          "none",
           "spring.main.sources",
           "", // the orders name them, and none may be loaded twice
-          "spring.main.lazy-initialization",
-          "true",
+          "management.endpoint.health.validate-group-membership",
+          "false", // a group may name indicators that only the worker has
           "spring.main.banner-mode",
           "off",
           "spring.main.log-startup-info",
@@ -36,22 +37,44 @@ final class SpringChild {
           "logging.file.path",
           "");
 
+  private static final String ENVIRONMENT =
+      StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+
   private SpringChild() {}
 
   /**
    * Starts the application up to the point before its runners. Work that the application does once
    * at its start must not run in each child.
    */
-  static void run(ProcessOrders orders, Consumer<ChildTasks> serve) {
+  static void run(ProcessOrders orders, Path folder, Consumer<ChildTasks> serve) {
     List<Class<?>> sources = new ArrayList<>();
     orders.sources().forEach(name -> sources.add(ChildMain.load(name)));
     SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
-    application.setWebApplicationType(WebApplicationType.NONE);
+    application.setWebApplicationType(WebApplicationType.NONE); // unless the orders name another
     application.setDefaultProperties(new HashMap<>(orders.defaults()));
-    application.addInitializers(new SkipDatabaseInitialization());
+    Map<String, String> settings = new HashMap<>(Map.of(ChildMain.FOLDER, folder.toString()));
+    Map<String, Object> variables = new HashMap<>();
+    orders
+        .properties()
+        .forEach((name, value) -> {
+          if (name.startsWith(ChildMain.VARIABLE)) {
+            variables.put(name.substring(ChildMain.VARIABLE.length()), value);
+          } else {
+            settings.put(name, value);
+          }
+        });
+    application.addInitializers(
+        context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .addAfter(
+                    ENVIRONMENT,
+                    new SystemEnvironmentPropertySource("worker-" + ENVIRONMENT, variables)),
+        new SkipDatabaseInitialization());
     application.addListeners((ApplicationStartedEvent started) ->
         serve.accept(started.getApplicationContext().getBean(ChildTasks.class)));
-    application.run(arguments(orders.properties()));
+    application.run(arguments(settings));
   }
 
   /**

@@ -6,23 +6,17 @@ import dev.warren.process.ProcessOrders;
 import dev.warren.worker.WorkerProperties;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-/** Whatever configures the application reaches a child, but for the broker's secrets. */
+/** Whatever configures the application reaches a child, but for a producer's secrets. */
 class ApplicationOriginTest {
 
   private final SpringApplication application = new SpringApplication(Object.class);
   private final ConfigurableEnvironment environment = new StandardEnvironment();
-
-  @AfterEach
-  void clear() {
-    System.clearProperty("shop.url");
-  }
 
   @Test
   void aChildInheritsAllVariablesButThoseOfTheBrokerAndOfAProducer() {
@@ -59,29 +53,26 @@ class ApplicationOriginTest {
     add("spring.application.json", Map.of("a", 1, "b", 2, "spring.rabbitmq.password", "secret"));
 
     ProcessOrders orders =
-        orders("--b=3", "--spring.datasource.url=jdbc:x", "--spring.rabbitmq.host=h");
+        orders("--b=3", "--spring.datasource.url=jdbc:x", "--warren.producer.api-keys.ci.hash=h");
 
     assertThat(orders.properties())
         .containsEntry("a", "1")
         .containsEntry("b", "3")
         .containsEntry("spring.datasource.url", "jdbc:x")
-        .doesNotContainKeys("spring.rabbitmq.password", "spring.rabbitmq.host");
+        .containsEntry("spring.rabbitmq.password", "secret")
+        .doesNotContainKey("warren.producer.api-keys.ci.hash");
     assertThat(origin().inherited(Set.of("SPRING_APPLICATION_JSON"))).isEmpty();
   }
 
   @Test
   void whatTheApplicationsOwnCodeHasSetReachesIt() {
-    System.setProperty("shop.url", "http://shop");
     add("defaultProperties", Map.of("shop.currency", "EUR"));
     application.setAdditionalProfiles("blue");
     environment.setActiveProfiles("blue", "green");
 
     ProcessOrders orders = orders();
 
-    assertThat(orders.systemProperties())
-        .containsEntry("shop.url", "http://shop")
-        .doesNotContainKeys("java.home", "user.dir", "PID");
-    assertThat(orders.defaults()).containsExactly(Map.entry("shop.currency", "EUR"));
+    assertThat(orders.defaults()).containsEntry("shop.currency", "EUR");
     assertThat(orders.properties()).containsEntry("spring.profiles.active", "blue,green");
   }
 

@@ -13,11 +13,13 @@ import dev.warren.worker.execute.TaskRegistry;
 import java.io.BufferedReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.devtools.restart.Restarter;
 
@@ -58,10 +60,13 @@ class DevtoolsTest {
   }
 
   @Test
-  void aProcessThatAPoolOwnsStartsWithDevtoolsOnTheClassPath() throws Exception {
+  void aProcessThatAPoolOwnsStartsWithDevtoolsOnTheClassPath(@TempDir Path own) throws Exception {
     JvmCommand command =
         JvmCommand.of("dev.warren.worker.pool.PoolWorker", List.of("-XX:TieredStopAtLevel=1"));
-    Process process = new ProcessBuilder(command.words()).redirectErrorStream(true).start();
+    Process process =
+        new ProcessBuilder(command.words(own.resolve("arguments")))
+            .redirectErrorStream(true)
+            .start();
     try {
       OutputStream input = process.getOutputStream();
       String nobody = "amqp://127.0.0.1:1";

@@ -15,11 +15,11 @@ class SpringChildTest {
   void whatAChildNeedsGoesInPlaceOfWhatItsWorkerWasGiven() {
     String[] arguments =
         SpringChild.arguments(
-            Map.of("spring.main.web-application-type", "servlet", "logging.file.name", "w.log"));
+            Map.of("spring.main.banner-mode", "log", "logging.file.name", "w.log"));
 
     assertThat(arguments)
-        .contains("--spring.main.web-application-type=none", "--logging.file.name=")
-        .doesNotContain("--spring.main.web-application-type=servlet", "--logging.file.name=w.log");
+        .contains("--spring.main.banner-mode=off", "--logging.file.name=")
+        .doesNotContain("--spring.main.banner-mode=log", "--logging.file.name=w.log");
   }
 
   @Test
