@@ -105,7 +105,7 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
 
   private PendingPut putting(@Nullable T item, Deadline room) {
     requireOpen();
-    WireMessage message = wire.writeItem(CheckedValue.of(item, queue.type()));
+    WireMessage message = wire.writeItemForBroker(CheckedValue.of(item, queue.type()));
     return new PendingPut(broker, queue, intake.channel(), closed, message, room);
   }
 

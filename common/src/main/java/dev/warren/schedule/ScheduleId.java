@@ -1,5 +1,6 @@
 package dev.warren.schedule;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The ids of schedules. */
@@ -17,6 +18,11 @@ public final class ScheduleId {
   /** Whether a schedule can have this id. */
   public static boolean isValid(String id) {
     return FORM.matcher(id).matches();
+  }
+
+  /** Returns the id of a task's schedule that has none of its own. */
+  public static String ofTask(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9._-]", "-");
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.warren.Signal;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.Workflows;
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.TypedJson;
 import java.util.Objects;
@@ -104,10 +105,22 @@ public final class ArrivalCipher {
       return value;
     }
     if (Envelope.isIn(value) || spares(value)) {
-      return values(value);
+      return HintedJson.isWrapper(value)
+          ? HintedJson.withContent(value, this::value)
+          : values(value);
     }
+    JsonNode compared = HintedJson.compared(value);
+    ObjectNode envelope = seal(value, key);
+    if (!Secrets.isIdentical(compared, value)) { // repeats are found by the fingerprint
+      String headers = "/" + Envelope.MARK + "/0/headers";
+      envelope.withObject(headers).setAll(seal(compared, key).withObject(headers));
+    }
+    return envelope;
+  }
+
+  private ObjectNode seal(JsonNode value, Payloads codecs) {
     // A worker reads kombu's types only outside of envelopes.
-    return (JsonNode) Objects.requireNonNull(key.encode(TypedJson.plainCopy(value), owner));
+    return (ObjectNode) Objects.requireNonNull(codecs.encode(TypedJson.plainCopy(value), owner));
   }
 
   /** Returns a value without the envelopes that the key opens. Secrets keep their marks. */

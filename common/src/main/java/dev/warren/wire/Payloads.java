@@ -9,7 +9,9 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.payload.AesGcmCodec;
 import dev.warren.payload.BlobCodec;
 import dev.warren.wire.codec.BlobName;
+import dev.warren.wire.codec.ComparedValue;
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.Secrets;
@@ -138,6 +140,10 @@ public final class Payloads {
     if (value == null || codecs.isEmpty()) {
       return value;
     }
+    if (value instanceof ComparedValue(Object own, Object copy)) {
+      return new ComparedValue(
+          Objects.requireNonNull(encode(own, owner)), Objects.requireNonNull(encode(copy, owner)));
+    }
     JsonNode envelope = seal(write(value, "a value of task " + owner.taskId()), owner);
     return envelope == null ? value : envelope;
   }
@@ -199,6 +205,10 @@ public final class Payloads {
   public JsonNode decode(JsonNode value, Consumer<JsonNode> secrets) {
     if (!value.isContainer()) {
       return value;
+    }
+    JsonNode own = HintedJson.uncompared(value);
+    if (!Secrets.isIdentical(own, value)) {
+      return decode(own, secrets);
     }
     Envelope envelope = Envelope.read(value);
     if (envelope != null) {

@@ -3,6 +3,7 @@ package dev.warren.wire;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Decoded.Reason;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Timestamps;
 import dev.warren.wire.codec.WireMessage;
@@ -31,6 +32,9 @@ final class ReplyFormat {
 
   /** The values of a failed chunk, because the failure takes the place of the result. */
   private static final String PARTIAL = "warren_partial";
+
+  /** Only Warren's workers write this member, so it tells their results from Celery's. */
+  static final String STARTED_AT = "date_started";
 
   /** When a task that waits for a retry is due. */
   static final String DUE = "warren_due";
@@ -80,7 +84,7 @@ final class ReplyFormat {
     // others.
     json.writeStringProperty("worker", reply.worker());
     json.writeNumberProperty("retries", Math.max(0, reply.attempt() - 1));
-    json.writeStringProperty("date_started", text(reply.startedAt()));
+    json.writeStringProperty(STARTED_AT, text(reply.startedAt()));
     json.writeStringProperty("date_done", text(reply.doneAt()));
     if (reply.dueAt() != null) {
       json.writeStringProperty(DUE, text(reply.dueAt()));
@@ -154,7 +158,8 @@ final class ReplyFormat {
     JsonNode result = body.path("result");
     JsonNode value =
         switch (status) {
-          case SUCCESS, PROGRESS -> result;
+          case SUCCESS -> body.has(STARTED_AT) ? result : HintedJson.foreign(result);
+          case PROGRESS -> result;
           case FAILURE, REVOKED -> body.get(PARTIAL);
           case STARTED, RETRY -> null;
         };
@@ -166,7 +171,7 @@ final class ReplyFormat {
             failed ? error(result, body.path("traceback")) : null,
             body.path("worker").asString(status == TaskStatus.STARTED ? celerysName(result) : null),
             body.path("retries").isInt() ? body.path("retries").asInt() + 1 : 0,
-            timestamp(body.path("date_started")),
+            timestamp(body.path(STARTED_AT)),
             timestamp(body.path("date_done")),
             new ReplyExtras(
                 timestamp(body.path(DUE)),

@@ -1,6 +1,7 @@
 package dev.warren.wire;
 
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ public record SecretPlaces(JsonNode json) {
     if (!isEmpty()) {
       UnaryOperator<JsonNode> pass =
           secret -> {
-            each.accept(secret);
+            each.accept(HintedJson.plain(secret));
             return secret;
           };
       change(JsonNodeFactory.instance.arrayNode().addAll(args), json.path(ARGS), pass);
@@ -72,6 +73,9 @@ public record SecretPlaces(JsonNode json) {
         || Secrets.isMark(value)
         || Envelope.read(value) != null) {
       return value;
+    }
+    if (HintedJson.isWrapper(value)) {
+      return HintedJson.withContent(value, content -> change(content, place, secret));
     }
     if (value instanceof ArrayNode array && place.isObject()) {
       ArrayNode copy = array.arrayNode();

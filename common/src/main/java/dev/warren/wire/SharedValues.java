@@ -10,6 +10,7 @@ import dev.warren.payload.FolderBlobStore;
 import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.SharedJson;
+import dev.warren.wire.codec.ValueReader;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -147,7 +148,7 @@ public final class SharedValues implements SharedJson.Source {
             : payloads.with(new BlobCodec(blobs.store(), 0, blobs.keep()));
     byte[] body =
         payloads.write(
-            new CheckedValue(Objects.requireNonNull(value, "a shared value"), null),
+            new CheckedValue(Objects.requireNonNull(value, "a shared value"), null, false),
             "a shared value");
     UUID owner = BlobName.newShareOwner();
     JsonNode envelope =
@@ -238,7 +239,8 @@ public final class SharedValues implements SharedJson.Source {
             : payloads;
     try {
       JsonNode envelope = mapper.readTree(key.reference.path(MARK).asString());
-      return Objects.requireNonNull(mapper.treeToValue(codecs.decode(envelope, secrets), key.type));
+      return Objects.requireNonNull(
+          ValueReader.readInFull(mapper, codecs.decode(envelope, secrets), key.type));
     } catch (EncodingException e) {
       throw new EncodingException(
           "a shared value cannot be read%s: %s"
@@ -246,7 +248,8 @@ public final class SharedValues implements SharedJson.Source {
                   Payloads.mayPass(e) ? "" : "; close it only after its tasks have ended",
                   e.getMessage()),
           e.getCause());
-    } catch (JacksonException e) { // its message may quote a secret
+    } catch (JacksonException
+        | ValueReader.MisfitException e) { // the message of a constructor may quote a secret
       throw new EncodingException(
           "a shared value cannot be a %s; declare the type that its caller has shared, in a batch as a Shared if it is a List"
               .formatted(key.type.toCanonical()),

@@ -1,5 +1,6 @@
 package dev.warren.wire;
 
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.WireMessage;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ final class SuccessBody {
   private int attempt;
   private @Nullable String startedAt;
   private @Nullable String doneAt;
+  private boolean isFromJava;
   private boolean odd;
 
   private SuccessBody(Json json, JsonParser parser) {
@@ -63,7 +65,7 @@ final class SuccessBody {
     return new ReplyMessage(
         taskId,
         TaskStatus.SUCCESS,
-        result,
+        isFromJava ? result : HintedJson.foreign(result),
         null,
         worker,
         attempt,
@@ -79,7 +81,10 @@ final class SuccessBody {
       case "result" -> result = json.value(parser);
       case "worker" -> worker = text();
       case "retries" -> attempt = count() + 1;
-      case "date_started" -> startedAt = timestamp();
+      case ReplyFormat.STARTED_AT -> {
+        isFromJava = true;
+        startedAt = timestamp();
+      }
       case "date_done" -> doneAt = timestamp();
       case ReplyFormat.DUE, ReplyFormat.LOG -> odd = true;
       default -> pass();

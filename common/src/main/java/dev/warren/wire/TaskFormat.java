@@ -5,8 +5,10 @@ import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.ProtocolOne;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Decoded.Reason;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.MalformedException;
+import dev.warren.wire.codec.TypeHints;
 import dev.warren.wire.codec.WireMessage;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -14,6 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes and reads tasks in Celery's message protocol v2: headers, and a body {@code [args, kwargs,
@@ -34,15 +39,52 @@ public final class TaskFormat {
 
   WireMessage write(TaskMessage task) {
     Map<String, @Nullable Object> headers = TaskHeaders.of(task);
-    byte[] body = json.write("the arguments of task " + task.task(), out -> writeBody(task, out));
+    String what = "the arguments of task " + task.task();
+    byte[] body = json.write(what, out -> writeBody(task, out));
     return new WireMessage(
         Json.CONTENT_TYPE,
         "utf-8",
         task.correlationId(),
         task.replyTo(),
         headers,
-        body,
+        HintedJson.mayBeIn(body) ? withHintsBeside(body, what) : body,
         task.priority());
+  }
+
+  /**
+   * A Python worker must get plain arguments. It ignores a member of the embed that it does not
+   * know.
+   */
+  private byte[] withHintsBeside(byte[] body, String what) {
+    JsonNode tree = json.mapper().readTree(body);
+    TypeHints hints = HintedJson.hints(tree);
+    JsonNode plain = HintedJson.plain(tree);
+    if (!hints.isEmpty()) {
+      ((ObjectNode) plain.get(2)).set(HintedJson.BESIDE, hints.json());
+    }
+    return json.write(what, out -> out.writePOJO(plain));
+  }
+
+  /** Returns a body with the hints back in the places of their values. */
+  private static TaskBody withHints(TaskBody body, WireMessage message) {
+    JsonNode beside = body.embed().path(HintedJson.BESIDE);
+    // A Python worker has passed its result on, within a chain of a Java program.
+    boolean isForeign =
+        "py".equals(message.headers().get("lang"))
+            && (message.headers().containsKey(CustomHeaders.FROM_JAVA)
+                || (message.replyTo() != null && message.replyTo().startsWith("warren.")));
+    if (beside.isMissingNode() && !isForeign) {
+      return body;
+    }
+    ArrayNode parts = JsonNodeFactory.instance.arrayNode();
+    parts
+        .addArray()
+        .addAll(isForeign ? body.args().stream().map(HintedJson::foreign).toList() : body.args());
+    parts.addObject().setAll(body.kwargs());
+    JsonNode all = HintedJson.attach(parts.add(body.embed()), TypeHints.of(beside));
+    return all.path(0).isArray() && !HintedJson.isWrapper(all.path(1))
+        ? new TaskBody(new ArrayList<>(all.get(0).values()), Json.members(all.get(1)), all.get(2))
+        : body;
   }
 
   private static void writeBody(TaskMessage task, JsonGenerator json) {
@@ -77,7 +119,7 @@ public final class TaskFormat {
     TaskBody body = decoded.value();
     return body == null
         ? decoded.cast()
-        : Decoded.of(ChordUnlock.resolve(task(message, name, id, body)));
+        : Decoded.of(ChordUnlock.resolve(task(message, name, id, withHints(body, message))));
   }
 
   private Decoded<TaskMessage> readAny(WireMessage message) {

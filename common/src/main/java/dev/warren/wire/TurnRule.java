@@ -3,6 +3,7 @@ package dev.warren.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ public record TurnRule(String parameter, int position, List<String> limits, bool
   }
 
   private static boolean isHidden(JsonNode value) {
-    return Secrets.isMark(value) || Envelope.isIn(value);
+    return Secrets.isMark(HintedJson.plain(value)) || Envelope.isIn(value);
   }
 
   private @Nullable JsonNode argument(
@@ -81,7 +82,8 @@ public record TurnRule(String parameter, int position, List<String> limits, bool
     if (value.isNull() || isHidden(value)) {
       return "";
     }
-    String key = value.isString() ? value.asString() : value.toString();
+    JsonNode plain = HintedJson.plain(value);
+    String key = plain.isString() ? plain.asString() : plain.toString();
     // An argument is not refused for being a poor key.
     return !secret && PLAIN.matcher(key).matches() ? key : digest(key);
   }

@@ -7,6 +7,7 @@ import dev.warren.wire.celery.ControlReply;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.Signature;
+import dev.warren.wire.codec.ComparedValue;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.MalformedException;
@@ -320,6 +321,11 @@ public final class WireFormat {
     return items.write(item);
   }
 
+  /** As {@link #writeItem}, for a queue on a broker: the hints of its types go into a header. */
+  public WireMessage writeItemForBroker(@Nullable Object item) {
+    return items.writeForBroker(item);
+  }
+
   /**
    * Returns the item in a message, or the reason why there is none. JSON's null gives an empty
    * {@code Optional}.
@@ -331,6 +337,11 @@ public final class WireFormat {
   /** Returns the check that a user's value passes before it is written. */
   public ValueCheck values() {
     return json.check();
+  }
+
+  /** As {@link ComparedValue#of}. */
+  public @Nullable Object compared(@Nullable Object argument) {
+    return ComparedValue.of(argument, json, payloads.hasCodecs());
   }
 
   /** Binds an item that was read to its type, as {@link #readItem} does. */

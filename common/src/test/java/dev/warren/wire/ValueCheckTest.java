@@ -24,14 +24,19 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -352,11 +357,73 @@ class ValueCheckTest {
     assertThat(check.loss(customer, null)).startsWith("Customer.mail");
     assertThat(check.loss(new Priced(LocalDateTime.of(2030, 3, 1, 0, 30, 15)), null))
         .startsWith("Priced.at");
-    assertThat(check.loss(new Facts(Map.of("day", LocalDate.of(2030, 3, 1))), null))
-        .startsWith("in Facts.all, a java.time.LocalDate would arrive as a plain java.lang.String");
-    assertThat(check.loss(new Facts(Map.of("tags", Set.of("a"))), null)).contains("a plain List");
+    assertThat(check.loss(new Facts(Map.of("line", new Line())), null))
+        .containsPattern("^in Facts.all, a .*Line would arrive as a plain Map");
     assertThat(check.loss(new OnlyWritten(1, 2), mapper.constructType(OnlyWritten.class)))
         .contains("cannot be read back");
+  }
+
+  static final class Sku {
+    public String code = "A-1";
+    transient String label = "";
+    private int hash;
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Sku sku && sku.code.equals(code);
+    }
+
+    @Override
+    public int hashCode() {
+      hash = code.hashCode();
+      return hash;
+    }
+  }
+
+  @Test
+  void aCacheIsNoLossIfTheClassHasAnEqualsThatDoesWithoutIt() {
+    Sku sku = new Sku();
+    sku.label = "a label";
+    var _ = sku.hashCode();
+
+    assertThat(check.loss(sku, null)).isNull();
+  }
+
+  static final class Defaulting extends HashMap<String, Object> {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public Object get(Object key) {
+      return getOrDefault(key, "none");
+    }
+  }
+
+  static final class Dice {
+    public int sides = 6;
+    private final Random random = new Random();
+
+    int roll() {
+      return random.nextInt(sides);
+    }
+  }
+
+  @Test
+  void whatWouldBehaveDifferentlyIsRefusedWithARemedyThatNeedsNoAnnotation() {
+    Properties defaults = new Properties();
+    defaults.setProperty("a", "b");
+    Set<String> caseless = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    caseless.add("A");
+
+    for (Object value :
+        List.of(
+            new Defaulting(),
+            new IdentityHashMap<>(Map.of("a", 1)),
+            new Properties(defaults),
+            Collections.unmodifiableSet(caseless))) {
+      assertThat(check.loss(value, null)).endsWith("or a LinkedHashMap");
+      assertThat(check.loss(new Facts(Map.of("a", value)), null)).endsWith("or a LinkedHashMap");
+    }
+    assertThat(check.loss(new Dice(), null)).contains("Dice.random", "or pass a record");
   }
 
   record Counted(String name) {

@@ -148,7 +148,7 @@ final class SubmittedCalls {
     try {
       return json.writer()
           .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-          .writeValueAsString(StyledValue.of(value, Style.SORTED_SETS));
+          .writeValueAsString(StyledValue.of(value, Style.COMPARED));
     } catch (JacksonException e) {
       return "(not JSON: " + e.getOriginalMessage() + ")";
     }

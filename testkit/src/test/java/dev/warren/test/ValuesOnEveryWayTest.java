@@ -22,7 +22,6 @@ import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.nio.file.Path;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -156,8 +156,7 @@ class ValuesOnEveryWayTest {
     Map.of(
             "pass a List", new TreeSet<>(String.CASE_INSENSITIVE_ORDER),
             "toAbsolutePath", Path.of("a"),
-            "declare an Instant", Timestamp.valueOf("2030-01-01 00:00:00.000001"),
-            "as in a record", Map.of("id", new UUID(1, 2), "count", 1),
+            "(?i)", Pattern.compile("a", Pattern.CASE_INSENSITIVE),
             "rename a key", List.of(Map.of("__type__", "date", "__value__", "2030-01-01")))
         .forEach((remedy, value) ->
             assertThatThrownBy(() -> tasks.enqueue(GREET.with(value)), remedy)

@@ -83,7 +83,10 @@ public @interface Schedule {
     Schedule[] value();
   }
 
-  /** Identifies the schedule among all of a producer. Empty: the task's name. */
+  /**
+   * Identifies the schedule among all of a producer. Empty: the task's name in lower case, with a
+   * dash for each character that an id cannot have.
+   */
   String id() default "";
 
   /**

@@ -16,6 +16,7 @@ import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.ValueReader;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 
@@ -285,7 +285,7 @@ public final class PendingResult<R> extends FutureResult<R> {
             : "is not a %s: %s"
                 .formatted(
                     resultType.toCanonical(),
-                    thrown instanceof JacksonException e ? e.getOriginalMessage() : thrown);
+                    thrown instanceof ValueReader.MisfitException ? thrown.getMessage() : thrown);
     return new EncodingException(
         "the result of task %s (%s) %s".formatted(id(), task, why), thrown);
   }

@@ -4,6 +4,7 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.PlainValues;
+import dev.warren.wire.codec.ValueReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -47,11 +48,11 @@ public final class ResultReader implements AutoCloseable {
     return payloads;
   }
 
-  /** Throws what the codecs, Jackson or the type's own code throw. */
+  /** Throws what the codecs throw, or {@link ValueReader.MisfitException}. */
   public @Nullable Object bind(JsonNode result, JavaType type) {
     JsonNode json = payloads.decode(result);
     Object value = plain.read(json, type);
-    return value == null ? mapper.treeToValue(json, type) : value;
+    return value == null ? ValueReader.readInFull(mapper, json, type) : value;
   }
 
   /** Runs a job that may block. After {@link #close} it does not run: all handles have ended. */

@@ -97,7 +97,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     for (Object item : all) {
       // A program that starts again shares its values anew.
       Object value = item instanceof Shared<?> shared ? shared.get() : item;
-      Object sorted = StyledValue.of(StyledValue.of(value, Style.SORTED_SETS), Style.SORTED_MAPS);
+      Object sorted = StyledValue.of(StyledValue.of(value, Style.COMPARED), Style.SORTED_MAPS);
       sum =
           (all instanceof List ? 31 * sum : sum)
               + Hash.of(warren.wire().mapper().writeValueAsString(sorted)).number();
@@ -132,7 +132,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     while (items.hasNext()) {
       List<@Nullable Object> arguments = new ArrayList<>(before);
       arguments.add(
-          payloads.encode(Messages.argument(call.task(), before.size(), items.next()), owner));
+          payloads.encode(Messages.item(call.task(), before.size(), items.next()), owner));
       byte[] item = warren.wire().writeItem(before.isEmpty() ? arguments.get(0) : arguments).body();
       SharedValues.keepFor(item, payloads);
       boolean isFull = page.size() == chunk * CHUNKS_OF_A_PAGE || bytes + item.length > PAGE_BYTES;

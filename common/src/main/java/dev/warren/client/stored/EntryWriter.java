@@ -36,6 +36,7 @@ public final class EntryWriter {
   /** The namespace of the ids that idempotency keys give. Stored tasks depend on it. */
   private static final UUID KEYS = UUID.fromString("8a7d3c52-0f1e-4b6a-9d44-5e2c71b0a9f3");
 
+  private final WireFormat wire;
   private final IntakeFormat format;
   private final Payloads payloads;
   private final CallClock clock;
@@ -43,6 +44,7 @@ public final class EntryWriter {
   private final String defaultQueue;
 
   public EntryWriter(WireFormat wire, String defaultQueue) {
+    this.wire = wire;
     this.format = wire.intake();
     this.payloads = wire.payloads();
     this.clock = wire.clock();
@@ -179,17 +181,11 @@ public final class EntryWriter {
         : Messages.args(call);
   }
 
-  /** The engine ignores the order of a map's keys, unless a codec leaves it only a fingerprint. */
-  private @Nullable Object sorted(@Nullable Object value) {
-    Object sorted = StyledValue.of(value, Style.SORTED_SETS);
-    return payloads.hasCodecs() ? StyledValue.of(sorted, Style.SORTED_MAPS) : sorted;
-  }
-
-  private TaskMessage sorted(TaskMessage task) {
+  private TaskMessage compared(TaskMessage task) {
     Map<String, @Nullable Object> kwargs = new LinkedHashMap<>(task.kwargs());
-    kwargs.replaceAll((name, value) -> sorted(value));
+    kwargs.replaceAll((name, value) -> wire.compared(value));
     return task.calling(
-        task.task(), task.args().stream().<@Nullable Object>map(this::sorted).toList(), kwargs);
+        task.task(), task.args().stream().<@Nullable Object>map(wire::compared).toList(), kwargs);
   }
 
   private TaskMessage message(
@@ -208,7 +204,7 @@ public final class EntryWriter {
     // The engine reads a plan, so only the arguments of its calls are encoded.
     TaskMessage encoded =
         plan.isEmpty() && !isCarrier
-            ? CallEncoder.encode(isCompared ? sorted(plain) : plain, payloads, true)
+            ? CallEncoder.encode(isCompared ? compared(plain) : plain, payloads, true)
             : plain.calling(
                 plain.task(),
                 plan,

@@ -5,11 +5,13 @@ import dev.warren.StreamPage;
 import dev.warren.TaskId;
 import dev.warren.TaskStream;
 import dev.warren.TaskValue;
+import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.RetryLoop;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.DroppedFields;
 import dev.warren.wire.step.OutputPage;
 import dev.warren.wire.step.StepValues;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -63,8 +66,16 @@ record OutputReader(BiFunction<Operation, Map<String, ?>, JsonNode> engine, Wire
   private <T> T decoded(String what, OutputPage.Entry entry, JavaType type) {
     return (T)
         Objects.requireNonNull(
-            new StepValues(wire)
-                .read(what, String.valueOf(entry.json()), type, BooleanNode.FALSE, secret -> {}),
+            DroppedFields.<@Nullable Object, EncodingException>refusing(
+                why -> new EncodingException("%s does not fit: %s".formatted(what, why), null),
+                () ->
+                    new StepValues(wire)
+                        .read(
+                            what,
+                            String.valueOf(entry.json()),
+                            type,
+                            BooleanNode.FALSE,
+                            secret -> {})),
             what);
   }
 

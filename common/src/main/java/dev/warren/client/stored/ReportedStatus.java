@@ -11,7 +11,9 @@ import dev.warren.client.result.PendingResult;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.ValueReader;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,8 +100,8 @@ public record ReportedStatus<R>(
   /** An encoded value that has a secret is hidden as a whole. */
   private JsonNode shown(JsonNode result) {
     JsonNode hidden = Secrets.hide(result);
-    if (hidden.equals(result)) {
-      return decoder.apply(result);
+    if (hidden.equals(HintedJson.plain(result))) {
+      return HintedJson.plain(decoder.apply(result));
     }
     return Envelope.isIn(result) ? StringNode.valueOf(Secrets.HIDDEN) : hidden;
   }
@@ -198,6 +200,7 @@ public record ReportedStatus<R>(
   }
 
   @Override
+  @SuppressWarnings("unchecked") // it is read as the type of the id
   public @Nullable R result() {
     if (state() != State.SUCCEEDED) {
       return null;
@@ -211,7 +214,7 @@ public record ReportedStatus<R>(
               .formatted(id));
     }
     try {
-      return mapper.treeToValue(decoder.apply(json.get("result")), id.resultType());
+      return (R) ValueReader.readInFull(mapper, decoder.apply(json.get("result")), id.resultType());
     } catch (EncodingException e) {
       throw new EncodingException(
           "the result of task %s (%s) cannot be read: %s".formatted(id, task(), e.getMessage()), e);

@@ -8,6 +8,7 @@ import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.wire.MapVerb;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.codec.ValueReader;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -18,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 
@@ -110,9 +110,9 @@ final class StoredResults<R> implements ResultStream<R> {
       }
       JsonNode value = outcome.path("v");
       return value.isNull() ? null : (R) maps.warren().results().bind(value, type);
-    } catch (JacksonException e) {
+    } catch (ValueReader.MisfitException e) {
       throw new EncodingException(
-          "the result of %s is no %s".formatted(item(), type.toCanonical()), e);
+          "the result of %s is no %s: %s".formatted(item(), type.toCanonical(), e.getMessage()), e);
     } finally {
       index++;
     }

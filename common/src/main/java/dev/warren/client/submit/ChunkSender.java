@@ -326,8 +326,8 @@ public final class ChunkSender implements MapResult.Sender {
       Object item = items.get(i);
       written[i] =
           star && item instanceof List<?> arguments
-              ? Messages.args(task, arguments)
-              : Messages.argument(task, 0, item);
+              ? Messages.items(task, arguments)
+              : Messages.item(task, 0, item);
     }
     TaskMessage message =
         ChunkMessage.of(

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts calls to messages of their own, or to steps in the message of another task. */
@@ -32,19 +33,30 @@ public final class Messages {
 
   /** Returns the positional arguments of a call, as they are to be written. */
   public static List<? extends @Nullable Object> args(TaskCall<?> call) {
-    return args(call.task(), call.args());
-  }
-
-  static List<? extends @Nullable Object> args(
-      TaskRef<?> task, List<? extends @Nullable Object> args) {
-    List<@Nullable Object> written = new ArrayList<>(args.size());
-    args.forEach(value -> written.add(argument(task, written.size(), value)));
+    List<@Nullable Object> written = new ArrayList<>(call.args().size());
+    call.args().forEach(value -> written.add(argument(call.task(), written.size(), value)));
     return written;
   }
 
-  /** Returns one positional argument, as it is to be written. Python cannot read a zone. */
-  public static @Nullable Object argument(TaskRef<?> task, int index, @Nullable Object value) {
-    Object checked = CheckedValue.of(value, task.parameterType(index));
+  /** Returns the arguments in an item of a {@code starmap}, as they are to be written. */
+  static List<? extends @Nullable Object> items(
+      TaskRef<?> task, List<? extends @Nullable Object> args) {
+    List<@Nullable Object> written = new ArrayList<>(args.size());
+    args.forEach(value -> written.add(item(task, written.size(), value)));
+    return written;
+  }
+
+  /** Returns one positional argument, as it is to be written. */
+  private static @Nullable Object argument(TaskRef<?> task, int index, @Nullable Object value) {
+    return styled(task, CheckedValue.of(value, task.parameterType(index)));
+  }
+
+  /** As {@link #argument}, for one of a map's items. */
+  public static @Nullable Object item(TaskRef<?> task, int index, @Nullable Object value) {
+    return styled(task, CheckedValue.ofItem(value, task.parameterType(index)));
+  }
+
+  private static @Nullable Object styled(TaskRef<?> task, @Nullable Object checked) {
     return task.isTyped() ? StyledValue.of(checked, Style.ZONES) : checked;
   }
 
@@ -92,7 +104,12 @@ public final class Messages {
     TaskCall<?> call = link.call();
     requireDirect(call);
     Map<String, @Nullable Object> options = new LinkedHashMap<>();
-    options.put("headers", call.headers().isEmpty() ? null : headers(call));
+    Map<String, @Nullable Object> headers = headers(call);
+    if (replyTo == null
+        && mayHaveFields(call)) { // else the reply queue tells that Java has made the call
+      headers.put(CustomHeaders.FROM_JAVA, true);
+    }
+    options.put("headers", headers.isEmpty() ? null : headers);
     options.put("task_id", id);
     options.put("reply_to", replyTo);
     options.put("queue", queue);
@@ -105,6 +122,11 @@ public final class Messages {
     options.values().removeIf(Objects::isNull);
     return new Signature(
         call.task().name(), args(call), kwargs(call), options, null, !link.takesResult());
+  }
+
+  private static boolean mayHaveFields(TaskCall<?> call) {
+    return Stream.concat(call.args().stream(), call.kwargs().values().stream())
+        .anyMatch(value -> value != null && !(value instanceof String || value instanceof Number));
   }
 
   /**

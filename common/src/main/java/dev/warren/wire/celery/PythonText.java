@@ -2,6 +2,7 @@ package dev.warren.wire.celery;
 
 import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.StyledValue;
@@ -114,6 +115,8 @@ public final class PythonText {
   private void writeNode(JsonNode node, int depth) {
     if (node.isNull() || node.isMissingNode()) {
       out.append("None");
+    } else if (HintedJson.isWrapper(node)) {
+      writeNode(node.get(HintedJson.MARK), depth);
     } else if (Secrets.isMark(node)) {
       quote(Secrets.HIDDEN);
     } else if (Envelope.read(node) != null) {

@@ -1,5 +1,7 @@
 package dev.warren.wire.codec;
 
+import dev.warren.Secret;
+import dev.warren.wire.codec.StyledValue.Style;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -7,19 +9,39 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.DateTimeFeature;
 
 /**
- * A user's value that {@link Json} writes only if it passes the {@link ValueCheck}.
+ * A user's value that {@link Json} writes with its {@link TypeHints}, and only if it passes the
+ * {@link ValueCheck}.
  *
  * @param declared the type that its receiver reads; null if the sender does not know it
+ * @param isResult whether it is a task's result, which its worker has checked as far as needed
  */
 @NullMarked
-public record CheckedValue(Object value, @Nullable JavaType declared) {
+public record CheckedValue(Object value, @Nullable JavaType declared, boolean isResult) {
   /** Returns what to write in a value's place: the value itself, if JSON never changes it. */
   public static @Nullable Object of(@Nullable Object value, @Nullable JavaType declared) {
     return value == null || ValueCheck.isJsonValue(value, declared)
         ? value
-        : new CheckedValue(value, declared);
+        : new CheckedValue(value, declared, false);
+  }
+
+  /**
+   * As {@link #of}, for an item of a map. A bare number gets no hint there unless its type is
+   * declared, because the hint would be several times its size.
+   */
+  public static @Nullable Object ofItem(@Nullable Object value, @Nullable JavaType declared) {
+    return declared == null && (value instanceof Long || value instanceof Double)
+        ? value
+        : of(value, declared);
+  }
+
+  /** As {@link #of}, for a result. It gets its hints, but no check. */
+  public static @Nullable Object ofResult(@Nullable Object value, @Nullable JavaType declared) {
+    return value == null || ValueCheck.isJsonValue(value, declared)
+        ? value
+        : new CheckedValue(value, declared, true);
   }
 
   static final class Writer extends ValueSerializer<CheckedValue> {
@@ -31,11 +53,25 @@ public record CheckedValue(Object value, @Nullable JavaType declared) {
 
     @Override
     public void serialize(CheckedValue checked, JsonGenerator json, SerializationContext context) {
-      String loss = check.get().loss(checked.value, checked.declared);
+      if (context.getAttribute(Style.COMPARED) != null) {
+        context.writeValue(json, checked.value);
+        return;
+      }
+      if (checked.value instanceof Secret.Value(Object content) && content != null) {
+        // Its hints are a part of the secret.
+        context.writeValue(
+            json, new Secret.Value(new CheckedValue(content, checked.declared, checked.isResult)));
+        return;
+      }
+      ValueCheck checker = check.get();
+      boolean withZones = context.isEnabled(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
+      String loss =
+          checked.isResult ? null : checker.loss(checked.value, checked.declared, withZones);
       if (loss != null) {
         context.reportBadDefinition(checked.value.getClass(), loss);
       }
-      context.writeValue(json, checked.value);
+      HintedJson.write(
+          checked.value, checker.hints(checked.value, checked.declared), json, context);
     }
   }
 }

@@ -1,9 +1,16 @@
 package dev.warren.wire.codec;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -16,6 +23,7 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
@@ -25,12 +33,22 @@ import tools.jackson.databind.type.LogicalType;
 import tools.jackson.databind.util.ClassUtil;
 
 /**
- * Refuses where Jackson would guess: a number as a boolean, an enum constant or a day, and an empty
- * text as null. A boolean may still be 0 or 1, and {@code @JsonFormat} may ask for a number.
+ * Refuses where Jackson would guess: a number as a boolean, an enum constant or a time, and an
+ * empty text as null. A boolean may still be 0 or 1, and {@code @JsonFormat} may ask for a number.
  */
 @NullMarked
 final class Coercions extends ValueDeserializerModifier {
   private static final long serialVersionUID = 1L;
+
+  /** Jackson reads a number as seconds for some of these, and as milliseconds for others. */
+  private static final List<Class<?>> TIMES =
+      List.of(
+          Instant.class,
+          OffsetDateTime.class,
+          ZonedDateTime.class,
+          Duration.class,
+          Date.class,
+          Calendar.class);
 
   private Coercions() {}
 
@@ -58,6 +76,10 @@ final class Coercions extends ValueDeserializerModifier {
   public ValueDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> reader) {
     Class<?> type = bean.getBeanClass();
+    if (TIMES.stream().anyMatch(time -> time.isAssignableFrom(type))
+        && reader.getClass().getName().startsWith("tools.jackson.")) {
+      return new TextOnly(reader, type);
+    }
     return type == boolean.class || type == Boolean.class || type == LocalDate.class
         ? new MeantNumber(reader, type, type != LocalDate.class)
         : reader;
@@ -77,6 +99,49 @@ final class Coercions extends ValueDeserializerModifier {
 
   private static boolean isNumeric(JsonFormat.@Nullable Value format) {
     return format != null && format.getShape().isNumeric();
+  }
+
+  /** Refuses a number as a time, also in quotes, unless a format or a module asks for numbers. */
+  private static final class TextOnly extends DelegatingDeserializer {
+    private static final Pattern NUMBER = Pattern.compile("\\s*[-+]?[0-9]+(\\.[0-9]*)?\\s*");
+
+    private final Class<?> type;
+
+    TextOnly(ValueDeserializer<?> reader, Class<?> type) {
+      super(reader);
+      this.type = type;
+    }
+
+    @Override
+    protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> reader) {
+      return new TextOnly(reader, type);
+    }
+
+    @Override
+    public ValueDeserializer<?> createContextual(
+        DeserializationContext context, @Nullable BeanProperty property) {
+      ValueDeserializer<?> reader =
+          context.handleSecondaryContextualization(
+              _delegatee, property, context.constructType(type));
+      JsonFormat.Value format = findFormatOverrides(context, property, type);
+      boolean isMeant =
+          isNumeric(format)
+              || (format != null && format.hasPattern())
+              || context.isEnabled(
+                  type == Duration.class
+                      ? DateTimeFeature.WRITE_DURATIONS_AS_TIMESTAMPS
+                      : DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS);
+      return isMeant ? reader : new TextOnly(reader, type);
+    }
+
+    @Override
+    public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
+      return parser.currentToken().isNumeric()
+              || (parser.hasToken(JsonToken.VALUE_STRING)
+                  && NUMBER.matcher(parser.getString()).matches())
+          ? context.reportInputMismatch(type, "a number is no time")
+          : super.deserialize(parser, context);
+    }
   }
 
   /** Reads the numbers that the settings above would refuse, although their meaning is certain. */

@@ -93,11 +93,26 @@ public final class DroppedFields extends DeserializationProblemHandler {
     throw refusal.apply(dropped.get(0).message());
   }
 
+  /** Runs work that reads what Celery has written, of which no listener hears. */
+  static <T extends @Nullable Object> T tolerating(Supplier<T> work) {
+    Consumer<Dropped> outer = LISTENER.get();
+    LISTENER.set(null);
+    try {
+      return work.get();
+    } finally {
+      LISTENER.set(outer);
+    }
+  }
+
   @Override
   public Object handleWeirdStringValue(
       DeserializationContext context, Class<?> type, String text, String failure) {
     if (type.isEnum()) {
-      unknown(type, "constant", text, "keep it, or give its successor @JsonAlias");
+      // The text may be any value of a caller, so the message leaves it out.
+      tell(
+          text,
+          type.getName()
+              + " has no constant of that name; keep it, or give its successor @JsonAlias");
     }
     return NOT_HANDLED;
   }
@@ -115,15 +130,20 @@ public final class DroppedFields extends DeserializationProblemHandler {
       String id,
       TypeIdResolver ids,
       String failure) {
-    unknown(base.getRawClass(), "subtype", id, "keep its id with @JsonTypeName");
+    unknownSubtype(base.getRawClass(), id);
     return null;
   }
 
-  private static void unknown(Class<?> type, String what, String name, String remedy) {
+  static void unknownSubtype(Class<?> base, String name) {
+    tell(
+        name,
+        "%s has no subtype '%s'; keep its id with @JsonTypeName"
+            .formatted(base.getName(), OneLine.of(name)));
+  }
+
+  private static void tell(String name, String message) {
     Consumer<Dropped> listener = LISTENER.get();
     if (listener != null) {
-      String message =
-          "%s has no %s '%s'; %s".formatted(type.getName(), what, OneLine.of(name), remedy);
       listener.accept(new Dropped(name, List.of(), message));
     }
   }

@@ -36,6 +36,7 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -80,6 +81,9 @@ public final class Json {
     this.mapper =
         Coercions.refuse(JsonMapper.builder(new BodyJsonFactory(settings)))
             .nodeFactory(JsonLimits.NODES)
+            .annotationIntrospector(new EnumNames())
+            .disable(
+                EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT) // 2.5 must not silently become 2
             .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS) // a pool must not become {}
@@ -98,6 +102,9 @@ public final class Json {
             .addModule(
                 new SimpleModule("warren-sets")
                     .addAbstractTypeMapping(Set.class, LinkedHashSet.class))
+            // Jackson applies the modifiers of earlier modules last, so this one is outermost.
+            .addModule(
+                new SimpleModule("warren-hints").setDeserializerModifier(new HintedReading()))
             .findAndAddModules()
             .addModules(modules)
             .addModule(new CommonSpellings())

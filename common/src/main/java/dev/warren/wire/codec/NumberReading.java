@@ -69,10 +69,10 @@ final class NumberReading extends ValueDeserializerModifier {
     @Override
     public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
       Object number = super.deserialize(parser, context);
-      return isTooLarge(number, parser::getString)
-          ? context.reportInputMismatch(
-              this, "%s is too large a number", OneLine.of(parser.getString()))
-          : number;
+      if (isTooLarge(number, parser::getString)) {
+        throw tooLarge(context);
+      }
+      return number;
     }
   }
 
@@ -88,6 +88,10 @@ final class NumberReading extends ValueDeserializerModifier {
             && text.get().chars().anyMatch(Character::isDigit);
   }
 
+  private static RuntimeException tooLarge(DeserializationContext context) {
+    return new ValueReader.Explained(context.getParser(), "it is too large a number");
+  }
+
   /** Checks the length of a key, because Jackson parses a numeric key of any length. */
   private static final class Key extends KeyDeserializer {
 
@@ -101,9 +105,10 @@ final class NumberReading extends ValueDeserializerModifier {
     public @Nullable Object deserializeKey(String key, DeserializationContext context) {
       JsonLimits.checkLength(key);
       Object number = reader.deserializeKey(key, context);
-      return isTooLarge(number, () -> key)
-          ? context.reportInputMismatch(Number.class, "%s is too large a number", OneLine.of(key))
-          : number;
+      if (isTooLarge(number, () -> key)) {
+        throw tooLarge(context);
+      }
+      return number;
     }
   }
 
@@ -132,7 +137,7 @@ final class NumberReading extends ValueDeserializerModifier {
       for (int i = 0; i < read.length; i++) {
         numbers[i] = (float) read[i];
         if (Float.isInfinite(numbers[i]) && !Double.isInfinite(read[i])) {
-          return context.reportInputMismatch(this, "%s is too large a number", read[i]);
+          throw tooLarge(context);
         }
       }
       return numbers;

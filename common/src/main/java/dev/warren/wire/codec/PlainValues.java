@@ -52,6 +52,9 @@ public final class PlainValues {
     if (!usable) {
       return null;
     }
+    if (HintedJson.isWrapper(node)) { // these types need no hints
+      return type.isJavaLangObject() ? null : read(node.get(HintedJson.MARK), type);
+    }
     if (node instanceof BinaryNode bytes) { // packed as they are; in JSON they are text
       return type.hasRawClass(byte[].class)
           ? bytes.binaryValue()

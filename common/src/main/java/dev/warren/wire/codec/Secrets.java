@@ -75,9 +75,13 @@ public final class Secrets {
     return false;
   }
 
-  /** Returns JSON, which may be cut off, with {@link #HIDDEN} in place of each mark. */
+  /**
+   * Returns JSON, which may be cut off, for a view: with {@link #HIDDEN} in place of each mark, and
+   * without the notes of {@link HintedJson}.
+   */
   public static String hide(String json) {
-    return json.contains(MARK) ? MARKS.matcher(json).replaceAll('"' + HIDDEN + '"') : json;
+    String plain = HintedJson.plain(json);
+    return plain.contains(MARK) ? MARKS.matcher(plain).replaceAll('"' + HIDDEN + '"') : plain;
   }
 
   /** As above; null stays null. */
@@ -85,8 +89,11 @@ public final class Secrets {
     return json == null ? null : hide(json);
   }
 
-  /** Returns a value with {@link #HIDDEN} in place of each mark. */
+  /** As above, for a tree. */
   public static JsonNode hide(JsonNode value) {
+    if (HintedJson.isWrapper(value)) {
+      return hide(value.get(HintedJson.MARK));
+    }
     return isMark(value) ? JsonLimits.NODES.stringNode(HIDDEN) : inside(value, Secrets::hide);
   }
 
@@ -114,7 +121,7 @@ public final class Secrets {
         return value;
       }
       JsonNode plain = reveal(content, secrets);
-      secrets.accept(plain);
+      secrets.accept(HintedJson.plain(plain));
       return plain;
     } catch (IllegalArgumentException | JacksonException e) {
       return value;
@@ -127,6 +134,11 @@ public final class Secrets {
    * another length gets no secrets back, because its elements may have moved.
    */
   public static JsonNode restore(JsonNode edited, JsonNode earlier) {
+    if (HintedJson.isWrapper(earlier)) { // its hints may not fit another value
+      return edited.equals(earlier) || edited.equals(hide(earlier))
+          ? earlier
+          : restore(edited, earlier.get(HintedJson.MARK));
+    }
     if (isMark(earlier)) {
       if (HIDDEN.equals(edited.stringValue(null))) {
         return earlier;

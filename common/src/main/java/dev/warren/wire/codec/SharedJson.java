@@ -39,9 +39,10 @@ public final class SharedJson extends ValueDeserializer<Shared<?>> {
         context.getAttribute(Source.class) instanceof Source source
             ? source.read(reference, Objects.requireNonNull(type))
             : null;
-    return shared != null
-        ? shared
-        : context.reportInputMismatch(
-            this, "a Shared must be what share() has returned, in an argument");
+    if (shared == null) {
+      throw new ValueReader.Explained(
+          parser, "a Shared must be what share() has returned, in an argument");
+    }
+    return shared;
   }
 }

@@ -40,7 +40,7 @@ final class SortedContainers extends ValueSerializerModifier {
       BeanDescription.Supplier bean,
       ValueSerializer<?> plain) {
     return type.isTypeOrSubTypeOf(Set.class) && ClassUtil.isJacksonStdImpl(plain)
-        ? new Sorting(plain, Style.SORTED_SETS)
+        ? new Sorting(plain, Style.COMPARED)
         : plain;
   }
 

@@ -13,6 +13,7 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A value that {@link Json} writes in other styles than its default. */
@@ -24,8 +25,11 @@ public record StyledValue(Object value, Set<Style> styles) {
     ZONES,
     /** NaN and the infinities are strings, which strict JSON allows and a {@code double} reads. */
     STRICT_NUMBERS,
-    /** Equal sets have one order. */
-    SORTED_SETS,
+    /**
+     * The copy that is compared: equal sets have one order, an enum is its {@code toString}, and
+     * there are no hints. Stored keys depend on this form.
+     */
+    COMPARED,
     /** Equal maps have one order. */
     SORTED_MAPS
   }
@@ -66,7 +70,9 @@ public record StyledValue(Object value, Set<Style> styles) {
             switch (style) {
               case ZONES -> writer.with(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
               case STRICT_NUMBERS -> writer;
-              case SORTED_SETS, SORTED_MAPS -> writer.withAttribute(style, true);
+              case COMPARED ->
+                  writer.withAttribute(style, true).with(EnumFeature.WRITE_ENUMS_USING_TO_STRING);
+              case SORTED_MAPS -> writer.withAttribute(style, true);
             };
       }
       writer.writeValue(

@@ -6,7 +6,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.TypeVariable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.file.Path;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -27,13 +27,15 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 /**
- * Finds out whether a value arrives equal: writes it as JSON, reads it back and compares the two.
- * Thread-safe.
+ * Finds out whether a value arrives equal: writes it as JSON, reads it back with its {@link
+ * TypeHints}, and compares the two. Thread-safe.
  *
  * <p>A class whose values cannot change is checked once. After that its answer costs one look-up,
  * and allocates nothing.
@@ -62,18 +64,23 @@ public final class ValueCheck {
   private static final Set<Class<?>> PLAIN_CONTAINERS =
       Set.of(List.class, Set.class, Collection.class, Iterable.class, Map.class, Optional.class);
 
+  /** The remedy that is open to everybody, also for a class of a library. */
+  static final String OR_A_RECORD = "; or pass a record with the values that the receiver needs";
+
   private static final String TYPED =
       "an object with the keys __type__ and __value__ would arrive as the value that Celery writes so; rename a key, or pass the object as text";
 
   private final JsonMapper mapper;
   private final ObjectWriter writer;
   private final ObjectReader reader;
+  private final HintFinder finder;
 
   /** For each class that has passed once, whether all of its values do. */
   private final Map<Class<?>, Boolean> alwaysEqual = new ConcurrentHashMap<>();
 
   public ValueCheck(JsonMapper mapper) {
     this.mapper = mapper;
+    this.finder = new HintFinder(mapper);
     this.writer = SecretModule.withoutMarks(mapper.writer());
     this.reader =
         mapper
@@ -102,24 +109,56 @@ public final class ValueCheck {
    *     each object must come back as its own class, unless no Java program can read that class
    */
   public @Nullable String loss(@Nullable Object value, @Nullable JavaType declared) {
+    return loss(value, declared, false);
+  }
+
+  /** As above. With zones, the text of a time has its zone. */
+  @Nullable String loss(@Nullable Object value, @Nullable JavaType declared, boolean withZones) {
+    return guardedLoss(value, declared, new Mode(withZones, false));
+  }
+
+  /**
+   * As above, for a result. An object inside an {@code Object} passes, because the work is done and
+   * nobody may read the result. Its hint makes a reader refuse it who declares no class for it.
+   */
+  public @Nullable String lossOfResult(Object value, @Nullable JavaType declared) {
+    return guardedLoss(value, declared, new Mode(false, true));
+  }
+
+  /** How a value is written, and whether it is a result. */
+  record Mode(boolean withZones, boolean isResult) {}
+
+  private @Nullable String guardedLoss(
+      @Nullable Object value, @Nullable JavaType declared, Mode mode) {
     try {
-      return loss(value, declared, false);
+      return loss(value, declared, mode);
     } catch (StackOverflowError | RuntimeException e) { // it contains itself, or cannot be loaded
       return null;
     }
   }
 
-  private @Nullable String loss(
-      @Nullable Object value, @Nullable JavaType declared, boolean isSecret) {
-    if (value == null || isJsonValue(value, declared)) {
+  /** Returns the hints of a value; none if it cannot be written, because writing it says why. */
+  TypeHints hints(Object value, @Nullable JavaType declared) {
+    try {
+      return finder.of(value, declared);
+    } catch (StackOverflowError | RuntimeException e) {
+      return TypeHints.NONE;
+    }
+  }
+
+  @Nullable String loss(@Nullable Object value, @Nullable JavaType declared, Mode mode) {
+    if (value == null || isJsonValue(value, declared) || isExactInJson(value, declared)) {
       return null;
     }
     if (value instanceof Secret.Value secret) {
-      return loss(secret.value(), declared, true);
+      return loss(secret.value(), declared, mode);
     }
     Class<?> own = value instanceof Enum<?> one ? one.getDeclaringClass() : value.getClass();
     JavaType type = declared != null && declared.getRawClass().isInstance(value) ? declared : null;
-    boolean isExact = type == null || type.hasRawClass(own);
+    boolean isExact =
+        type == null
+            || type.hasRawClass(own)
+            || (type.isJavaLangObject() && PlainTypes.hintOf(value) != null);
     if ((isExact && alwaysEqual.getOrDefault(own, false))
         || value instanceof Shared<?>
         || value instanceof BaseStream<?, ?>) { // a check would consume it
@@ -128,28 +167,39 @@ public final class ValueCheck {
     if (type == null || (PLAIN_CONTAINERS.contains(type.getRawClass()) && isJdk(own))) {
       Collection<?> parts = parts(value, type);
       if (parts != null) {
-        String loss = ofContainer(value, type);
-        return loss != null ? loss : firstLoss(parts, content(value, type), isSecret);
+        String loss = ofContainer(value, type, mode);
+        return loss != null ? loss : firstLoss(parts, content(value, type), mode);
       }
     }
-    String loss = roundTrip(value, type == null ? ownType(own) : type, type != null, isSecret);
+    String loss = roundTrip(value, type == null ? ownType(value, own) : type, type != null, mode);
     if (loss == null && isExact && !alwaysEqual.containsKey(own)) {
       alwaysEqual.put(own, isConstant(own, 0));
     }
     return loss;
   }
 
-  /** Returns whether JSON has a value's type itself, so that no mapper changes the value. */
+  /** Returns whether a value needs neither a check nor a hint, because JSON has its type. */
   static boolean isJsonValue(Object value, @Nullable JavaType declared) {
     return value instanceof String
         || value instanceof Integer
-        || value instanceof Long
-        || value instanceof Double
         || value instanceof Boolean
         || value instanceof JsonNode
+        || (declared != null
+            && !declared.isJavaLangObject()
+            && (value instanceof Long || value instanceof Double
+                ? declared.isPrimitive() || declared.isFinal()
+                : declared.hasRawClass(value.getClass())
+                    && declared.isArrayType()
+                    && declared.getContentType().isPrimitive()));
+  }
+
+  /** Returns whether a value needs at most a hint, and no check. */
+  private static boolean isExactInJson(Object value, @Nullable JavaType declared) {
+    return value instanceof Long
+        || value instanceof Double
         || (value.getClass().isArray()
             && value.getClass().getComponentType().isPrimitive()
-            && (declared == null || declared.hasRawClass(value.getClass())));
+            && declared == null);
   }
 
   /** Returns the parts of a container that can be checked one by one; else null. */
@@ -169,12 +219,19 @@ public final class ValueCheck {
   }
 
   /** Returns what a container itself would lose, apart from its parts. */
-  private @Nullable String ofContainer(Object value, @Nullable JavaType type) {
+  private @Nullable String ofContainer(Object value, @Nullable JavaType type, Mode mode) {
     if (value instanceof Map<?, ?> map
         && map.size() == 2
         && map.keySet().stream().anyMatch("__type__"::equals)
         && TypedJson.changes(mapper.valueToTree(map))) {
       return TYPED;
+    }
+    if (value instanceof Map<?, ?> map && type == null && !mode.withZones) {
+      for (Object key : map.keySet()) {
+        if (key != null && !(key instanceof String) && PlainTypes.detail(key) != null) {
+          return "the key of a map would lose its zone or its nanoseconds; use an Instant as the key";
+        }
+      }
     }
     boolean hasComparator =
         value instanceof SortedSet<?> set
@@ -183,29 +240,19 @@ public final class ValueCheck {
     return hasComparator && type == null
         ? "a %s would arrive without its comparator; pass a List, a LinkedHashSet or a LinkedHashMap, which keep their order"
             .formatted(value.getClass().getName())
-        : null;
+        : Lookups.loss(value);
   }
 
-  /**
-   * Returns the type of a container's parts; null if the sender does not know it. The values of a
-   * map have no type but Object if only some of them are texts, numbers or booleans.
-   */
-  private @Nullable JavaType content(Object container, @Nullable JavaType type) {
-    if (type != null) {
-      return type.containedTypeOrUnknown(container instanceof Map<?, ?> ? 1 : 0);
-    }
-    return container instanceof Map<?, ?> map
-            && map.values().stream()
-                .anyMatch(
-                    one -> one instanceof String || one instanceof Number || one instanceof Boolean)
-        ? mapper.constructType(Object.class)
-        : null;
+  /** Returns the type of a container's parts; null if the sender does not know it. */
+  private static @Nullable JavaType content(Object container, @Nullable JavaType type) {
+    return type == null
+        ? null
+        : type.containedTypeOrUnknown(container instanceof Map<?, ?> ? 1 : 0);
   }
 
-  private @Nullable String firstLoss(
-      Collection<?> values, @Nullable JavaType declared, boolean isSecret) {
+  private @Nullable String firstLoss(Collection<?> values, @Nullable JavaType declared, Mode mode) {
     for (Object value : values) {
-      String loss = loss(value, declared, isSecret);
+      String loss = loss(value, declared, mode);
       if (loss != null) {
         return loss;
       }
@@ -214,10 +261,12 @@ public final class ValueCheck {
   }
 
   /** Reads unknown type arguments as trees, so that their values are checked by their own class. */
-  private @Nullable JavaType ownType(Class<?> own) {
-    if (Path.class.isAssignableFrom(own)) { // Jackson reads only the interface
-      return mapper.constructType(Path.class);
+  private @Nullable JavaType ownType(Object value, Class<?> own) {
+    TypeHints plain = PlainTypes.hintOf(value);
+    if (plain != null) { // of a Path or a ZoneId, Jackson reads only the public type
+      return mapper.constructType(PlainTypes.named(plain.type()));
     }
+
     TypeVariable<?>[] variables = own.getTypeParameters();
     if (Stream.of(variables).anyMatch(one -> one.getBounds()[0] != Object.class)) {
       return null;
@@ -229,31 +278,34 @@ public final class ValueCheck {
   }
 
   private @Nullable String roundTrip(
-      Object value, @Nullable JavaType type, boolean isDeclared, boolean isSecret) {
-    byte[] json = type == null ? null : written(writer, value);
+      Object value, @Nullable JavaType type, boolean isDeclared, Mode mode) {
+    ObjectWriter styled =
+        mode.withZones ? writer.with(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID) : writer;
+    byte[] json = type == null ? null : written(styled, value);
     if (type == null || json == null) {
       return null;
     }
     try {
-      if (TypedJson.isIn(json) && TypedJson.changes(mapper.readTree(json))) {
+      JsonNode tree = mapper.readTree(json);
+      if (TypedJson.isIn(json) && TypedJson.changes(tree)) {
         return TYPED;
       }
-      Object copy = reader.forType(type).readValue(json);
-      return new ValueComparison(this, mapper).difference(value, copy, type);
+      Object copy = ValueReader.bind(reader.forType(type), tree, finder.of(value, type), true);
+      return new ValueComparison(this, mapper, mode).difference(value, copy, type);
     } catch (RuntimeException e) { // a type's own code may throw anything
       if (!isDeclared
           && (e instanceof InvalidDefinitionException || writtenProperties(value.getClass()) < 0)) {
         return null; // the class only writes JSON, so its receiver declares another one
       }
-      byte[] marked = written(mapper.writer(), value);
-      boolean mayQuote = !isSecret && marked != null && !Secrets.mayBeIn(marked);
-      return "a %s cannot be read back as %s (%s); make it a record, or give each field and constructor parameter one name with @JsonProperty"
+      return "a %s cannot be read back as %s (%s); give each field and constructor parameter one name with @JsonProperty%s"
           .formatted(
               value.getClass().getName(),
               type.getRawClass().getSimpleName(),
-              mayQuote && e instanceof JacksonException unfit
-                  ? OneLine.of(unfit.getOriginalMessage())
-                  : e.getClass().getSimpleName());
+              // A constructor's own message may quote a secret.
+              e instanceof ValueInstantiationException
+                  ? "its constructor has thrown"
+                  : ValueReader.describe(e),
+              OR_A_RECORD);
     }
   }
 
@@ -271,14 +323,17 @@ public final class ValueCheck {
   private boolean isConstant(Class<?> type, int depth) {
     if (type.isPrimitive()
         || SCALARS.contains(type)
-        || type.getPackageName().equals("java.time")
+        // Within a record, a zone arrives only where its hint finds its place.
+        || (type.getPackageName().equals("java.time")
+            && (depth == 0 || type != ZonedDateTime.class))
         || (type.isArray() && type.getComponentType().isPrimitive())) {
       return true;
     }
     if (type.isEnum()) {
       JavaType declared = mapper.constructType(type);
       return Stream.of(type.getEnumConstants())
-          .allMatch(constant -> roundTrip(constant, declared, true, false) == null);
+          .allMatch(
+              constant -> roundTrip(constant, declared, true, new Mode(false, false)) == null);
     }
     List<Field> fields = ValueComparison.fields(type);
     return type.isRecord()

@@ -10,12 +10,15 @@ import java.math.BigDecimal;
 import java.net.URL;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Date;
+import java.util.EventObject;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -23,14 +26,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,13 +48,39 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.type.TypeBindings;
 
 /**
- * Compares one value with the copy that JSON gives, field by field. It does not ask a user's {@code
- * equals}, which may be missing, or may compare only an id. Not thread-safe.
+ * Compares one value with the copy that JSON gives, field by field. A user's {@code equals} may
+ * compare only an id, so it decides only about transient fields, and those that cannot be read. Not
+ * thread-safe.
  */
 @NullMarked
 final class ValueComparison {
   private static final String KEEP_OR_DROP =
-      "give the field @JsonProperty, pass its value separately, or mark it @Droppable if no receiver needs it";
+      "give the field @JsonProperty, or mark it @Droppable if no receiver needs it"
+          + ValueCheck.OR_A_RECORD;
+
+  /** Whether a class has state that no field of {@link #FIELDS} shows. */
+  private static final ClassValue<Boolean> HAS_HIDDEN_STATE =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          // An event's source is transient, and the start of a listener has ruled on it.
+          return Stream.<Class<?>>iterate(
+                  type, one -> one != null && one != EventObject.class, Class::getSuperclass)
+              .flatMap(one -> Stream.of(one.getDeclaredFields()))
+              .filter(field -> !Modifier.isStatic(field.getModifiers()))
+              .anyMatch(field -> !field.getName().contains("$") && !fields(type).contains(field));
+        }
+      };
+
+  private static final ClassValue<Boolean> HAS_EQUALS =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return Stream.of(type.getMethods())
+              .anyMatch(
+                  one -> one.getName().equals("equals") && one.getDeclaringClass() != Object.class);
+        }
+      };
 
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {
@@ -64,10 +98,12 @@ final class ValueComparison {
 
   private final ValueCheck check;
   private final JsonMapper mapper;
+  private final ValueCheck.Mode mode;
   private final Set<Object> entered = Collections.newSetFromMap(new IdentityHashMap<>(4));
   private @Nullable Field place; // the innermost field that is being compared
 
-  ValueComparison(ValueCheck check, JsonMapper mapper) {
+  ValueComparison(ValueCheck check, JsonMapper mapper, ValueCheck.Mode mode) {
+    this.mode = mode;
     this.check = check;
     this.mapper = mapper;
   }
@@ -83,7 +119,9 @@ final class ValueComparison {
       return isEmpty(copy) ? null : changed("is null, and would arrive with a value", KEEP_OR_DROP);
     }
     if (copy instanceof JsonNode) {
-      return check.loss(sent, null);
+      return type.isJavaLangObject() && !mode.isResult() && !(sent instanceof JsonNode)
+          ? otherClass(sent, copy, type)
+          : check.loss(sent, null, mode);
     }
     if (copy == null) {
       return isEmpty(sent) ? null : changed("would arrive as null", KEEP_OR_DROP);
@@ -97,14 +135,14 @@ final class ValueComparison {
     if (sent instanceof Number one
         && copy instanceof Number other
         && ValueCheck.isJdk(one.getClass())) {
-      return valueIf(one.equals(other) || isSameNumber(one, other));
+      return one.getClass() == other.getClass()
+          ? valueIf(one.equals(other) || isSameNumber(one, other))
+          : otherClass(sent, copy, type);
     }
     if (sent instanceof Map<?, ?> one && copy instanceof Map<?, ?> other) {
       return or(inMaps(one, other, type), () -> inExtension(sent, copy, type));
     }
-    if (sent instanceof Collection<?> one
-        && copy instanceof Collection<?> other
-        && (!type.isJavaLangObject() || sent instanceof List<?>)) {
+    if (sent instanceof Collection<?> one && copy instanceof Collection<?> other) {
       return or(inCollections(one, other, type), () -> inExtension(sent, copy, type));
     }
     if (sent instanceof Object[] one && copy instanceof Object[] other) {
@@ -122,7 +160,16 @@ final class ValueComparison {
     if (!isSameClass(sent.getClass(), copy.getClass())) {
       return otherClass(sent, copy, type);
     }
+    if (HAS_HIDDEN_STATE.get(copy.getClass())
+        && !(sent instanceof Throwable
+            ? sent.toString().equals(copy.toString())
+            : sent.equals(copy))) {
+      return opaque(sent);
+    }
     String found = inFields(sent, copy, type);
+    if (found != null && HAS_EQUALS.get(copy.getClass()) && sent.hashCode() == copy.hashCode()) {
+      found = inFields(sent, copy, type); // now both have cached their hash, if they do that
+    }
     // A class with its own serializer says itself what its state is.
     return found != null && check.writtenProperties(copy.getClass()) < 0 && sent.equals(copy)
         ? null
@@ -156,9 +203,7 @@ final class ValueComparison {
     if (sent instanceof Date one && copy instanceof Date other) {
       return isSameDate(one, other)
           ? null
-          : changed(
-              "would arrive as another time, cut to milliseconds",
-              "declare an Instant or a LocalDateTime");
+          : changed("would arrive as another time", "declare an Instant or a LocalDateTime");
     }
     if (sent instanceof Path && copy instanceof Path && !sent.equals(copy)) {
       return changed(
@@ -166,24 +211,52 @@ final class ValueComparison {
           "pass it as a String, or call toAbsolutePath()");
     }
     if (sent instanceof Calendar one && copy instanceof Calendar other) {
-      return valueIf(one.compareTo(other) == 0);
+      return valueIf(
+          one.compareTo(other) == 0 && one.getTimeZone().hasSameRules(other.getTimeZone()));
     }
     if (sent instanceof ZonedDateTime one && copy instanceof ZonedDateTime other) {
-      return valueIf(one.toOffsetDateTime().equals(other.toOffsetDateTime()));
+      return one.equals(other) || !one.isEqual(other)
+          ? valueIf(one.equals(other))
+          : changed("would arrive without its zone", "pass the ZoneId beside an Instant");
     }
-    if (sent instanceof CharSequence || sent instanceof AtomicBoolean || sent instanceof URL) {
-      return valueIf(sent.toString().equals(copy.toString())); // a URL's equals asks the DNS
+    if (sent instanceof Pattern one && copy instanceof Pattern other) {
+      return one.flags() == other.flags() && one.pattern().equals(other.pattern())
+          ? null
+          : changed("would arrive without its flags", "write them into the pattern, as in (?i)");
+    }
+    // The text of these has their whole state. A URL's equals would ask the DNS.
+    if (sent instanceof CharSequence
+        || sent instanceof AtomicBoolean
+        || sent instanceof URL
+        || sent instanceof Throwable
+        || sent instanceof DateTimeFormatter) {
+      return sent.getClass() == copy.getClass() || !type.isJavaLangObject()
+          ? valueIf(sent.toString().equals(copy.toString()))
+          : otherClass(sent, copy, type);
     }
     if (Objects.deepEquals(sent, copy)) {
       return null;
     }
     if (sent instanceof Enum<?> constant && copy instanceof Enum<?>) {
-      return "%s.%s would arrive as another constant; give each one its own toString() or @JsonProperty"
+      return "%s.%s would arrive as another constant; give each one its own @JsonValue or @JsonProperty, or pass its name()"
           .formatted(constant.getDeclaringClass().getName(), constant.name());
     }
-    return sent.getClass() != copy.getClass()
-        ? otherClass(sent, copy, type)
-        : valueIf(!sent.getClass().isArray() && !hasEquals(sent.getClass()));
+    if (sent.getClass() != copy.getClass()) {
+      return otherClass(sent, copy, type);
+    }
+    if (sent.getClass().isArray() || HAS_EQUALS.get(sent.getClass())) {
+      return valueIf(false);
+    }
+    boolean isLock =
+        sent.getClass() == Object.class || sent instanceof Lock || sent instanceof ReadWriteLock;
+    return isLock ? null : opaque(sent);
+  }
+
+  private String opaque(Object sent) {
+    return changed(
+        "is a %s, which Warren cannot look into, and whose copy is not equal"
+            .formatted(sent.getClass().getName()),
+        "mark its field @Droppable if no receiver needs it" + ValueCheck.OR_A_RECORD);
   }
 
   /** The text of a java.sql.Date has only its day, and that of a Timestamp has its nanoseconds. */
@@ -191,11 +264,6 @@ final class ValueComparison {
   private static boolean isSameDate(Date one, Date other) {
     boolean isSql = one.getClass() == other.getClass() && one.getClass() != Date.class;
     return isSql ? one.toString().equals(other.toString()) : one.getTime() == other.getTime();
-  }
-
-  private static boolean hasEquals(Class<?> type) {
-    return Stream.of(type.getMethods())
-        .anyMatch(one -> one.getName().equals("equals") && one.getDeclaringClass() != Object.class);
   }
 
   /** An anonymous class that only fills the fields of its superclass counts as that class. */
@@ -224,7 +292,7 @@ final class ValueComparison {
             field.isAnnotationPresent(Droppable.class)
                 ? null
                 : difference(field.get(sent), field.get(copy), typeOf(field, own));
-        if (found != null) {
+        if (found != null && !isOutsideOfEquals(field, sent, copy)) {
           return found;
         }
       }
@@ -235,6 +303,14 @@ final class ValueComparison {
       place = outer;
       entered.remove(sent);
     }
+  }
+
+  /** Returns whether a field is transient, and the class's own {@code equals} does without it. */
+  private static boolean isOutsideOfEquals(Field field, Object sent, Object copy) {
+    // The equals of a collection says nothing about the fields that a subclass adds.
+    return Modifier.isTransient(field.getModifiers())
+        && !(sent instanceof Collection<?> || sent instanceof Map<?, ?>)
+        && sent.equals(copy);
   }
 
   private JavaType typeOf(Field field, JavaType owner) {
@@ -263,10 +339,9 @@ final class ValueComparison {
   }
 
   private @Nullable String inCollections(Collection<?> sent, Collection<?> copy, JavaType type) {
-    if (sent instanceof SortedSet<?> one
-        && copy instanceof SortedSet<?> other
-        && (one.comparator() == null) != (other.comparator() == null)) {
-      return lostComparator();
+    String lost = lostLookup(sent, copy);
+    if (lost != null) {
+      return lost;
     }
     JavaType content =
         type.hasRawClass(Iterable.class) ? type.containedTypeOrUnknown(0) : content(type);
@@ -276,10 +351,9 @@ final class ValueComparison {
   }
 
   private @Nullable String inMaps(Map<?, ?> sent, Map<?, ?> copy, JavaType type) {
-    if (sent instanceof SortedMap<?, ?> one
-        && copy instanceof SortedMap<?, ?> other
-        && (one.comparator() == null) != (other.comparator() == null)) {
-      return lostComparator();
+    String lost = lostLookup(sent, copy);
+    if (lost != null) {
+      return lost;
     }
     JavaType keys =
         Objects.requireNonNullElseGet(type.getKeyType(), () -> mapper.constructType(Object.class));
@@ -293,10 +367,35 @@ final class ValueComparison {
                 () -> difference(one.getValue(), other.getValue(), content(type))));
   }
 
-  private String lostComparator() {
-    return changed(
-        "would arrive without its comparator",
-        "declare a List, a Set or a Map, which keep their order");
+  private @Nullable String lostLookup(Object sent, Object copy) {
+    boolean isSorted =
+        copy instanceof SortedSet<?>
+            || copy instanceof SortedMap<?, ?>
+            || copy instanceof PriorityQueue<?>;
+    if (isSorted && (comparator(sent) == null) != (comparator(copy) == null)) {
+      return changed(
+          "would arrive without its comparator",
+          "pass and declare a List, a Set or a Map, which keep their order");
+    }
+    if (sent instanceof Map<?, ?> one
+        && copy instanceof Map<?, ?> other
+        && Lookups.ignoresCase(one) != Lookups.ignoresCase(other)) {
+      return changed("would arrive as a map that minds the case of its keys", "declare a Map");
+    }
+    String lost =
+        sent.getClass() == copy.getClass() && !(sent instanceof Properties)
+            ? null
+            : Lookups.loss(sent);
+    return lost == null || place == null ? lost : "in %s, %s".formatted(name(place), lost);
+  }
+
+  private static @Nullable Comparator<?> comparator(Object container) {
+    return switch (container) {
+      case SortedSet<?> set -> set.comparator();
+      case SortedMap<?, ?> map -> map.comparator();
+      case PriorityQueue<?> queue -> queue.comparator();
+      default -> null;
+    };
   }
 
   private @Nullable String inOrder(Collection<?> sent, Collection<?> copy, JavaType content) {
@@ -334,9 +433,12 @@ final class ValueComparison {
 
   private String otherClass(Object sent, Object copy, JavaType type) {
     String as =
-        copy instanceof Map<?, ?>
-            ? "Map"
-            : copy instanceof List<?> ? "List" : copy.getClass().getName();
+        switch (copy) {
+          case JsonNode tree -> tree.isObject() ? "Map" : tree.isArray() ? "List" : "value";
+          case Map<?, ?> _ -> "Map";
+          case List<?> _ -> "List";
+          default -> copy.getClass().getName();
+        };
     return "%sa %s would arrive as a plain %s; %s"
         .formatted(
             place == null ? "" : "in " + name(place) + ", ",
@@ -344,7 +446,8 @@ final class ValueComparison {
             as,
             type.isJavaLangObject()
                 ? "declare its class instead of Object, as in a record, or declare a JsonNode"
-                : "annotate the declared class with @JsonTypeInfo, and seal it or name its @JsonSubTypes");
+                : "declare its own class, or a sealed interface, or a type with @JsonTypeInfo and @JsonSubTypes"
+                    + ValueCheck.OR_A_RECORD);
   }
 
   private @Nullable String valueIf(boolean isSame) {

@@ -24,7 +24,8 @@ import tools.jackson.databind.JsonNode;
  * @param endedAt null while a wait lasts or a child runs
  * @param tryNumber how often repairs have started a child; null for the first time
  * @param undoOf the step in whose code an UNDO was called; null outside steps, or if it is unknown
- * @param fromJava true if a Java program has sent the value of a SIGNAL; else null
+ * @param fromJava true if the value of a SIGNAL or a CHILD must be read in full; else null. A
+ *     result that Celery has written says so itself
  */
 public record StepRecord(
     String name,

@@ -7,11 +7,11 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
+import dev.warren.wire.codec.ValueReader;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 
@@ -83,17 +83,12 @@ public record StepValues(WireFormat wire) {
     JsonNode value = wire.payloads().decode(stored, secrets);
     Secrets.reveal(SecretPlaces.mark(value, places), secrets);
     try {
-      return wire.mapper().treeToValue(value, type);
-    } catch (RuntimeException e) { // the type's own code may throw anything
+      return ValueReader.read(wire.mapper().readerFor(type), value);
+    } catch (ValueReader.MisfitException e) {
+      // The message of a constructor may quote a secret.
+      String why = Secrets.isIdentical(value, stored) ? ": " + e.getMessage() : "";
       throw new EncodingException(
-          "%s does not fit %s: %s"
-              .formatted(
-                  what,
-                  type.toCanonical(),
-                  !Secrets.isIdentical(value, stored)
-                      ? e.getClass().getSimpleName() // its message quotes the value
-                      : e instanceof JacksonException unfit ? unfit.getOriginalMessage() : e),
-          e);
+          "%s does not fit %s%s".formatted(what, type.toCanonical(), why), null);
     }
   }
 }

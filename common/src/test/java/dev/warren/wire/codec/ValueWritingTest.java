@@ -94,7 +94,7 @@ class ValueWritingTest {
     map.put("a", Set.of());
 
     assertThat(mapper.writeValueAsString(map)).isEqualTo("{\"b\":[10,9],\"a\":[]}");
-    assertThat(written(map, Style.SORTED_SETS)).isEqualTo("{\"b\":[9,10],\"a\":[]}");
+    assertThat(written(map, Style.COMPARED)).isEqualTo("{\"b\":[9,10],\"a\":[]}");
     assertThat(written(map, Style.SORTED_MAPS)).isEqualTo("{\"a\":[],\"b\":[10,9]}");
   }
 
@@ -102,7 +102,7 @@ class ValueWritingTest {
   void aSortedSetOfRecordsKeepsTheirTypeIds() {
     Set<Pay> pays = new LinkedHashSet<>(List.of(new Card("2"), new Card("1")));
 
-    assertThat(written(new Bill(new Card("0"), new Card("0"), pays), Style.SORTED_SETS))
+    assertThat(written(new Bill(new Card("0"), new Card("0"), pays), Style.COMPARED))
         .endsWith("[{\"kind\":\"card\",\"last4\":\"1\"},{\"kind\":\"card\",\"last4\":\"2\"}]}");
   }
 

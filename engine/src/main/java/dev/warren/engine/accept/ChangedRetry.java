@@ -12,6 +12,7 @@ import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import java.util.List;
@@ -35,7 +36,10 @@ public record ChangedRetry(
   public NewTask read(StoredTask earlier, JsonNode change) {
     ObjectNode call = wire.mapper().createObjectNode().put("task", earlier.task());
     call.put("queue", earlier.queue());
-    if (!change.has("args") || !change.has("kwargs") || EditedCall.hasHidden(change)) {
+    if (!change.has("args")
+        || !change.has("kwargs")
+        || EditedCall.hasHidden(change)
+        || hasHints(earlier)) {
       Content content =
           store
               .content(earlier.id())
@@ -67,6 +71,14 @@ public record ChangedRetry(
         earlier.steps().isDurable() ? asBefore(task, earlier) : task, options);
   }
 
+  /** A view shows no hints, but the arguments that come back unchanged must keep theirs. */
+  private boolean hasHints(StoredTask earlier) {
+    return store
+        .content(earlier.id())
+        .filter(its -> (its.args() + its.kwargs()).contains(HintedJson.MARK))
+        .isPresent();
+  }
+
   /**
    * A retry keeps its steps only if its arguments are stored as before: marks and envelopes too.
    */
@@ -89,7 +101,8 @@ public record ChangedRetry(
                         wire.mapper().createObjectNode().setAll(task.kwargs()))
                     .toString());
     ArrivalCipher cipher = reader.cipher(earlier.id().toString());
-    return Secrets.reveal(cipher.open(before)).equals(Secrets.reveal(cipher.open(now)))
+    return HintedJson.plain(Secrets.reveal(cipher.open(before)))
+            .equals(HintedJson.plain(Secrets.reveal(cipher.open(now))))
         ? task.calling(before)
         : task;
   }

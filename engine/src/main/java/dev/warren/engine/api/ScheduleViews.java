@@ -13,6 +13,7 @@ import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.engine.worker.WorkerTasks;
 import dev.warren.wire.RefusalException.Refusal;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
 import java.time.Clock;
 import java.time.Instant;
@@ -59,7 +60,7 @@ record ScheduleViews(
    * @throws dev.warren.wire.RefusalException if the view lacks its arguments, or asks for a pause
    *     or its end, which a PUT would not bring about
    */
-  JsonNode definitionIn(String id, JsonNode body) {
+  JsonNode definitionIn(String id, JsonNode body, boolean isFromJava) {
     FieldErrors errors = new FieldErrors();
     if (body.path("redacted").asBoolean(false)) {
       errors.add(
@@ -73,7 +74,18 @@ record ScheduleViews(
       }
     }
     errors.raise(Refusal.INVALID_SCHEDULE);
-    return withSecrets(id, ScheduleView.definitionIn(body));
+    JsonNode definition = withSecrets(id, ScheduleView.definitionIn(body));
+    return isFromJava ? definition : withHints(id, definition);
+  }
+
+  /** A view shows no hints, but the arguments that come back unchanged must keep theirs. */
+  private JsonNode withHints(String id, JsonNode definition) {
+    return store
+        .find(id)
+        .map(earlier -> earlier.definition().json())
+        .filter(earlier -> earlier.contains(HintedJson.MARK))
+        .map(earlier -> Secrets.restore(definition, Schedules.json(earlier)))
+        .orElse(definition);
   }
 
   /**

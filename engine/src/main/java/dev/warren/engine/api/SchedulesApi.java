@@ -120,7 +120,7 @@ public record SchedulesApi(
   /** Creates or replaces a schedule from a {@link ScheduleBody}, or from its view. */
   public Put put(ApiCaller by, String id, JsonNode definition, Precondition expected) {
     Schedules.Put put =
-        schedules.put(id, views.definitionIn(id, definition), expected, by.isJava());
+        schedules.put(id, views.definitionIn(id, definition, by.isJava()), expected, by.isJava());
     by.changed("schedule.put", id, put.isNew() ? "new" : "");
     return new Put(put.schedule(), put.isNew());
   }

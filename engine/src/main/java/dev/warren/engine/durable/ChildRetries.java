@@ -85,7 +85,7 @@ record ChildRetries(StepTables tables, Instant now) {
               .asTry(step.tries());
       if (retry.state() == TaskState.SUCCEEDED
           && (retry.result() != null || isUndo(tables.findOne(parent)))) {
-        return open.ended(retry.result(), null, now);
+        return open.sentByJava().ended(retry.result(), null, now);
       }
       ParentStep place = new ParentStep(parent, step.name());
       if (!retry.state().isFinished()

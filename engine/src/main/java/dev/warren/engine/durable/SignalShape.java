@@ -1,6 +1,7 @@
 package dev.warren.engine.durable;
 
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ final class SignalShape {
   static @Nullable String misfit(JsonNode schema, JsonNode value) {
     return Envelope.isIn(value) || !Secrets.reveal(value).equals(value)
         ? null
-        : misfit(schema, value, "");
+        : misfit(schema, HintedJson.plain(value), "");
   }
 
   private static @Nullable String misfit(JsonNode schema, JsonNode value, String path) {

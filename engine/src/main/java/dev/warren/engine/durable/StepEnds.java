@@ -259,7 +259,7 @@ public final class StepEnds {
           now);
     }
     return StepRecord.bytes(child.result()) <= Math.max(room, ALWAYS_FITS)
-        ? step.ended(child.result(), null, now)
+        ? step.sentByJava().ended(child.result(), null, now)
         : step.ended(
             null,
             new TaskError(

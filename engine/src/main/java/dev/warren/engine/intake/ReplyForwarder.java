@@ -10,6 +10,7 @@ import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import jakarta.annotation.PostConstruct;
@@ -110,10 +111,10 @@ public final class ReplyForwarder implements AutoCloseable {
     return done;
   }
 
-  /** A Celery client knows no marks of secrets. */
+  /** A Celery client knows neither marks of secrets nor hints. */
   private static Object forCelery(@Nullable String result) {
-    return result != null && result.contains(Secrets.MARK)
-        ? Secrets.reveal(Json.forTrees().readTree(result))
+    return result != null && (result.contains(Secrets.MARK) || result.contains(HintedJson.MARK))
+        ? HintedJson.plain(Secrets.reveal(Json.forTrees().readTree(result)))
         : new RawValue(result);
   }
 

@@ -1,5 +1,6 @@
 package dev.warren.engine.task;
 
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.step.PlanFormat;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -12,7 +13,7 @@ public record Content(String args, String kwargs) {
    * their options, as the call itself does: a countdown gives another time at each try.
    */
   public JsonNode asMeant(String task) {
-    JsonNode both = ExactJson.read("[" + args + "," + kwargs + "]");
+    JsonNode both = HintedJson.compared(ExactJson.read("[" + args + "," + kwargs + "]"));
     dropOptions(task, both.path(0));
     return both;
   }

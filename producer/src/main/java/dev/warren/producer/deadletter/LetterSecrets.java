@@ -2,6 +2,7 @@ package dev.warren.producer.deadletter;
 
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Hides the secrets in the view of a dead letter. The message itself stays whole.
@@ -26,6 +28,22 @@ record LetterSecrets(SecretCalls calls, @Nullable String task) {
 
   /** Hides a body as a whole if it may have secrets, and cannot be read. */
   String body(String text) {
+    return hidden(text.contains(HintedJson.BESIDE) ? withoutHints(text) : text);
+  }
+
+  /** They are only for Java, and may name the keys within a secret. */
+  private static String withoutHints(String text) {
+    try {
+      JsonNode body = Json.forTrees().readTree(text);
+      return body.path(2) instanceof ObjectNode embed && embed.remove(HintedJson.BESIDE) != null
+          ? Json.forTrees().writeValueAsString(body)
+          : text;
+    } catch (JacksonException | NumberFormatException e) {
+      return text;
+    }
+  }
+
+  private String hidden(String text) {
     if (!mayBeInBytes()
         && calls.byTask().keySet().stream().noneMatch(name -> text.contains('"' + name + '"'))) {
       return Secrets.hide(text);

@@ -70,7 +70,7 @@ final class ScheduleBeans {
           }
           for (Schedule schedule :
               AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Schedule.class)) {
-            String id = schedule.id().isEmpty() ? task.name() : schedule.id();
+            String id = schedule.id().isEmpty() ? ScheduleId.ofTask(task.name()) : schedule.id();
             if (found.put(id, declared(id, task, schedule, method)) != null) {
               throw wrong(method, "two schedules have the id '" + id + "'; set another id", null);
             }
@@ -155,7 +155,8 @@ final class ScheduleBeans {
   private Declared declared(String id, DeclaredTask task, Schedule schedule, Method method) {
     try {
       if (!ScheduleId.isValid(id)) {
-        throw new IllegalArgumentException("id " + ScheduleId.RULE + ": " + id);
+        throw new IllegalArgumentException(
+            "id " + ScheduleId.RULE + ": " + id + (schedule.id().isEmpty() ? "; set an id" : ""));
       }
       boolean isOff = fields.isOff(schedule);
       return new Declared(

@@ -3,6 +3,7 @@ package dev.warren.worker.autoconfigure;
 import dev.warren.schedule.CronDialect;
 import dev.warren.schedule.CronFields;
 import dev.warren.schedule.DurationText;
+import dev.warren.schedule.ScheduleId;
 import dev.warren.worker.execute.DeclaredSchedules.Declared;
 import dev.warren.worker.execute.DeclaredTask;
 import java.lang.reflect.Method;
@@ -49,7 +50,7 @@ final class ScheduledFields {
     List<Declared> all = schedules(task);
     Map<String, Declared> byId = new LinkedHashMap<>();
     for (String name : task.names()) {
-      String id = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9._-]", "-");
+      String id = ScheduleId.ofTask(name);
       for (int i = 0; i < all.size(); i++) {
         byId.putIfAbsent(
             i == 0 ? id : id + "." + (i + 1), name.equals(task.name()) ? all.get(i) : OFF);

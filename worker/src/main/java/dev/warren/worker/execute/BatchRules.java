@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,10 @@ public record BatchRules(int size, Duration maxWait, int maxBytes, Map<Integer, 
     List<@Nullable JsonNode> key = new ArrayList<>();
     keys.forEach((place, name) -> {
       Object given = place < args.size() ? args.get(place) : kwargs.get(name);
-      key.add(given instanceof JsonNode value && !Envelope.isIn(value) ? value : null);
+      key.add(
+          given instanceof JsonNode value && !Envelope.isIn(value)
+              ? HintedJson.plain(value)
+              : null);
     });
     return key;
   }

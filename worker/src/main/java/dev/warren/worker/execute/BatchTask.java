@@ -34,7 +34,7 @@ import tools.jackson.databind.node.POJONode;
  */
 @NullMarked
 record BatchTask(
-    TaskHandler inner, TaskMethod method, BatchRules rules, Payloads payloads, boolean isTyped)
+    TaskHandler inner, TaskMethod method, BatchRules rules, Payloads payloads, ResultForm results)
     implements TaskHandler {
 
   /** The value of a {@link BatchMessage}. */
@@ -212,7 +212,7 @@ record BatchTask(
             return null;
           };
       try {
-        new EncodedTask(binding, method.secrets(), payloads, false)
+        new EncodedTask(binding, method.secrets(), payloads, ResultForm.NONE)
             .call(item.args, item.kwargs, item.context);
       } catch (TaskArgumentException e) {
         item.failure =
@@ -295,7 +295,7 @@ record BatchTask(
                   (args, kwargs, context) -> method.checked(value, context),
                   SecretPlaces.NONE,
                   payloads,
-                  isTyped)
+                  results)
               .call(List.of(), Map.of(), item.context);
       item.hasSucceeded = true;
     } catch (Throwable e) {

@@ -200,7 +200,7 @@ public record DeclaredTask(
                 quota(annotation));
     names.forEach(name -> registry.register(name, callable, rules));
     if (api != null) {
-      registry.makeTyped(names, api.task().resultType());
+      registry.makeTyped(names);
     }
     registerTurn(registry);
     registerSlots(registry);

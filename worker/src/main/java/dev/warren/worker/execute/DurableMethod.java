@@ -4,17 +4,12 @@ import dev.warren.client.submit.SendGuard;
 import dev.warren.worker.DoNotRetry;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** A durable task: gives each of its runs the recorded steps. */
-record DurableMethod(
-    TaskHandler method,
-    DurableRules rules,
-    Supplier<OnceTransactions.OfTask> once,
-    Predicate<String> isOwnTask)
+record DurableMethod(TaskHandler method, DurableRules rules, Supplier<OnceTransactions.OfTask> once)
     implements TaskHandler {
   @Override
   public @Nullable Object call(
@@ -26,7 +21,7 @@ record DurableMethod(
               .formatted(context.name()));
     }
     StepJournal journal = new StepJournal(line, rules, context);
-    RunningSteps steps = new RunningSteps(context, journal, rules, line, once, isOwnTask);
+    RunningSteps steps = new RunningSteps(context, journal, rules, line, once);
     context.hasSteps(steps, journal);
     Object value = null;
     Throwable thrown = null;

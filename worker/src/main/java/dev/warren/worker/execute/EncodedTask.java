@@ -9,9 +9,8 @@ import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Step;
+import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
-import dev.warren.wire.codec.StyledValue;
-import dev.warren.wire.codec.StyledValue.Style;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,9 +26,9 @@ import tools.jackson.databind.JsonNode;
  * worker that sees values in clear text, and it sees each item of a chunk by itself.
  *
  * @param places the method's secrets, which a caller may not have marked
- * @param isTyped whether an interface declares the task
+ * @param results gives a result the form in which it is written
  */
-record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, boolean isTyped)
+record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, ResultForm results)
     implements TaskHandler {
 
   @Override
@@ -40,7 +39,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
           places.isEmpty() && kwargs.isEmpty() && areScalars(args)
               ? inner.call(args, kwargs, context)
               : callDecoded(args, kwargs, context);
-      value = isTyped ? withZones(value, context) : value;
+      value = results.of(value, context);
       return payloads.hasCodecs() || value instanceof JsonNode ? encoded(value, context) : value;
     } catch (ReplacedException e) {
       throw e.isRolledBack() || !payloads.hasCodecs()
@@ -49,14 +48,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
     }
   }
 
-  /** The result of a typed task, as it is to be written. Python cannot read a zone. */
-  static @Nullable Object withZones(@Nullable Object value, RunningTask context) {
-    return context.hasCaller() && !ThreadExecutor.hasCeleryCaller(context.message())
-        ? StyledValue.of(value, Style.ZONES)
-        : value;
-  }
-
-  private static boolean areScalars(List<JsonNode> args) {
+  static boolean areScalars(List<JsonNode> args) {
     for (JsonNode argument : args) {
       if (argument.isContainer()) {
         return false;
@@ -93,7 +85,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
     }
   }
 
-  /** Jackson's reason, which follows the type, quotes the value or a part of it. */
+  /** The reason, which follows the type, may have the message of a user's constructor. */
   private static TaskArgumentException withoutValue(TaskArgumentException misfit) {
     return new TaskArgumentException(
         String.valueOf(misfit.getMessage()).replaceFirst("(?s)(' cannot be an? \\S+): .*", "$1"));
@@ -102,7 +94,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, bo
   private @Nullable Object encoded(@Nullable Object value, RunningTask running) {
 
     if (ThreadExecutor.hasCeleryCaller(running.message())) { // it has no codecs
-      return value instanceof JsonNode tree ? Secrets.reveal(tree) : value;
+      return value instanceof JsonNode tree ? HintedJson.plain(Secrets.reveal(tree)) : value;
     }
     return payloads.hasCodecs() && running.hasCaller()
         ? payloads.encode(value, owner(running.message()))

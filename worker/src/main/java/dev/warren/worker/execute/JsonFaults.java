@@ -1,7 +1,11 @@
 package dev.warren.worker.execute;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.ArrayList;
 import java.util.EventObject;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -10,20 +14,20 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.deser.AbstractDeserializer;
+import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 
 /**
  * Finds why a value would not come out of its JSON as it went in. This is for stored methods, whose
- * callers pass objects. Other tasks may take JSON from any program, and get only {@link
- * SealedTypes}.
+ * callers pass objects. Other tasks may take JSON from any program.
  */
 public final class JsonFaults {
 
-  static final String TYPE_INFO =
-      "annotate it with @JsonTypeInfo, and seal it or name its @JsonSubTypes";
+  static final String TYPE_INFO = "seal it, or annotate it with @JsonTypeInfo and @JsonSubTypes";
 
   static final String KOTLIN_MODULE =
       "add the dependency tools.jackson.module:jackson-module-kotlin";
@@ -64,6 +68,9 @@ public final class JsonFaults {
     if (type.getContentType() != null) {
       return fault(type.getContentType());
     }
+    if (raw.isSealed() && reader.getDelegatee() instanceof AbstractDeserializer) {
+      return inSubtypes(type);
+    }
     if (!(reader instanceof AbstractDeserializer || reader instanceof BeanDeserializerBase)) {
       return null; // Jackson or the application knows how
     }
@@ -76,11 +83,15 @@ public final class JsonFaults {
           .formatted(raw.getName(), TYPE_INFO);
     }
     if (raw.isSealed()) {
-      return first(
-          Stream.of(raw.getPermittedSubclasses())
-              .map(one -> context.constructSpecializedType(type, one)));
+      return inSubtypes(type);
     }
     return reader instanceof BeanDeserializerBase bean && type.isFinal() ? fault(type, bean) : null;
+  }
+
+  private @Nullable String inSubtypes(JavaType sealed) {
+    return first(
+        Stream.of(sealed.getRawClass().getPermittedSubclasses())
+            .map(one -> context.constructSpecializedType(sealed, one)));
   }
 
   private @Nullable String fault(JavaType type, BeanDeserializerBase reader) {
@@ -114,7 +125,17 @@ public final class JsonFaults {
     if (!reader.properties().hasNext() && reader.getValueInstantiator().canCreateUsingDefault()) {
       var _ = mapper.writeValueAsString(mapper.readValue("{}", type)); // throws if it shows nothing
     }
-    return first(SealedTypes.plainTypes(reader));
+    List<SettableBeanProperty> properties = new ArrayList<>();
+    reader.properties().forEachRemaining(properties::add);
+    return first(
+        properties.stream().filter(JsonFaults::isPlain).map(SettableBeanProperty::getType));
+  }
+
+  /** An annotation of a property may say how to read it, or that it is not read. */
+  private static boolean isPlain(SettableBeanProperty property) {
+    return !property.isIgnorable()
+        && Stream.of(JsonTypeInfo.class, JsonDeserialize.class, JsonIgnore.class)
+            .allMatch(annotation -> property.getAnnotation(annotation) == null);
   }
 
   private @Nullable String first(Stream<JavaType> types) {

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  * cannot be sent commits nothing, and all copies of the task return the same.
  */
 record OnceTask(
-    TaskHandler method, OnceTransactions.OfTask transactions, WireFormat wire, boolean isTyped)
+    TaskHandler method, OnceTransactions.OfTask transactions, WireFormat wire, ResultForm results)
     implements TaskHandler {
 
   @Override
@@ -89,7 +89,7 @@ record OnceTask(
       throws Exception {
     try {
       Object value = InterceptedTask.call(method, args, kwargs, context);
-      value = isTyped ? EncodedTask.withZones(value, context) : value;
+      value = results.of(value, context);
       Object encoded = wire.payloads().encode(value, EncodedTask.owner(context.message()));
       return wire.writeItem(
               scope == null ? Collections.singletonList(encoded) : Arrays.asList(encoded, scope))

@@ -53,7 +53,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -96,7 +95,7 @@ final class RunningSteps implements Steps {
 
   private final SecretTexts secrets = SecretTexts.ofThisThread(); // the task's thread creates this
   private final Supplier<OnceTransactions.OfTask> once;
-  private final Predicate<String> isOwnTask;
+
   private final Set<String> onceMarkers =
       new ConcurrentSkipListSet<>(); // of the steps passed so far
 
@@ -105,9 +104,7 @@ final class RunningSteps implements Steps {
       StepJournal journal,
       DurableRules rules,
       StepLine line,
-      Supplier<OnceTransactions.OfTask> once,
-      Predicate<String> isOwnTask) {
-    this.isOwnTask = isOwnTask;
+      Supplier<OnceTransactions.OfTask> once) {
     this.running = running;
     this.task = UUID.fromString(running.message().id());
     this.journal = journal;
@@ -784,11 +781,7 @@ final class RunningSteps implements Steps {
       }
       TaskRef<R> called = calls.get(i).task();
       children.add(
-          new StartedChild<>(
-              name,
-              begun.name(),
-              TaskId.of(String.valueOf(step.child()), called),
-              called.isTyped() || isOwnTask.test(called.name())));
+          new StartedChild<>(name, begun.name(), TaskId.of(String.valueOf(step.child()), called)));
     }
     journal.record(fresh);
     return Collections.unmodifiableList(children);
@@ -872,10 +865,8 @@ final class RunningSteps implements Steps {
     private final String name;
     private final String recordedAs;
     private final TaskId<R> id;
-    private final boolean isInJava; // else a worker of Celery may run it
 
-    StartedChild(String name, String recordedAs, TaskId<R> id, boolean isInJava) {
-      this.isInJava = isInJava;
+    StartedChild(String name, String recordedAs, TaskId<R> id) {
       this.recordedAs = recordedAs;
       this.name = name;
       this.id = id;
@@ -902,7 +893,7 @@ final class RunningSteps implements Steps {
         journal.replayed(step, failure);
         throw failure;
       }
-      return read(step, id.resultType(), isInJava);
+      return read(step, id.resultType(), step.fromJava() != null);
     }
   }
 }

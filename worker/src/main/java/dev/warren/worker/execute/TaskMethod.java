@@ -8,6 +8,7 @@ import dev.warren.wire.codec.DroppedFields;
 import dev.warren.wire.codec.PlainValues;
 import dev.warren.wire.codec.SharedJson;
 import dev.warren.wire.codec.ValueCheck;
+import dev.warren.wire.codec.ValueReader;
 import dev.warren.worker.Batch;
 import dev.warren.worker.BatchContext;
 import dev.warren.worker.Kwargs;
@@ -37,7 +38,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
@@ -141,11 +141,15 @@ final class TaskMethod implements TaskHandler {
     return type.isJavaLangObject() ? null : type;
   }
 
+  ResultForm resultForm(boolean isTyped) {
+    return new ResultForm(resultType, isTyped);
+  }
+
   /** Returns the result of one call, unless it would change on its way to a caller in Java. */
   @Nullable Object checked(@Nullable Object result, RunningTask context) {
     String loss =
         result != null && context.hasCaller() && ThreadExecutor.isReadInJava(context.message())
-            ? check.loss(result, resultType)
+            ? check.lossOfResult(result, resultType)
             : null;
     if (loss != null) {
       throw new ResultNotEncodable("the task has run, but JSON would change its result: " + loss);
@@ -293,10 +297,7 @@ final class TaskMethod implements TaskHandler {
         declared.hasRawClass(Optional.class)
             || isNullable(parameter)
             || (kotlin != null && kotlin.isOptional(index));
-    String fault = optional ? null : SealedTypes.fault(type, mapper); // calls without it work
-    if (fault != null) {
-      throw BeanMethod.refused(method, fault);
-    }
+
     Object omitted =
         declared.hasRawClass(Optional.class)
             ? Optional.empty()
@@ -328,11 +329,21 @@ final class TaskMethod implements TaskHandler {
    *
    * @throws UnknownTaskException if a stored call from Java has a value for which this build has no
    *     place. The build that made the call has one
+   * @throws TaskArgumentException if a direct call from Java has such a value. Its caller waits
    */
   @Nullable Object[] bind(List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) {
-    return context.hasCaller() && ThreadExecutor.isStoredByJava(context.message())
-        ? bindInFull(args, kwargs)
-        : bind(args, kwargs);
+    if (!context.hasCaller()) {
+      return bind(args, kwargs);
+    }
+    if (ThreadExecutor.isStoredByJava(context.message())) {
+      return bindInFull(args, kwargs);
+    }
+    return (kwargs.isEmpty() && EncodedTask.areScalars(args))
+            || !ThreadExecutor.isDirectFromJava(context.message())
+        ? bind(args, kwargs)
+        : DroppedFields.refusing(
+            why -> new TaskArgumentException("cannot read the call in full: " + why),
+            () -> bind(args, kwargs));
   }
 
   @Nullable Object[] bindInFull(List<JsonNode> args, Map<String, JsonNode> kwargs) {
@@ -482,21 +493,15 @@ final class TaskMethod implements TaskHandler {
         return shared.value(given, slot.type());
       }
       Object value = plain.read(given, slot.type());
-      return value == null ? slot.reader().readValue(given) : value;
+      return value == null ? ValueReader.read(slot.reader(), given) : value;
     } catch (EncodingException e) {
       throw new UndecodableException(e);
-    } catch (JacksonException e) {
-      if (e.getCause() instanceof EncodingException nested) { // of a Shared inside the argument
-        throw new UndecodableException(nested);
-      }
+    } catch (ValueReader.MisfitException e) {
       String type = slot.type().getRawClass().getSimpleName();
       throw new TaskArgumentException(
           "argument '%s' cannot be %s %s: %s"
               .formatted(
-                  slot.name(),
-                  type.matches("[AEIOi].*") ? "an" : "a",
-                  type,
-                  firstLine(e.getOriginalMessage())));
+                  slot.name(), type.matches("[AEIOi].*") ? "an" : "a", type, e.getMessage()));
     }
   }
 
@@ -538,10 +543,6 @@ final class TaskMethod implements TaskHandler {
       parts.add("**" + otherKeywords.name());
     }
     return String.join(", ", parts);
-  }
-
-  private static String firstLine(String text) {
-    return text.lines().findFirst().orElse("");
   }
 
   @Override

@@ -146,12 +146,12 @@ public final class TaskRegistry {
   }
 
   /** Records that an interface declares a registered method, so that Java reads its result. */
-  void makeTyped(List<String> names, JavaType result) {
+  void makeTyped(List<String> names) {
     typed.addAll(names);
-    String fault = SealedTypes.fault(result, mapper);
-    if (fault != null) { // callers that ignore the result, or read it as JSON, work
-      log.warn("A typed caller cannot read the result of task {}: {}", names.get(0), fault);
-    }
+  }
+
+  private ResultForm resultForm(String name) {
+    return Objects.requireNonNull(methods.get(name)).resultForm(typed.contains(name));
   }
 
   /** Lets a registered method run many calls at once. */
@@ -189,7 +189,7 @@ public final class TaskRegistry {
   public void runOnce(String name, OnceTransactions.OfTask transactions, WireFormat wire) {
     onceNames.add(name);
     handlers.computeIfPresent(
-        name, (task, method) -> new OnceTask(method, transactions, wire, typed.contains(name)));
+        name, (task, method) -> new OnceTask(method, transactions, wire, resultForm(name)));
   }
 
   /** Lets an erasure reach the results of {@code once}. */
@@ -213,8 +213,7 @@ public final class TaskRegistry {
     build.add(owner);
     transactionsOfSteps.put(name, once);
     handlers.put(PlanFormat.FENCE, new FenceTask(transactionsOfSteps, payloads));
-    handlers.computeIfPresent(
-        name, (task, method) -> new DurableMethod(method, its, once, methods::containsKey));
+    handlers.computeIfPresent(name, (task, method) -> new DurableMethod(method, its, once));
   }
 
   /** Whether the task of this name has steps. */
@@ -428,7 +427,7 @@ public final class TaskRegistry {
           return null;
         };
     try {
-      new EncodedTask(binding, method.secrets(), payloads, false)
+      new EncodedTask(binding, method.secrets(), payloads, ResultForm.NONE)
           .call(
               ThreadExecutor.args(task),
               ThreadExecutor.kwargs(task),
@@ -519,8 +518,8 @@ public final class TaskRegistry {
     }
     BatchRules batch = batches.get(name);
     return batch == null
-        ? new EncodedTask(handler, method.secrets(), payloads, typed.contains(name))
-        : new BatchTask(handler, method, batch, payloads, typed.contains(name));
+        ? new EncodedTask(handler, method.secrets(), payloads, resultForm(name))
+        : new BatchTask(handler, method, batch, payloads, resultForm(name));
   }
 
   /** The keys and limits that tasks declare, by their names. */

@@ -322,7 +322,20 @@ public final class ThreadExecutor implements TaskExecutor {
 
   /** Whether a Java program has made this stored call, and not REST or Celery. */
   static boolean isStoredByJava(TaskMessage task) {
-    return task.headers().containsKey(CustomHeaders.FROM_JAVA);
+    return task.headers().containsKey(CustomHeaders.FROM_JAVA) && isStored(task);
+  }
+
+  /** Whether a Java program has sent this call through a pool. */
+  static boolean isDirectFromJava(TaskMessage task) {
+    String queue = task.replyTo();
+    return !isStored(task)
+        && (task.headers().containsKey(CustomHeaders.FROM_JAVA)
+            || (queue != null && queue.startsWith("warren.")));
+  }
+
+  private static boolean isStored(TaskMessage task) {
+    String queue = task.replyTo();
+    return queue != null && queue.startsWith(WireFormat.STORE_REPLIES);
   }
 
   /** Whether a Java program reads the result. REST and Celery take it as JSON. */

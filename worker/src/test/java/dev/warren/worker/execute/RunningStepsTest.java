@@ -24,8 +24,7 @@ class RunningStepsTest {
     when(journal.begin("new", Kind.SLEEP)).thenReturn(new StepJournal.Begun("old", mock()));
     StepLine line = mock(RETURNS_DEEP_STUBS);
 
-    new RunningSteps(task, journal, mock(), line, mock(), name -> false)
-        .sleep("new", Duration.ofDays(1));
+    new RunningSteps(task, journal, mock(), line, mock()).sleep("new", Duration.ofDays(1));
 
     verify(line.telemetry()).step("order", "sleep", "new");
   }

@@ -1,0 +1,188 @@
+package dev.warren.wire.codec;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A value with a note for Java. Like an {@link Envelope}, this wrapper is JSON and stands in the
+ * value's place, so whatever only moves, stores or collects values keeps the note:
+ *
+ * <pre>{@code
+ * {"__warren_value__": {"id": "7d44…"}, "types": {"fields": {"id": "uuid"}}}
+ * {"__warren_value__": ["b", "a"], "compared": ["a", "b"]}
+ * }</pre>
+ *
+ * <p>{@code types} has the {@link TypeHints}. {@code compared} has the copy by which a store finds
+ * a repeated call. Views and searches get the {@link #plain} value. A message that Python may read
+ * has the plain value too, with the {@link #hints} beside it.
+ *
+ * <p>No method changes a tree that it is given.
+ */
+@NullMarked
+public final class HintedJson {
+  /** The first member of a wrapper. */
+  public static final String MARK = "__warren_value__";
+
+  /** The name under which a message has the hints of its plain body. */
+  public static final String BESIDE = "warren_types";
+
+  private static final String TYPES = "types";
+  static final String COMPARED = "compared";
+
+  private HintedJson() {}
+
+  public static boolean isWrapper(JsonNode value) {
+    return value.isObject()
+        && value.has(MARK)
+        && value.propertyNames().iterator().next().equals(MARK);
+  }
+
+  /** Returns whether some JSON may have a wrapper. */
+  public static boolean mayBeIn(byte[] json) {
+    return Secrets.contains(json, MARK);
+  }
+
+  static JsonNode wrap(JsonNode value, TypeHints hints) {
+    return JsonLimits.NODES.objectNode().set(MARK, value).set(TYPES, hints.json());
+  }
+
+  static void write(
+      Object value, TypeHints hints, JsonGenerator json, SerializationContext context) {
+    if (hints.isEmpty()) {
+      context.writeValue(json, value);
+      return;
+    }
+    context.writeValue(json.writeStartObject().writeName(MARK), value);
+    hints.json().serialize(json.writeName(TYPES), context);
+    json.writeEndObject();
+  }
+
+  /** Returns a wrapper with its value, and any compared copy, changed alike. */
+  public static JsonNode withContent(JsonNode wrapper, UnaryOperator<JsonNode> change) {
+    ObjectNode copy = JsonLimits.NODES.objectNode();
+    wrapper.forEachEntry(
+        (name, part) -> copy.set(name, name.equals(TYPES) ? part : change.apply(part)));
+    return copy;
+  }
+
+  /** Returns a value without wrappers; the value itself if it has none. */
+  public static JsonNode plain(JsonNode value) {
+    return isWrapper(value) ? plain(value.get(MARK)) : Secrets.inside(value, HintedJson::plain);
+  }
+
+  /** Returns a value as it is compared with that of another call. */
+  public static JsonNode compared(JsonNode value) {
+    return isWrapper(value)
+        ? compared(value.get(value.has(COMPARED) ? COMPARED : MARK))
+        : Secrets.inside(value, HintedJson::compared);
+  }
+
+  /** Returns a value without the compared copy that it may have. */
+  public static JsonNode uncompared(JsonNode value) {
+    return isWrapper(value) && value.has(COMPARED) ? value.get(MARK) : value;
+  }
+
+  /** Returns the hints of all wrappers in a value, as those of its {@link #plain} form. */
+  public static TypeHints hints(JsonNode value) {
+    if (!value.isContainer()) {
+      return TypeHints.NONE;
+    }
+    if (isWrapper(value)) {
+      return value.has(TYPES) ? TypeHints.of(value.get(TYPES)) : hints(value.get(MARK));
+    }
+    Map<String, TypeHints> fields = new LinkedHashMap<>();
+    NavigableMap<Integer, TypeHints> items = new TreeMap<>();
+    for (Map.Entry<String, JsonNode> member : value.properties()) {
+      TypeHints part = hints(member.getValue());
+      if (!part.isEmpty()) {
+        fields.put(member.getKey(), part);
+      }
+    }
+    for (int i = 0; value.isArray() && i < value.size(); i++) {
+      TypeHints.append(items, i, hints(value.get(i)));
+    }
+    return TypeHints.ofParts(fields, items);
+  }
+
+  /**
+   * Puts hints back into a plain value. Each wrapper stands as deep as it can, so the lists and
+   * signatures of a message stay readable.
+   */
+  public static JsonNode attach(JsonNode value, TypeHints hints) {
+    if (hints.isEmpty()) {
+      return value;
+    }
+    if (hints.describesItself() || Secrets.isMark(value) || Envelope.read(value) != null) {
+      return wrap(value, hints);
+    }
+    if (value instanceof ArrayNode array) {
+      ArrayNode copy = array.arrayNode(array.size());
+      array.forEach(part -> copy.add(attach(part, hints.item(copy.size()))));
+      return copy;
+    }
+    if (value instanceof ObjectNode object) {
+      ObjectNode copy = object.objectNode();
+      object.forEachEntry((name, part) -> copy.set(name, attach(part, hints.field(name))));
+      return copy;
+    }
+    return value;
+  }
+
+  /** Marks the objects in a value as written by Celery, so that Java may read a part of them. */
+  public static JsonNode foreign(JsonNode value) {
+    return value.isObject() && !isWrapper(value)
+        ? wrap(value, TypeHints.ofType(TypeHints.FOREIGN, null))
+        : value.isArray() ? Secrets.inside(value, HintedJson::foreign) : value;
+  }
+
+  /** Returns JSON text, which may be cut off, without wrappers. All else keeps its spelling. */
+  public static String plain(String json) {
+    if (!json.contains(MARK)) {
+      return json;
+    }
+    StringBuilder plain = new StringBuilder(json.length());
+    Deque<Integer> wrappers = new ArrayDeque<>(); // the depths of those that are open
+    int copied = 0;
+    try (JsonParser parser = Json.forTrees().createParser(json)) {
+      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        int at = (int) parser.currentTokenLocation().getCharOffset();
+        int depth = parser.streamReadContext().getNestingDepth();
+        boolean isName = token == JsonToken.PROPERTY_NAME;
+        if (isName
+            && parser.streamReadContext().getCurrentIndex() == 0
+            && parser.currentName().equals(MARK)) {
+          plain.append(json, copied, json.lastIndexOf('{', at));
+          copied = json.indexOf(':', at) + 1;
+          wrappers.push(depth);
+        } else if (!wrappers.isEmpty()
+            && wrappers.getFirst() == (isName ? depth : depth + 1)
+            && (isName || token == JsonToken.END_OBJECT)) {
+          plain.append(json, copied, isName ? json.lastIndexOf(',', at) : at);
+          copied = json.length(); // in case that the text ends within the note
+          while (parser.streamReadContext().getNestingDepth() >= wrappers.getFirst()) {
+            parser.nextToken();
+          }
+          copied = (int) parser.currentTokenLocation().getCharOffset() + 1;
+          wrappers.pop();
+        }
+      }
+    } catch (JacksonException cutOff) {
+      // The rest stays as it is.
+    }
+    return plain.append(json, copied, json.length()).toString();
+  }
+}

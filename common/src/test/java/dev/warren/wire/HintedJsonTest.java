@@ -1,0 +1,200 @@
+package dev.warren.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.PayloadCodec.Owner;
+import dev.warren.payload.AesGcmCodec;
+import dev.warren.wire.codec.CheckedValue;
+import dev.warren.wire.codec.Envelope;
+import dev.warren.wire.codec.HintedJson;
+import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.ValueReader;
+import dev.warren.wire.codec.WireMessage;
+import java.time.ZonedDateTime;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** Only Java sees the hints of a value. Everybody else, and stored keys, see its plain JSON. */
+@NullMarked
+class HintedJsonTest {
+  private static final List<Object> VALUE =
+      List.of(
+          Map.of("id", new UUID(1, 2)),
+          ZonedDateTime.parse("2030-01-15T09:00+01:00[Europe/Berlin]"),
+          7L);
+  private static final String PLAIN =
+      "[{\"id\":\"00000000-0000-0001-0000-000000000002\"},\"2030-01-15T09:00:00+01:00\",7]";
+
+  private final WireFormat wire = new WireFormat(100_000);
+
+  enum Level {
+    LOW("Can wait"),
+    HIGH("Urgent");
+
+    private final String label;
+
+    Level(String label) {
+      this.label = label;
+    }
+
+    @Override
+    public String toString() {
+      return label;
+    }
+  }
+
+  enum Swapped {
+    LEFT,
+    RIGHT;
+
+    @Override
+    public String toString() {
+      return this == LEFT ? "RIGHT" : "LEFT";
+    }
+  }
+
+  sealed interface Pay {}
+
+  record Card(String last4) implements Pay {}
+
+  private String written(@Nullable Object value) {
+    return wire.mapper().writeValueAsString(value);
+  }
+
+  private JsonNode tree(String json) {
+    return wire.mapper().readTree(json);
+  }
+
+  private @Nullable Object read(JsonNode json, Class<?> type) {
+    return ValueReader.readInFull(wire.mapper(), json, wire.mapper().constructType(type));
+  }
+
+  private static WireMessage fromPython(String body) {
+    return new WireMessage(Json.CONTENT_TYPE, "utf-8", null, null, Map.of(), body.getBytes(UTF_8));
+  }
+
+  @Test
+  void aTaskOnTheBrokerHasPlainArgumentsAndItsHintsBesideThem() {
+    Object argument = requireNonNull(CheckedValue.of(VALUE, null));
+    WireMessage message = wire.writeTask(TaskMessage.of("1", "t", List.of(argument), Map.of()));
+    TaskMessage task = requireNonNull(wire.readTask(message).value());
+
+    assertThat(new String(message.body(), UTF_8)).startsWith("[[" + PLAIN + "],{},{");
+    assertThat(read((JsonNode) requireNonNull(task.args().getFirst()), Object.class))
+        .isEqualTo(VALUE);
+    assertThat(wire.writeTask(task).body()).isEqualTo(message.body());
+  }
+
+  @Test
+  void anItemOnTheBrokerIsPlainAndHasItsHintsInAHeader() {
+    WireMessage message = wire.writeItemForBroker(CheckedValue.of(VALUE, null));
+
+    assertThat(message.body()).asString(UTF_8).isEqualTo(PLAIN);
+    assertThat(wire.readItem(message, wire.mapper().constructType(Object.class)).value())
+        .isEqualTo(Optional.of(VALUE));
+  }
+
+  @Test
+  void aViewHasNoHintsEvenIfItsTextIsCutOff() {
+    String hinted = written(CheckedValue.of(VALUE, null));
+    String both = "[%s,%s]".formatted(hinted, hinted);
+
+    assertThat(Secrets.hide(both)).isEqualTo("[%s,%s]", PLAIN, PLAIN);
+    assertThat(Secrets.hide(tree(both))).hasToString("[%s,%s]", PLAIN, PLAIN);
+    assertThat(Secrets.hide(both.substring(0, both.length() - 20)))
+        .isEqualTo("[%s,%s", PLAIN, PLAIN);
+  }
+
+  @Test
+  void anEditKeepsTheHintsOfTheValuesThatItLeavesAlone() {
+    JsonNode earlier = tree("[%1$s,%1$s]".formatted(written(CheckedValue.of(7L, null))));
+
+    assertThat(read(Secrets.restore(tree("[7,8]"), earlier), Object.class))
+        .isEqualTo(List.of(7L, 8));
+  }
+
+  @Test
+  void theHintsOfAListOfOneClassDoNotGrowWithIt() {
+    List<Long> ids = LongStream.range(0, 1000).boxed().toList();
+
+    assertThat(written(CheckedValue.of(ids, null))).hasSizeLessThan(written(ids).length() + 60);
+  }
+
+  @Test
+  void aHintCannotNameAClass() {
+    JsonNode hinted = tree("{\"__warren_value__\":\"a\",\"types\":\"java.lang.StringBuilder\"}");
+
+    assertThat(read(hinted, Object.class)).isEqualTo("a");
+  }
+
+  @Test
+  void javaMayReadAPartOfWhatPythonHasWrittenAndOfNothingElse() {
+    String card = "{\"last4\":\"4242\",\"brand\":\"Visa\"}";
+    String reply = "{\"task_id\":\"1\",\"status\":\"SUCCESS\",\"result\":%s}".formatted(card);
+    Object result = requireNonNull(wire.readReply(fromPython(reply)).value()).result();
+
+    assertThat(read((JsonNode) requireNonNull(result), Card.class)).isEqualTo(new Card("4242"));
+    assertThat(wire.readItem(fromPython(card), wire.mapper().constructType(Card.class)).value())
+        .isEqualTo(Optional.of(new Card("4242")));
+    assertThatThrownBy(() -> read(tree(card), Card.class)).hasMessageContaining("'brand'");
+  }
+
+  @Test
+  void restAndCeleryNameTheSubtypeOfASealedInterfaceInAMember() {
+    assertThat(read(tree("{\"last4\":\"1\",\"@type\":\"Card\"}"), Pay.class))
+        .isEqualTo(new Card("1"));
+    assertThatThrownBy(() -> read(tree("{\"last4\":\"1\"}"), Pay.class))
+        .hasMessageContaining("\"@type\", one of [Card]");
+  }
+
+  @Test
+  void anEnumTravelsByNameAndAStoredLabelKeepsItsMeaning() {
+    assertThat(written(Map.of(Level.LOW, Level.HIGH))).isEqualTo("{\"LOW\":\"HIGH\"}");
+    assertThat(wire.mapper().readerForMapOf(Level.class).<Object>readValue("{\"a\":\"Urgent\"}"))
+        .isEqualTo(Map.of("a", Level.HIGH));
+    assertThat(read(tree("\"RIGHT\""), Swapped.class)).isEqualTo(Swapped.LEFT);
+    assertThat(read(tree(written(Swapped.LEFT)), Swapped.class)).isEqualTo(Swapped.LEFT);
+  }
+
+  /** Stored unique keys and fingerprints are digests of this very text. */
+  @Test
+  void theComparedCopyIsSortedAndHasLabelsAlsoWhenItIsEncrypted() {
+    String stored = "[[\"a\",\"b\"],{\"Can wait\":\"Urgent\"},7]";
+    Object value =
+        CheckedValue.of(
+            List.of(new LinkedHashSet<>(List.of("b", "a")), Map.of(Level.LOW, Level.HIGH), 7L),
+            null);
+    JsonNode clear = tree(written(wire.compared(value)));
+
+    assertThat(HintedJson.compared(clear)).hasToString(stored);
+    assertThat(HintedJson.plain(clear)).hasToString("[[\"b\",\"a\"],{\"LOW\":\"HIGH\"},7]");
+
+    Payloads payloads = wire.payloads();
+    payloads.add(
+        new AesGcmCodec("k", Map.of("k", Base64.getEncoder().encodeToString(new byte[32]))));
+    Owner owner = new Owner("1", true, null);
+    JsonNode earlier = tree(written(payloads.encode(tree(stored), owner)));
+    JsonNode other = tree(written(payloads.encode(List.of(), owner)));
+    for (JsonNode encrypted :
+        List.of(
+            tree(written(payloads.encode(wire.compared(value), owner))),
+            payloads.cipher("1").value(clear))) {
+      assertThat(Envelope.mayBeEqual(HintedJson.compared(encrypted), earlier)).isTrue();
+      assertThat(Envelope.mayBeEqual(HintedJson.compared(encrypted), other)).isFalse();
+      assertThat(HintedJson.plain(payloads.decode(encrypted))).isEqualTo(HintedJson.plain(clear));
+    }
+  }
+}
