@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 /**
  * Marks a field that a receiver does not need, such as a cache. Warren refuses a value that JSON
  * would change, but does not compare this field. The annotation does not change the JSON: to leave
- * the field out, add {@code @JsonIgnore} or {@code transient}.
+ * the field out, add {@code @JsonIgnore} or {@code transient}. A transient field needs no mark if
+ * the class has an {@code equals} that does without it.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -64,9 +64,16 @@
  *       value is written and read one more time.
  *   <li>A final field arrives if it is public or has a getter, and holds plain data: scalars,
  *       times, collections, records or beans.
- *   <li>An enum constant needs a text of its own. With a codec, the maps of a call that is compared
- *       with earlier ones are sorted, as its sets are.
- *   <li>A worker does not start if a required parameter has a sealed type without type information.
+ *   <li>An {@code Object} keeps the JDK's numbers, times, zones, {@code Character}, {@code UUID},
+ *       {@code URI}, {@code URL}, {@code File}, {@code Path}, {@code Locale} and {@code Currency},
+ *       arrays of primitives or strings, and lists, sets and maps of these. The reader refuses any
+ *       other class there, if the sender could not know that it declares {@code Object}.
+ *   <li>A {@code Long} or {@code Double} that is itself an item of a map by {@code TaskRef} travels
+ *       as a bare number. So declare its class in the task.
+ *   <li>A map that ignores the case of its keys does so on arrival. Any other map or set with its
+ *       own way to find entries is refused.
+ *   <li>An enum travels by {@code toString} if it has a {@code @JsonCreator}, or if one constant's
+ *       {@code toString} is another's name.
  *   <li>A number that is too large for its parameter is refused. {@code NaN} and the infinities
  *       travel as in Python's {@code json}; over REST they are the strings {@code "NaN"}, {@code
  *       "Infinity"} and {@code "-Infinity"}.

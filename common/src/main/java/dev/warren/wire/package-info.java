@@ -11,6 +11,11 @@
  *   <li>A value's class decides whether it has a type id ({@code TypeIds}). Subtypes inherit
  *       {@code @JsonTypeInfo}, so that equals what the declared type says, and no way has to carry
  *       declared types. {@code StyledValue} adds what only some readers need, such as zones.
+ *   <li>What JSON does not tell Java, such as the class of a value inside an {@code Object},
+ *       travels as {@code TypeHints} in a wrapper ({@code HintedJson}). Like an envelope, it stands
+ *       in the value's place. Views remove it where they hide secrets. On the broker the hints
+ *       stand beside the plain arguments, because the sender cannot know whether Python will read
+ *       them.
  *   <li>A secret travels inside a mark ({@code Secrets}), so a view can hide it without knowing the
  *       task. For callers that do not mark, workers announce the places of secrets, and the store
  *       keeps them ({@code KnownSecrets}). A step that waits for a signal has the places of the

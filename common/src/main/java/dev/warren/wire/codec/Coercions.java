@@ -76,8 +76,7 @@ final class Coercions extends ValueDeserializerModifier {
   public ValueDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> reader) {
     Class<?> type = bean.getBeanClass();
-    if (TIMES.stream().anyMatch(time -> time.isAssignableFrom(type))
-        && reader.getClass().getName().startsWith("tools.jackson.")) {
+    if (TIMES.stream().anyMatch(time -> time.isAssignableFrom(type)) && isJacksons(reader)) {
       return new TextOnly(reader, type);
     }
     return type == boolean.class || type == Boolean.class || type == LocalDate.class
@@ -95,6 +94,13 @@ final class Coercions extends ValueDeserializerModifier {
         ? new MeantNumber(
             reader, type.getRawClass(), isNumeric(bean.findExpectedFormat(type.getRawClass())))
         : reader;
+  }
+
+  /** An application's own reader decides itself what a number means. */
+  private static boolean isJacksons(ValueDeserializer<?> reader) {
+    return reader instanceof DelegatingDeserializer outer
+        ? isJacksons(outer.getDelegatee())
+        : reader.getClass().getName().startsWith("tools.jackson.");
   }
 
   private static boolean isNumeric(JsonFormat.@Nullable Value format) {

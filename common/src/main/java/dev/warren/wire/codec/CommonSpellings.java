@@ -128,6 +128,13 @@ public final class CommonSpellings extends SimpleModule {
       return delegate.currentToken();
     }
 
+    /** Jackson may take a whole number with a fraction through a {@code double}, which rounds. */
+    @Override
+    public long getLongValue() {
+      BigInteger exact = getDecimalValue().toBigInteger();
+      return exact.bitLength() < Long.SIZE ? exact.longValue() : super.getLongValue();
+    }
+
     @Override
     public int currentTokenId() {
       return currentToken().id();

@@ -22,10 +22,12 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JacksonStdImpl;
 import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.type.MapType;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Applies {@link TypeHints} where the declared type leaves the class open. A type that says more
@@ -80,7 +82,8 @@ final class HintedReading extends ValueDeserializerModifier {
       BeanDescription.Supplier bean,
       ValueDeserializer<?> reader) {
     return type.getRawClass().isAssignableFrom(CaselessMap.class)
-        ? new Hinted(reader, type)
+            && ClassUtil.isJacksonStdImpl(reader)
+        ? new HintedMap(reader, type)
         : reader;
   }
 
@@ -105,8 +108,8 @@ final class HintedReading extends ValueDeserializerModifier {
     return context.getAttribute(Source.class) instanceof Source source && source.isCheck;
   }
 
-  private static final class Hinted extends DelegatingDeserializer {
-    private final JavaType declared;
+  private static class Hinted extends DelegatingDeserializer {
+    final JavaType declared;
 
     Hinted(ValueDeserializer<?> reader, JavaType declared) {
       super(reader);
@@ -174,6 +177,18 @@ final class HintedReading extends ValueDeserializerModifier {
       return TypeHints.SET.equals(hints.type())
           ? new LinkedHashSet<>(list)
           : TypeHints.ARRAY.equals(hints.type()) ? list.toArray() : list;
+    }
+  }
+
+  @JacksonStdImpl // else the reader of an Object would call it, without its context
+  private static final class HintedMap extends Hinted {
+    HintedMap(ValueDeserializer<?> reader, JavaType declared) {
+      super(reader, declared);
+    }
+
+    @Override
+    protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> reader) {
+      return new HintedMap(reader, declared);
     }
   }
 

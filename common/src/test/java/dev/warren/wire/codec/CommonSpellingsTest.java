@@ -7,11 +7,17 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.Period;
+import java.time.ZonedDateTime;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -69,10 +75,31 @@ class CommonSpellingsTest {
       Rank rank,
       Code code,
       @JsonFormat(shape = JsonFormat.Shape.NUMBER_INT) LocalDate day,
-      Instant at,
-      Duration took,
+      @JsonFormat(shape = JsonFormat.Shape.NUMBER) Instant at,
+      @JsonFormat(shape = JsonFormat.Shape.NUMBER) Duration took,
       Locale locale,
       double zero) {}
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1893578400", "1893578400000", "1.5", "\"1893578400000\""})
+  void noNumberIsATime(String number) {
+    for (Class<?> type :
+        List.of(
+            Instant.class,
+            OffsetDateTime.class,
+            ZonedDateTime.class,
+            LocalDateTime.class,
+            LocalDate.class,
+            LocalTime.class,
+            Duration.class,
+            Period.class,
+            Date.class,
+            Timestamp.class,
+            Calendar.class)) {
+      assertThatThrownBy(() -> Json.forTrees().readValue(number, type), "%s", type)
+          .isInstanceOf(JacksonException.class);
+    }
+  }
 
   @Test
   void aNumberWhoseMeaningIsCertainIsRead() {

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.codec.HintedJson;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +18,16 @@ final class AccumulateTask implements TaskHandler {
 
   @Override
   public @Nullable Object call(
-      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) {
+      List<JsonNode> given, Map<String, JsonNode> kwargs, RunningTask context) {
+    List<JsonNode> args =
+        ThreadExecutor.hasCeleryCaller(context.message())
+            ? given.stream().map(HintedJson::plain).toList()
+            : given;
     JsonNode index = kwargs.get("index");
     if (index == null || index.isNull()) {
       return args;
     }
-    int place = index.asInt(-1);
+    int place = HintedJson.plain(index).asInt(-1);
     if (place < 0 || place >= args.size()) {
       throw new TaskArgumentException("'index' must be from 0 to below " + args.size());
     }

@@ -20,6 +20,7 @@ import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Finds why a value would not come out of its JSON as it went in. This is for stored methods, whose
@@ -63,14 +64,15 @@ public final class JsonFaults {
     if (!seen.add(type)) {
       return null;
     }
-    ValueDeserializer<?> reader = context.findNonContextualValueDeserializer(type);
+    ValueDeserializer<?> found = context.findNonContextualValueDeserializer(type);
+    // Warren wraps the reader of an abstract type, to apply hints.
+    ValueDeserializer<?> reader =
+        found.getDelegatee() instanceof AbstractDeserializer inner ? inner : found;
     Class<?> raw = type.getRawClass();
     if (type.getContentType() != null) {
       return fault(type.getContentType());
     }
-    if (raw.isSealed() && reader.getDelegatee() instanceof AbstractDeserializer) {
-      return inSubtypes(type);
-    }
+
     if (!(reader instanceof AbstractDeserializer || reader instanceof BeanDeserializerBase)) {
       return null; // Jackson or the application knows how
     }
@@ -78,20 +80,16 @@ public final class JsonFaults {
     if (reader instanceof BeanDeserializerBase bean && !hasSubtypes) {
       return fault(type, bean);
     }
-    if (!hasSubtypes) {
+    if (!hasSubtypes && (!raw.isSealed() || ClassUtil.isJDKClass(raw))) {
       return "%s is abstract, and JSON does not say which subtype a value has; pass a record or an id, or %s"
           .formatted(raw.getName(), TYPE_INFO);
     }
     if (raw.isSealed()) {
-      return inSubtypes(type);
+      return first(
+          Stream.of(raw.getPermittedSubclasses())
+              .map(one -> context.constructSpecializedType(type, one)));
     }
     return reader instanceof BeanDeserializerBase bean && type.isFinal() ? fault(type, bean) : null;
-  }
-
-  private @Nullable String inSubtypes(JavaType sealed) {
-    return first(
-        Stream.of(sealed.getRawClass().getPermittedSubclasses())
-            .map(one -> context.constructSpecializedType(sealed, one)));
   }
 
   private @Nullable String fault(JavaType type, BeanDeserializerBase reader) {

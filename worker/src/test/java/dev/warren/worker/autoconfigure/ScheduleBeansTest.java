@@ -62,6 +62,17 @@ class ScheduleBeansTest {
     assertThat(find(Reports.class).hash()).isNotEqualTo(hash);
   }
 
+  static class Capitals {
+    @Task("report.sendDaily")
+    @Schedule(cron = "@daily")
+    public void run() {}
+  }
+
+  @Test
+  void aScheduleWithoutAnIdTakesAValidOneFromTheNameOfItsTask() {
+    assertThat(find(Capitals.class).schedules()).containsOnlyKeys("report.senddaily");
+  }
+
   static class WrongCron {
     @Task("t")
     @Schedule(cron = "0 25 * * *")
@@ -94,7 +105,7 @@ class ScheduleBeansTest {
   }
 
   static class NoId {
-    @Task("Report")
+    @Task("Preview")
     @Schedule(cron = "@daily")
     public void run() {}
   }

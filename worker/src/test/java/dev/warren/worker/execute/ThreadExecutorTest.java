@@ -159,7 +159,7 @@ class ThreadExecutorTest {
     Outcome outcome =
         run("move", List.of(Map.of("x", 1, "y", 2), List.of(Map.of("x", 4, "y", 0))), Map.of());
 
-    assertThat(outcome.value()).isEqualTo(new Point(5, 2));
+    assertThat(outcome.value()).extracting("value").isEqualTo(new Point(5, 2));
   }
 
   @Test
