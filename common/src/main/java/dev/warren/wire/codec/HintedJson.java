@@ -102,7 +102,11 @@ public final class HintedJson {
       return TypeHints.NONE;
     }
     if (isWrapper(value)) {
-      return value.has(TYPES) ? TypeHints.of(value.get(TYPES)) : hints(value.get(MARK));
+      if (!value.has(TYPES)) {
+        return hints(value.get(MARK));
+      }
+      TypeHints own = TypeHints.of(value.get(TYPES));
+      return own.type() == null ? own.as(TypeHints.WRAPPED, null) : own;
     }
     Map<String, TypeHints> fields = new LinkedHashMap<>();
     NavigableMap<Integer, TypeHints> items = new TreeMap<>();
@@ -118,15 +122,12 @@ public final class HintedJson {
     return TypeHints.ofParts(fields, items);
   }
 
-  /**
-   * Puts hints back into a plain value. Each wrapper stands as deep as it can, so the lists and
-   * signatures of a message stay readable.
-   */
+  /** Puts the wrappers back whose {@link #hints} stood beside a plain value. */
   public static JsonNode attach(JsonNode value, TypeHints hints) {
     if (hints.isEmpty()) {
       return value;
     }
-    if (hints.describesItself() || Secrets.isMark(value) || Envelope.read(value) != null) {
+    if (hints.type() != null) {
       return wrap(value, hints);
     }
     if (value instanceof ArrayNode array) {

@@ -16,6 +16,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.BinaryNode;
+import tools.jackson.databind.node.DoubleNode;
 import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.NullNode;
@@ -39,6 +40,10 @@ public final class PackedValues extends AbstractList<JsonNode> {
   private static final byte STRING = 3;
   private static final byte BYTES = 4;
   private static final byte JSON = 5;
+  private static final byte HINTED_LONG = 6;
+  private static final byte HINTED_DOUBLE = 7;
+  private static final TypeHints LONG_HINT = TypeHints.ofType("long", null);
+  private static final TypeHints DOUBLE_HINT = TypeHints.ofType("double", null);
   private static final int MAX_INTEGER_TEXT = 20;
   private static final int HEAD = 1 + Integer.BYTES;
   private static final VarHandle INTS =
@@ -78,6 +83,12 @@ public final class PackedValues extends AbstractList<JsonNode> {
       appendInteger(number);
     } else if (isPlain && value instanceof Integer number) {
       appendInteger(number);
+    } else if (isPlain && value instanceof CheckedValue(Long number, _, _)) {
+      appendBits(HINTED_LONG, number);
+    } else if (isPlain
+        && value instanceof CheckedValue(Double number, _, _)
+        && Double.isFinite(number)) {
+      appendBits(HINTED_DOUBLE, Double.doubleToRawLongBits(number));
     } else if (value == null) {
       reserve(1);
       data[end++] = NULL;
@@ -104,16 +115,22 @@ public final class PackedValues extends AbstractList<JsonNode> {
 
   /** Appends a number of the protocol, whatever the mapper's modules do with numbers. */
   public void appendInteger(long number) {
-    reserve(OVERHEAD);
-    if (number == (int) number) {
-      data[end] = INT;
-      INTS.set(data, end + 1, (int) number);
-      end += HEAD;
-    } else {
-      data[end] = LONG;
-      LONGS.set(data, end + 1, number);
-      end += OVERHEAD;
+    if (number != (int) number) {
+      appendBits(LONG, number);
+      return;
     }
+    reserve(HEAD);
+    data[end] = INT;
+    INTS.set(data, end + 1, (int) number);
+    end += HEAD;
+    count++;
+  }
+
+  private void appendBits(byte tag, long bits) {
+    reserve(OVERHEAD);
+    data[end] = tag;
+    LONGS.set(data, end + 1, bits);
+    end += OVERHEAD;
     count++;
   }
 
@@ -230,7 +247,7 @@ public final class PackedValues extends AbstractList<JsonNode> {
     return switch (data[at]) {
       case NULL -> 1;
       case INT -> HEAD;
-      case LONG -> OVERHEAD;
+      case LONG, HINTED_LONG, HINTED_DOUBLE -> OVERHEAD;
       default -> HEAD + length(at);
     };
   }
@@ -254,6 +271,10 @@ public final class PackedValues extends AbstractList<JsonNode> {
   private JsonNode otherNode(int at) {
     return switch (data[at]) {
       case NULL -> NullNode.getInstance();
+      case HINTED_LONG -> HintedJson.wrap(new LongNode((long) LONGS.get(data, at + 1)), LONG_HINT);
+      case HINTED_DOUBLE ->
+          HintedJson.wrap(
+              new DoubleNode(Double.longBitsToDouble((long) LONGS.get(data, at + 1))), DOUBLE_HINT);
       case STRING -> new StringNode(text(at));
       case BYTES -> new BinaryNode(Arrays.copyOfRange(data, at + HEAD, at + width(at)));
       default -> json.mapper().readTree(data, at + HEAD, length(at));

@@ -37,6 +37,9 @@ public record TypeHints(
   /** A class outside the closed list, which only a reader that declares it can restore. */
   static final String OBJECT = "object";
 
+  /** Says only that a wrapper stood here, whose hints are all about its parts. */
+  static final String WRAPPED = "value";
+
   /** JSON that Celery has written, of which Java may read only a part. */
   static final String FOREIGN = "foreign";
 
@@ -67,12 +70,7 @@ public record TypeHints(
   }
 
   public boolean isEmpty() {
-    return !describesItself() && fields.isEmpty() && items.isEmpty();
-  }
-
-  /** Returns whether there is a hint about the value itself, and not only about its parts. */
-  boolean describesItself() {
-    return type != null || keys != null;
+    return type == null && keys == null && fields.isEmpty() && items.isEmpty();
   }
 
   TypeHints field(@Nullable String name) {
