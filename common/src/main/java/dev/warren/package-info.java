@@ -68,8 +68,9 @@
  *       {@code URI}, {@code URL}, {@code File}, {@code Path}, {@code Locale} and {@code Currency},
  *       arrays of primitives or strings, and lists, sets and maps of these. The reader refuses any
  *       other class there, if the sender could not know that it declares {@code Object}.
- *   <li>A {@code Long} or {@code Double} that is itself an item of a map by {@code TaskRef} travels
- *       as a bare number. So declare its class in the task.
+ *   <li>With a {@code TaskRef}, two values travel as bare JSON, so the task must declare their
+ *       class: a {@code byte[]} that is itself an argument, and a number that is itself an item of
+ *       a map.
  *   <li>A map that ignores the case of its keys does so on arrival. Any other map or set with its
  *       own way to find entries is refused.
  *   <li>An enum travels by {@code toString} if it has a {@code @JsonCreator}, or if one constant's

@@ -431,7 +431,7 @@ class OrdinaryValuesTest {
   void aBareValueKeepsItsClassAsAnArgumentAndAsAResult() {
     TaskRef<Change> sealed = TaskRef.of("sealed", Change.class);
     try (Warren local = Warren.local(work)) {
-      for (Object value : PLAIN) {
+      for (Object value : PLAIN.stream().filter(one -> !(one instanceof byte[])).toList()) {
         assertEachGives(
             value,
             Map.of(

@@ -154,10 +154,16 @@ class ValuesOnEveryWayTest {
   @Test
   void aValueThatNoParameterCouldHoldIsRefusedWithItsRemedy() {
     Map.of(
-            "pass a List", new TreeSet<>(String.CASE_INSENSITIVE_ORDER),
-            "toAbsolutePath", Path.of("a"),
-            "(?i)", Pattern.compile("a", Pattern.CASE_INSENSITIVE),
-            "rename a key", List.of(Map.of("__type__", "date", "__value__", "2030-01-01")))
+            "pass a List",
+            new TreeSet<>(String.CASE_INSENSITIVE_ORDER),
+            "toAbsolutePath",
+            Path.of("a"),
+            "give it getters; or pass a record",
+            new Object(),
+            "(?i)",
+            Pattern.compile("a", Pattern.CASE_INSENSITIVE),
+            "rename a key",
+            List.of(Map.of("__type__", "date", "__value__", "2030-01-01")))
         .forEach((remedy, value) ->
             assertThatThrownBy(() -> tasks.enqueue(GREET.with(value)), remedy)
                 .hasMessageContaining(remedy));

@@ -359,7 +359,13 @@ public final class Json {
 
   private static EncodingException unwritable(String what, Throwable why) {
     String reason = why instanceof JacksonException e ? e.getOriginalMessage() : why.toString();
-    return new EncodingException(what + " cannot be written as JSON: " + reason, why);
+    // Jackson's advice is about a setting that a user of Warren does not have.
+    String remedied =
+        String.valueOf(reason)
+            .replaceFirst(
+                " \\(to avoid exception, disable .*FAIL_ON_EMPTY_BEANS.*\\)",
+                "; give it getters" + ValueCheck.OR_A_RECORD);
+    return new EncodingException(what + " cannot be written as JSON: " + remedied, why);
   }
 
   public int maxBytes() {

@@ -184,6 +184,7 @@ public final class ValueCheck {
         || value instanceof Integer
         || value instanceof Boolean
         || value instanceof JsonNode
+        || (declared == null && value instanceof byte[]) // a wrapper would cost copies of all bytes
         || (declared != null
             && !declared.isJavaLangObject()
             && (value instanceof Long || value instanceof Double

@@ -6,6 +6,7 @@ import java.time.temporal.TemporalAmount;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -108,9 +109,9 @@ public final class ValueReader {
           case InvalidDefinitionException bad when bad.getType() != null ->
               "Jackson cannot create a %s; declare a record, or a class with a @JsonCreator"
                   .formatted(bad.getType().getRawClass().getName());
-          // The application's own words, which it has chosen like those of a task's exception.
+
           case ValueInstantiationException made
-              when made.getCause() != null && !ValueCheck.isJdk(made.getType().getRawClass()) ->
+              when made.getCause() != null && isOwnWords(made.getCause()) ->
               "%s has refused it: %s"
                   .formatted(
                       made.getType().getRawClass().getSimpleName(),
@@ -130,6 +131,17 @@ public final class ValueReader {
       }
     }
     return path.isEmpty() ? why : "at %s, %s".formatted(OneLine.of(path.toString()), why);
+  }
+
+  /**
+   * Returns whether the application has chosen a message, as it does for a task's exception. One of
+   * the JDK, as from {@code Enum.valueOf}, quotes the value.
+   */
+  private static boolean isOwnWords(Throwable thrown) {
+    StackTraceElement[] frames = thrown.getStackTrace();
+    return frames.length > 0
+        && (!frames[0].getClassName().startsWith("java.")
+            || frames[0].getClassName().equals(Objects.class.getName()));
   }
 
   private static String expected(Class<?> type) {

@@ -114,7 +114,9 @@ public final class JsonFaults {
       return "%s has no constructor that Jackson can use; %s"
           .formatted(
               name,
-              needsModule ? KOTLIN_MODULE : "make it a record, or annotate one with @JsonCreator");
+              needsModule
+                  ? KOTLIN_MODULE
+                  : "annotate one with @JsonCreator, or pass a record with its values");
     }
     if (type.getBindings().getTypeParameters().stream().anyMatch(JavaType::isJavaLangObject)) {
       return "the content of a %s would arrive as a map; declare its type arguments"
