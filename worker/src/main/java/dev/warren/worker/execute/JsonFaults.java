@@ -1,7 +1,11 @@
 package dev.warren.worker.execute;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.ArrayList;
 import java.util.EventObject;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -10,20 +14,21 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.deser.AbstractDeserializer;
+import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Finds why a value would not come out of its JSON as it went in. This is for stored methods, whose
- * callers pass objects. Other tasks may take JSON from any program, and get only {@link
- * SealedTypes}.
+ * callers pass objects. Other tasks may take JSON from any program.
  */
 public final class JsonFaults {
 
-  static final String TYPE_INFO =
-      "annotate it with @JsonTypeInfo, and seal it or name its @JsonSubTypes";
+  static final String TYPE_INFO = "seal it, or annotate it with @JsonTypeInfo and @JsonSubTypes";
 
   static final String KOTLIN_MODULE =
       "add the dependency tools.jackson.module:jackson-module-kotlin";
@@ -59,11 +64,15 @@ public final class JsonFaults {
     if (!seen.add(type)) {
       return null;
     }
-    ValueDeserializer<?> reader = context.findNonContextualValueDeserializer(type);
+    ValueDeserializer<?> found = context.findNonContextualValueDeserializer(type);
+    // Warren wraps the reader of an abstract type, to apply hints.
+    ValueDeserializer<?> reader =
+        found.getDelegatee() instanceof AbstractDeserializer inner ? inner : found;
     Class<?> raw = type.getRawClass();
     if (type.getContentType() != null) {
       return fault(type.getContentType());
     }
+
     if (!(reader instanceof AbstractDeserializer || reader instanceof BeanDeserializerBase)) {
       return null; // Jackson or the application knows how
     }
@@ -71,7 +80,7 @@ public final class JsonFaults {
     if (reader instanceof BeanDeserializerBase bean && !hasSubtypes) {
       return fault(type, bean);
     }
-    if (!hasSubtypes) {
+    if (!hasSubtypes && (!raw.isSealed() || ClassUtil.isJDKClass(raw))) {
       return "%s is abstract, and JSON does not say which subtype a value has; pass a record or an id, or %s"
           .formatted(raw.getName(), TYPE_INFO);
     }
@@ -105,7 +114,9 @@ public final class JsonFaults {
       return "%s has no constructor that Jackson can use; %s"
           .formatted(
               name,
-              needsModule ? KOTLIN_MODULE : "make it a record, or annotate one with @JsonCreator");
+              needsModule
+                  ? KOTLIN_MODULE
+                  : "annotate one with @JsonCreator, or pass a record with its values");
     }
     if (type.getBindings().getTypeParameters().stream().anyMatch(JavaType::isJavaLangObject)) {
       return "the content of a %s would arrive as a map; declare its type arguments"
@@ -114,7 +125,17 @@ public final class JsonFaults {
     if (!reader.properties().hasNext() && reader.getValueInstantiator().canCreateUsingDefault()) {
       var _ = mapper.writeValueAsString(mapper.readValue("{}", type)); // throws if it shows nothing
     }
-    return first(SealedTypes.plainTypes(reader));
+    List<SettableBeanProperty> properties = new ArrayList<>();
+    reader.properties().forEachRemaining(properties::add);
+    return first(
+        properties.stream().filter(JsonFaults::isPlain).map(SettableBeanProperty::getType));
+  }
+
+  /** An annotation of a property may say how to read it, or that it is not read. */
+  private static boolean isPlain(SettableBeanProperty property) {
+    return !property.isIgnorable()
+        && Stream.of(JsonTypeInfo.class, JsonDeserialize.class, JsonIgnore.class)
+            .allMatch(annotation -> property.getAnnotation(annotation) == null);
   }
 
   private @Nullable String first(Stream<JavaType> types) {
