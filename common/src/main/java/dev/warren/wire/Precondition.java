@@ -1,11 +1,13 @@
 package dev.warren.wire;
 
 import dev.warren.wire.RefusalException.Refusal;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that a caller expects to replace.
+ * The state that a caller expects to change.
  *
  * @param ifMatch entity tags, or {@code *}, of which one must match; null for no such condition
  * @param ifNoneMatch the same, of which none may match
@@ -30,6 +32,12 @@ public record Precondition(@Nullable String ifMatch, @Nullable String ifNoneMatc
     if (ifNoneMatch != null && matches(ifNoneMatch, tag)) {
       throw refusal(kind, "exists already; choose another name, or replace it with If-Match");
     }
+  }
+
+  /** Returns an entity tag that changes with any of these values, by their texts. */
+  public static String tagOf(@Nullable Object... state) {
+    byte[] text = Arrays.toString(state).getBytes(StandardCharsets.UTF_8);
+    return "\"" + UUID.nameUUIDFromBytes(text) + "\"";
   }
 
   private static boolean matches(String tags, @Nullable String tag) {

@@ -14,11 +14,14 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +46,12 @@ public final class DeadLetters {
   /** The largest number of messages that a call reads, from the oldest on. */
   public static final int MOST = 10_000;
 
+  /** How long a call waits for others. Most scans take a fraction of it. */
+  private static final Duration TURN_TIMEOUT = Duration.ofSeconds(2);
+
   private final Broker broker;
   private final RequeuedCopies copies;
-  private final Set<String> busy = ConcurrentHashMap.newKeySet();
+  private final Map<String, Semaphore> turns = new ConcurrentHashMap<>();
 
   /** Handles the dead letters of a broker. */
   public DeadLetters(Broker broker) {
@@ -258,7 +264,8 @@ public final class DeadLetters {
   }
 
   private <T extends @Nullable Object> T browse(String queue, Work<T> work) {
-    if (!busy.add(queue)) {
+    Semaphore turn = turns.computeIfAbsent(queue, name -> new Semaphore(1, true));
+    if (!tryAcquire(turn)) {
       throw new BusyException("another call reads the dead letters of queue '" + queue + "'");
     }
     boolean quorum = broker.settings().queue(queue).type() == QueueType.QUORUM;
@@ -284,7 +291,16 @@ public final class DeadLetters {
               .formatted(queue, ErrorText.of(e)),
           e);
     } finally {
-      busy.remove(queue);
+      turn.release();
+    }
+  }
+
+  private static boolean tryAcquire(Semaphore turn) {
+    try {
+      return turn.tryAcquire(TURN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.warren.engine.api;
 
+import dev.warren.wire.Precondition;
+
 /** Who asks for an operation. Each way into the engine says so for its callers. */
 public interface ApiCaller {
 
@@ -24,6 +26,11 @@ public interface ApiCaller {
   /** Returns whether Warren's Java client has written the caller's values, and not REST. */
   default boolean isJava() {
     return false;
+  }
+
+  /** Returns the state that the caller has seen. A change of another state is refused. */
+  default Precondition expected() {
+    return Precondition.NONE;
   }
 
   /** Throws if the caller may not read the arguments of tasks. */

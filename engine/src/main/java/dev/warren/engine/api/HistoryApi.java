@@ -109,7 +109,7 @@ public record HistoryApi(
       @JsonUnwrapped Failures failures) {
 
     /** When the failure was recorded; these are members of the group. */
-    public record SeenView(Instant firstSeen, Instant lastSeen) {}
+    public record SeenView(Instant firstSeen, Instant lastSeen, String etag) {}
 
     static ErrorGroupView of(ErrorGroup group, Failures failures) {
       return new ErrorGroupView(
@@ -119,7 +119,7 @@ public record HistoryApi(
           group.fingerprint().frames(),
           group.status(),
           group.ignoredUntil(),
-          new SeenView(group.firstSeen(), group.lastSeen()),
+          new SeenView(group.firstSeen(), group.lastSeen(), group.entityTag()),
           failures);
     }
   }
@@ -136,8 +136,10 @@ public record HistoryApi(
       @Nullable String queue,
       @Nullable UUID failed,
       boolean isByCount,
-      int limit) {
+      int skip,
+      int size) {
     Instant now = clock.instant();
+    int limit = skip + size;
     Set<Status> chosen = statuses(statuses);
     if (failed != null) {
       List<ErrorGroupView> own =
@@ -148,10 +150,10 @@ public record HistoryApi(
     }
     List<ErrorGroup> found = errors.list(chosen, task, queue, limit, now);
     int total = found.size() < limit ? found.size() : errors.count(chosen, task, queue, now);
-    if (isByCount && total > limit) { // only then are all tasks counted
+    if (isByCount && (total > limit || skip > 0)) { // only then are all tasks counted
       found = errors.mostFrequent(chosen, task, queue, limit, now);
     }
-    List<ErrorGroupView> views = new ArrayList<>(views(found, now));
+    List<ErrorGroupView> views = new ArrayList<>(views(found.stream().skip(skip).toList(), now));
     if (isByCount) {
       views.sort(Comparator.comparingInt(view -> -view.failures().count()));
     }
@@ -182,7 +184,7 @@ public record HistoryApi(
   private ErrorGroupView decide(
       ApiCaller by, String action, String fingerprint, Status status, @Nullable Instant until) {
     Instant now = clock.instant();
-    if (!errors.decide(fingerprint, status, until)) {
+    if (!errors.decide(fingerprint, status, until, by.expected(), now)) {
       throw unknown();
     }
     by.changed(action, fingerprint, until == null ? "" : "until " + until);

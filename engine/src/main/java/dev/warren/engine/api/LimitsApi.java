@@ -10,7 +10,6 @@ import dev.warren.engine.flow.LimitBody;
 import dev.warren.engine.flow.Limits;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.wire.OptionRules;
-import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.Turn;
@@ -117,15 +116,15 @@ public record LimitsApi(
   }
 
   /** Creates or replaces a limit from a {@link LimitBody}. Returns whether it is new. */
-  public boolean put(ApiCaller by, String name, JsonNode limit, Precondition expected) {
-    boolean isNew = limits.put(name, LimitBody.read(name, limit, binder), expected);
+  public boolean put(ApiCaller by, String name, JsonNode limit) {
+    boolean isNew = limits.put(name, LimitBody.read(name, limit, binder), by.expected());
     by.changed("limit.put", name, limit.toString());
     return isNew;
   }
 
   /** Deletes a limit, which frees its tasks. Returns whether it existed. */
   public boolean delete(ApiCaller by, String name) {
-    boolean existed = Turn.NAME.matcher(name).matches() && limits.delete(name);
+    boolean existed = Turn.NAME.matcher(name).matches() && limits.delete(name, by.expected());
     if (existed) {
       by.changed("limit.delete", name, "");
     }

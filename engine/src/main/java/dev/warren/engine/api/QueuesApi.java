@@ -9,11 +9,13 @@ import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.queue.QueuePauses;
 import dev.warren.engine.queue.QueuePauses.WorkersView;
 import dev.warren.rabbit.Broker;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.OneLine;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,7 @@ public record QueuesApi(Broker broker, QueuePauses pauses, PausedQueues paused, 
     if (reason != null && reason.length() > MAX_REASON) {
       throw RefusalException.invalid("reason", "must have at most " + MAX_REASON + " characters");
     }
-    PauseView done = PauseView.of(pauses.pause(queue, reason, name(by), until));
+    PauseView done = PauseView.of(pauses.pause(queue, reason, name(by), until, by.expected()));
     by.changed(
         "queue.pause",
         queue,
@@ -87,7 +89,7 @@ public record QueuesApi(Broker broker, QueuePauses pauses, PausedQueues paused, 
   /** Ends the pause of a queue. Blocks as {@link #pause} does. */
   public PauseView resume(ApiCaller by, String queue) {
     requireKnown(queue);
-    PauseView done = PauseView.of(pauses.resume(queue, name(by)));
+    PauseView done = PauseView.of(pauses.resume(queue, name(by), by.expected()));
     by.changed("queue.resume", queue, "");
     return done;
   }
@@ -95,6 +97,28 @@ public record QueuesApi(Broker broker, QueuePauses pauses, PausedQueues paused, 
   /** Returns the pause of a queue. Never blocks. */
   public Optional<PauseView> findPause(String queue) {
     return paused.find(queue).map(PauseView::of);
+  }
+
+  /**
+   * Whether a queue is paused.
+   *
+   * @param paused null if it is not
+   * @param etag for {@code If-Match} of a pause or a resume
+   */
+  public record QueuePauseView(String name, @Nullable PauseView paused, String etag) {}
+
+  /** Returns all known queues with their pauses. Never blocks. */
+  public List<QueuePauseView> listPauses() {
+    Instant now = broker.clock().instant();
+    return broker.knownQueues().names().stream()
+        .map(name -> {
+          Optional<QueuePause> change = paused.latestChange(name);
+          return new QueuePauseView(
+              name,
+              change.filter(one -> one.pausesAt(now)).map(PauseView::of).orElse(null),
+              Precondition.tagOf(change.map(QueuePause::version).orElse(0L)));
+        })
+        .toList();
   }
 
   /** As {@link QueueLoads#of}. */

@@ -35,6 +35,8 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -94,6 +96,21 @@ public record SchedulesApi(
     return new Page(views.of(page.entries(), withArguments), page.next());
   }
 
+  /** Returns the ids of the first schedules whose tasks name a limit. */
+  public List<String> under(String limit, int most) {
+    return store.containing('"' + limit + '"').stream()
+        .filter(one -> namesLimit(Schedules.json(one.definition().json()), limit))
+        .map(StoredSchedule::id)
+        .limit(most)
+        .toList();
+  }
+
+  private static boolean namesLimit(JsonNode definition, String limit) {
+    JsonNode limits = definition.path("options").path("limits");
+    return Stream.concat(Stream.of(limits), limits.valueStream())
+        .anyMatch(one -> limit.equals(one.stringValue(null)));
+  }
+
   /** The status in a filter; null without one. */
   private static @Nullable Status status(@Nullable String text) {
     return text == null ? null : RefusalException.requireOneOf(Status.values(), "status", text);
@@ -118,9 +135,10 @@ public record SchedulesApi(
   public record Put(StoredSchedule schedule, boolean isNew) {}
 
   /** Creates or replaces a schedule from a {@link ScheduleBody}, or from its view. */
-  public Put put(ApiCaller by, String id, JsonNode definition, Precondition expected) {
+  public Put put(ApiCaller by, String id, JsonNode definition) {
     Schedules.Put put =
-        schedules.put(id, views.definitionIn(id, definition, by.isJava()), expected, by.isJava());
+        schedules.put(
+            id, views.definitionIn(id, definition, by.isJava()), by.expected(), by.isJava());
     by.changed("schedule.put", id, put.isNew() ? "new" : "");
     return new Put(put.schedule(), put.isNew());
   }
@@ -129,23 +147,53 @@ public record SchedulesApi(
   public StoredSchedule delete(ApiCaller by, String id) {
     StoredSchedule deleted = get(id);
     declarations.requireUndeclared(id);
-    schedules.delete(id);
+    unchanged(
+        by,
+        id,
+        () -> {
+          schedules.delete(id);
+          return deleted;
+        });
     return audited(by, "schedule.delete", deleted, "");
   }
 
   public StoredSchedule pause(ApiCaller by, String id, @Nullable String note) {
     return audited(
-        by, "schedule.pause", schedules.pause(id, note), Objects.requireNonNullElse(note, ""));
+        by,
+        "schedule.pause",
+        unchanged(by, id, () -> schedules.pause(id, note)),
+        Objects.requireNonNullElse(note, ""));
   }
 
   public StoredSchedule resume(ApiCaller by, String id, boolean catchUp) {
     return audited(
-        by, "schedule.resume", schedules.resume(id, catchUp), catchUp ? "with catch-up" : "");
+        by,
+        "schedule.resume",
+        unchanged(by, id, () -> schedules.resume(id, catchUp)),
+        catchUp ? "with catch-up" : "");
   }
 
   /** Undoes the changes to a schedule that the code of workers declares. */
   public StoredSchedule reset(ApiCaller by, String id) {
-    return audited(by, "schedule.reset", schedules.reset(id), "");
+    return audited(by, "schedule.reset", unchanged(by, id, () -> schedules.reset(id)), "");
+  }
+
+  /**
+   * Makes a change if the schedule is as the caller has seen it, and lets no other come between.
+   */
+  private StoredSchedule unchanged(ApiCaller by, String id, Supplier<StoredSchedule> change) {
+    return store.whileLocked(
+        id,
+        () -> {
+          requireSeen(by, id);
+          return change.get();
+        });
+  }
+
+  private void requireSeen(ApiCaller by, String id) {
+    if (!by.expected().equals(Precondition.NONE)) {
+      by.expected().require("schedule", EntityTag.of(get(id)));
+    }
   }
 
   private static StoredSchedule audited(
@@ -156,6 +204,7 @@ public record SchedulesApi(
 
   /** Submits the task now, whatever the schedule's status and its other tasks are. */
   public Submitted run(ApiCaller by, String id, @Nullable Idempotency key) {
+    requireSeen(by, id);
     Submitted submitted = runs.runNow(id, key);
     by.changed("schedule.run", id, "task " + submitted.task().id());
     return submitted;
@@ -196,6 +245,7 @@ public record SchedulesApi(
     if (backfill.to().isBefore(backfill.from()) || backfill.to().isAfter(clock.instant())) {
       throw RefusalException.invalid("to", "must not be before from, nor in the future");
     }
+    requireSeen(by, id);
     BackfillView done = runs.backfill(id, backfill);
     if (!done.dryRun()) {
       by.changed(

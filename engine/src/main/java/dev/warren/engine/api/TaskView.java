@@ -91,7 +91,10 @@ public record TaskView(
       @Nullable Instant finishedAt,
       @JsonInclude(Include.NON_NULL) @Nullable WaitView waitingFor,
       @JsonInclude(Include.NON_NULL) @Nullable Instant calledAt,
-      @JsonInclude(Include.NON_NULL) @Nullable Instant firstStartedAt) {
+      @JsonInclude(Include.NON_NULL) @Nullable Instant firstStartedAt,
+      @JsonInclude(Include.NON_NULL)
+          @Schema(description = "for If-Match; there until the task has finished")
+          @Nullable String etag) {
 
     static TimesView of(StoredTask task) {
       Instant called = task.id().version() == 7 ? TaskIds.createdAt(task.id().toString()) : null;
@@ -102,7 +105,8 @@ public record TaskView(
           task.finishedAt(),
           WaitView.of(task),
           called != null && called.plusSeconds(1).isBefore(task.submittedAt()) ? called : null,
-          task.steps().durable().story().firstStartedAt());
+          task.steps().durable().story().firstStartedAt(),
+          task.state().isFinished() ? null : task.entityTag());
     }
   }
 

@@ -43,6 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -177,8 +178,7 @@ public record TasksApi(
    * @param note for the audit; may be empty
    */
   public Optional<Cancellation> cancel(ApiCaller by, UUID id, String note) {
-    return cancellations
-        .cancel(id)
+    return unchanged(by, id, () -> cancellations.cancel(id))
         .map(done ->
             audited(by, done.task(), done.ended() || !done.task().state().isFinished(), note));
   }
@@ -187,10 +187,15 @@ public record TasksApi(
    * Asks the workers to skip or stop a direct task, which the store cannot cancel. Never blocks.
    */
   public Cancellation cancelObserved(ApiCaller by, StoredTask task, @Nullable String messageId) {
+    by.expected().require("task", task.entityTag());
     if (!task.state().isFinished()) {
       revoker.revoke(List.of(messageId == null ? task.id().toString() : messageId));
     }
     return audited(by, task, !task.state().isFinished(), "");
+  }
+
+  private <T> T unchanged(ApiCaller by, UUID id, Supplier<T> change) {
+    return repairs.ifUnchanged(id, by.expected(), clock.instant(), change);
   }
 
   private static Cancellation audited(
@@ -212,13 +217,17 @@ public record TasksApi(
     Signalled outcome;
     try {
       outcome =
-          durable.signal(
+          unchanged(
+              by,
               task,
-              key,
-              name,
-              sealed.equals(sent) ? json : ExactJson.write(sealed),
-              sent,
-              by.isJava());
+              () ->
+                  durable.signal(
+                      task,
+                      key,
+                      name,
+                      sealed.equals(sent) ? json : ExactJson.write(sealed),
+                      sent,
+                      by.isJava()));
     } catch (IllegalArgumentException e) {
       throw new RefusalException(Refusal.INVALID_PARAMETER, String.valueOf(e.getMessage()));
     }
@@ -307,7 +316,8 @@ public record TasksApi(
    * @param choice may be null unless the task has begun steps after its failure
    */
   public boolean resume(ApiCaller by, StoredTask task, @Nullable RepairChoice choice) {
-    List<String> obstacles = repairs.resume(List.of(task.id()), choice, clock.instant());
+    List<String> obstacles =
+        unchanged(by, task.id(), () -> repairs.resume(List.of(task.id()), choice, clock.instant()));
     String from = choice == null ? null : choice.step();
     if (obstacles.contains(Repairs.Obstacle.NEEDS_CHOICE)) {
       LaterSteps later = task.undecided(); // null if the task was held since it was read
@@ -333,7 +343,7 @@ public record TasksApi(
 
   /** Ends the wait of a task for its time or its retry. Returns false if it has none. */
   public boolean runNow(ApiCaller by, StoredTask task) {
-    boolean hasWaited = repairs.endWait(task.id(), clock.instant());
+    boolean hasWaited = unchanged(by, task.id(), () -> repairs.endWait(task.id(), clock.instant()));
     if (hasWaited) {
       by.changed("task.resume", task.id(), "before its time");
     }
@@ -350,7 +360,8 @@ public record TasksApi(
 
   /** Ends a held task as failed. Returns false if it is not held. */
   public boolean fail(ApiCaller by, StoredTask task, boolean undo) {
-    boolean wasHeld = repairs.fail(List.of(task.id()), undo, clock.instant()) > 0;
+    boolean wasHeld =
+        unchanged(by, task.id(), () -> repairs.fail(List.of(task.id()), undo, clock.instant())) > 0;
     if (wasHeld) {
       by.changed("task.fail", task.id(), undo ? "with its undo" : "without its undo");
     }

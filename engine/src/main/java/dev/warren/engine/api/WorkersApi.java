@@ -5,6 +5,7 @@ import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.QueueShare;
 import dev.warren.engine.worker.WorkerEvent;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.wire.Precondition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ public record WorkersApi(WorkerRegistry registry, ObserveProperties observe) {
    * @param kind {@code warren} or {@code celery}
    * @param status {@code online}, {@code silent} or {@code offline}
    * @param queues what it does for each queue. All zero for a Celery worker with several queues
+   * @param silentSeconds the age of that heartbeat. Unless it is online, all figures are that old
    */
   public record Worker(
       String name,
@@ -33,7 +35,18 @@ public record WorkersApi(WorkerRegistry registry, ObserveProperties observe) {
       String status,
       SlotsView slots,
       List<QueueShareView> queues,
-      ProcessView process) {}
+      ProcessView process,
+      long silentSeconds) {
+
+    /** Returns an entity tag that changes with the process, its slots and its queues. */
+    public String entityTag() {
+      return Precondition.tagOf(
+          process.pid(),
+          slots.all(),
+          slots.draining(),
+          queues.stream().map(QueueShareView::name).sorted().toList());
+    }
+  }
 
   /**
    * The slots of a worker.
@@ -115,7 +128,8 @@ public record WorkersApi(WorkerRegistry registry, ObserveProperties observe) {
         event.queues().entrySet().stream()
             .map(queue -> share(queue, paused.contains(queue.getKey())))
             .toList(),
-        process(event));
+        process(event),
+        worker.silence().toSeconds());
   }
 
   private static QueueShareView share(Map.Entry<String, QueueShare> queue, boolean isPaused) {

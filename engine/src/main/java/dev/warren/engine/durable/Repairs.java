@@ -21,6 +21,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStory;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.wire.MapVerb;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.step.EndNote;
@@ -39,6 +40,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -287,6 +289,20 @@ public final class Repairs {
     String note = EndNote.FINAL.beside(null).toString();
     return TaskUpdate.decided(
         task.id(), TaskStatus.FAILURE, note, task.error(), task.attempts(), null);
+  }
+
+  /** Makes a change unless a task is not as expected, and lets no other come between. */
+  public <T> T ifUnchanged(UUID id, Precondition expected, Instant now, Supplier<T> change) {
+    if (expected.equals(Precondition.NONE)) {
+      return change.get();
+    }
+    return database.write(() -> {
+      store
+          .rows(now)
+          .lock(List.of(id))
+          .forEach(one -> expected.require("task", one.task().entityTag()));
+      return change.get();
+    });
   }
 
   private static List<StoredTask> held(StepTables tables, Collection<UUID> tasks) {

@@ -24,6 +24,7 @@ import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -196,7 +197,8 @@ public final class SteppedEngine implements AutoCloseable {
   public void clear() {
     bean(PausedQueues.class)
         .names()
-        .forEach(queue -> bean(QueuePauses.class).resume(queue, "the end of a test"));
+        .forEach(
+            queue -> bean(QueuePauses.class).resume(queue, "the end of a test", Precondition.NONE));
     marker.flush();
     ScratchDatabase.clear(pool);
     keepHouse();

@@ -55,11 +55,15 @@ public final class LimitRows implements OldRows {
   /** Creates or replaces a limit, and returns whether it is new. */
   public boolean put(String name, Limit limit, Precondition expected) {
     return database.write(() -> {
-      AdmissionRound.lock(database);
-      Limit before = read().get(name);
-      expected.require("limit", before == null ? null : before.entityTag());
+      lockAsExpected(name, expected);
       return putNow(name, limit);
     });
+  }
+
+  private void lockAsExpected(String name, Precondition expected) {
+    AdmissionRound.lock(database);
+    Limit before = read().get(name);
+    expected.require("limit", before == null ? null : before.entityTag());
   }
 
   private boolean putNow(String name, Limit given) {
@@ -121,9 +125,9 @@ public final class LimitRows implements OldRows {
   }
 
   /** Deletes a limit, which frees its tasks. Returns whether it existed. */
-  public boolean delete(String name) {
+  public boolean delete(String name, Precondition expected) {
     return database.write(() -> {
-      AdmissionRound.lock(database);
+      lockAsExpected(name, expected);
       changed(name, true);
       return database.sql("delete from flow_limit where name = ?").param(name).update() > 0;
     });

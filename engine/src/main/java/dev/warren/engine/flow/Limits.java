@@ -116,8 +116,8 @@ public final class Limits implements FlowRules {
   }
 
   /** Deletes a limit, which frees its tasks. Returns whether it existed. */
-  public boolean delete(String name) {
-    boolean existed = rows.delete(name);
+  public boolean delete(String name, Precondition expected) {
+    boolean existed = rows.delete(name, expected);
     readNames();
     return existed;
   }

@@ -1,6 +1,7 @@
 package dev.warren.engine.history;
 
 import dev.warren.engine.task.ErrorFingerprint;
+import dev.warren.wire.Precondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -18,6 +19,11 @@ public record ErrorGroup(
     @Nullable Instant ignoredUntil,
     Instant firstSeen,
     Instant lastSeen) {
+
+  /** Returns an entity tag that changes with each decision. */
+  public String entityTag() {
+    return Precondition.tagOf(status, ignoredUntil);
+  }
 
   /** What an operator has decided about a group. */
   public enum Status {
@@ -39,6 +45,7 @@ public record ErrorGroup(
    *     they cover the newest failures only
    * @param tasks names of the tasks that failed last; {@code queues} and {@code workers} alike
    * @param example the newest failure; null if there is none
+   * @param canRunAgain whether one of these tasks has failed, and has not run again since
    */
   public record Failures(
       int count,
@@ -46,7 +53,8 @@ public record ErrorGroup(
       List<String> tasks,
       List<String> queues,
       List<String> workers,
-      @Nullable ExampleView example) {
+      @Nullable ExampleView example,
+      boolean canRunAgain) {
 
     /** Of more failures, only the newest ones are counted. */
     public static final int MOST_COUNTED = 10_000;

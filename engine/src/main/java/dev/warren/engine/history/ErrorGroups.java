@@ -8,6 +8,7 @@ import dev.warren.engine.task.ErrorFingerprint;
 import dev.warren.engine.task.ItemError;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.Precondition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -352,5 +353,19 @@ public final class ErrorGroups {
             .param("fingerprint", fingerprint)
             .update()
         == 1;
+  }
+
+  /** Records a decision if the group's last one is as expected. */
+  public boolean decide(
+      String fingerprint,
+      Status status,
+      @Nullable Instant until,
+      Precondition expected,
+      Instant now) {
+    return database.write(() -> {
+      database.exists("select 1 from error_group where fingerprint = ? for update", fingerprint);
+      find(fingerprint, now).ifPresent(group -> expected.require("error", group.entityTag()));
+      return decide(fingerprint, status, until);
+    });
   }
 }

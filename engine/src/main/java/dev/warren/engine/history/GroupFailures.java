@@ -50,10 +50,22 @@ final class GroupFailures {
           + " from item_error i join task t on t.id = i.task_id where i.fingerprint = :f%1$d"
           + " order by i.fingerprint desc, i.finished_at desc limit :most";
 
+  private static final String OPEN = "(state = 'FAILED' and retried_as is null)";
+
+  private static final String ANY_OPEN =
+      "select 1 from (select state, retried_as from task where error_fingerprint = ?"
+          + " order by error_fingerprint desc, finished_at desc limit "
+          + Failures.MOST_COUNTED
+          + ") as newest where "
+          + OPEN
+          + " limit 1";
+
   private static final String LATEST =
       "select * from ((select id, task, queue, worker, finished_at, left(error_message, 300) as message, "
+          + OPEN
+          + " as is_open, "
           + TASKS
-          + ") union all (select t.id, t.task, t.queue, t.worker, i.finished_at, left(i.error_message, 300), "
+          + ") union all (select t.id, t.task, t.queue, t.worker, i.finished_at, left(i.error_message, 300), false, "
           + CHUNKS
           + ")) as newest%1$d";
 
@@ -71,6 +83,7 @@ final class GroupFailures {
   private final TreeSet<String> workers = new TreeSet<>();
   private OffsetDateTime exampleAt = OffsetDateTime.MIN;
   private @Nullable ExampleView example;
+  private boolean hasOpen;
   private int read; // how many of the newest failures there are
 
   private GroupFailures() {}
@@ -94,6 +107,7 @@ final class GroupFailures {
       if (group.read >= NEWEST) {
         group.byHour.clear(); // the next statement counts them all
         large.add(fingerprint);
+        group.hasOpen = group.hasOpen || database.exists(ANY_OPEN, fingerprint);
       }
     });
     for (List<String> some : SqlValues.slices(large, BATCH)) {
@@ -130,6 +144,7 @@ final class GroupFailures {
 
   private void add(ResultSet row) throws SQLException {
     read++;
+    hasOpen |= row.getBoolean("is_open");
     tasks.add(TaskRows.text(row, "task"));
     queues.add(TaskRows.text(row, "queue"));
     String worker = row.getString("worker");
@@ -165,6 +180,7 @@ final class GroupFailures {
         List.copyOf(tasks),
         List.copyOf(queues),
         List.copyOf(workers),
-        example);
+        example,
+        hasOpen);
   }
 }

@@ -4,7 +4,6 @@ import static dev.warren.engine.intake.ClientActions.text;
 
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.LimitsApi;
-import dev.warren.wire.Precondition;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -40,7 +39,7 @@ record LimitActions(LimitsApi limits) {
     if (request.has("key")) {
       limits.putKey(by, text(request, "name"), text(request, "key"), request.path("limit"));
     } else {
-      limits.put(by, text(request, "name"), request.path("limit"), Precondition.NONE);
+      limits.put(by, text(request, "name"), request.path("limit"));
     }
     return Map.of();
   }

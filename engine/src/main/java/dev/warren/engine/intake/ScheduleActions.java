@@ -10,7 +10,6 @@ import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.schedule.ScheduleId;
 import dev.warren.wire.ClientAction;
-import dev.warren.wire.Precondition;
 import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.OneLine;
 import java.util.List;
@@ -39,11 +38,7 @@ record ScheduleActions(SchedulesApi schedules, RequestAudit audit) {
     ApiCaller by = audit.caller(from);
     switch (change) {
       case "put" ->
-          schedules.put(
-              by,
-              id,
-              definition(members.path("times"), entry.at("/args/0/call")),
-              Precondition.NONE);
+          schedules.put(by, id, definition(members.path("times"), entry.at("/args/0/call")));
       case "pause" -> schedules.pause(by, id, null);
       case "resume" -> schedules.resume(by, id, false);
       case "delete" -> schedules.find(id).ifPresent(known -> schedules.delete(by, id));

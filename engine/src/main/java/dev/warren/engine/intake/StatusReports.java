@@ -67,6 +67,7 @@ record StatusReports(Database database, PausedQueues paused) {
   /** Leaves the retry out, which a task that has just changed cannot have. */
   ObjectNode brief(StoredTask task) {
     ObjectNode view = JsonMapper.shared().valueToTree(TaskView.brief(task));
+    view.remove("etag");
     JsonNode labels = view.at("/options/labels");
     JsonNode waiting = view.path("waitingFor");
     ObjectNode report = view.retain(SHOWN).removeNulls();

@@ -257,7 +257,9 @@ public final class QueueLoads implements AutoCloseable {
 
   private Work work(String queue) {
     List<KnownWorker> consuming =
-        workers.live().stream().filter(one -> one.consumes(queue)).toList();
+        workers.live().stream()
+            .filter(one -> !one.isPresumedLost() && one.consumes(queue))
+            .toList();
     List<QueueShare> shares = shares(queue);
     double out = throughput.perSecond(queue);
     double grows = Optional.ofNullable(growth.get(queue)).map(Growth::perSecond).orElse(0.0);

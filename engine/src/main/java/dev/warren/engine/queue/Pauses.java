@@ -5,6 +5,7 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Ticket;
 import java.sql.ResultSet;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,20 +131,7 @@ public final class Pauses {
       @Nullable Instant until,
       Instant now) {
     return database.write(() -> {
-      database
-          .sql(
-              "insert into queue_pause"
-                  + " (queue, paused, since, version, announced_version, celery_workers)"
-                  + " values (:queue, false, :now, 0, 0, '') on conflict do nothing")
-          .param("queue", queue)
-          .param("now", SqlValues.time(now))
-          .update();
-      QueuePause last =
-          database
-              .sql("select * from queue_pause where queue = :queue for update")
-              .param("queue", queue)
-              .query(Pauses::row)
-              .single();
+      QueuePause last = lock(queue, now);
       QueuePause next =
           new QueuePause(
               queue,
@@ -156,6 +145,31 @@ public final class Pauses {
       write(next);
       return next;
     });
+  }
+
+  /** Makes a change if the queue's pause is as expected, and lets no other come between. */
+  QueuePause ifUnchanged(
+      String queue, Precondition expected, Instant now, Supplier<QueuePause> change) {
+    return database.write(() -> {
+      expected.require("queue's pause", Precondition.tagOf(lock(queue, now).version()));
+      return change.get();
+    });
+  }
+
+  private QueuePause lock(String queue, Instant now) {
+    database
+        .sql(
+            "insert into queue_pause"
+                + " (queue, paused, since, version, announced_version, celery_workers)"
+                + " values (:queue, false, :now, 0, 0, '') on conflict do nothing")
+        .param("queue", queue)
+        .param("now", SqlValues.time(now))
+        .update();
+    return database
+        .sql("select * from queue_pause where queue = :queue for update")
+        .param("queue", queue)
+        .query(Pauses::row)
+        .single();
   }
 
   private void write(QueuePause pause) {

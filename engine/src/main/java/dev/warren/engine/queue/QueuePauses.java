@@ -7,6 +7,7 @@ import dev.warren.control.RemoteControl;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.connection.SerialScheduler;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.celery.ControlRequest;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
@@ -102,13 +103,21 @@ public final class QueuePauses implements AutoCloseable {
   public record WorkersView(int asked, int confirmed, int refused, int celery) {}
 
   /** Pauses a queue. */
-  public Done pause(String queue, @Nullable String reason, String by, @Nullable Instant until) {
-    return announce(store.pause(queue, reason, by, until, clock.instant()));
+  public Done pause(
+      String queue,
+      @Nullable String reason,
+      String by,
+      @Nullable Instant until,
+      Precondition expected) {
+    Instant now = clock.instant();
+    return announce(
+        store.ifUnchanged(queue, expected, now, () -> store.pause(queue, reason, by, until, now)));
   }
 
   /** Resumes a queue. */
-  public Done resume(String queue, String by) {
-    return announce(store.resume(queue, by, clock.instant()));
+  public Done resume(String queue, String by, Precondition expected) {
+    Instant now = clock.instant();
+    return announce(store.ifUnchanged(queue, expected, now, () -> store.resume(queue, by, now)));
   }
 
   /** One at a time, so that an earlier reading never replaces a later one. */

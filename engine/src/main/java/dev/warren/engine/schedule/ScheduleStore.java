@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,20 @@ public final class ScheduleStore {
         .param("limit", limit)
         .query(ScheduleRows::schedule)
         .list();
+  }
+
+  /** Returns up to a thousand schedules whose definition has a text, sorted by id. */
+  public List<StoredSchedule> containing(String text) {
+    return select(
+        "select * from schedule where position(? in definition) > 0 order by id limit 1000", text);
+  }
+
+  /** Runs work in one transaction, in which nobody else changes a schedule. */
+  public <T> T whileLocked(String id, Supplier<T> work) {
+    return database.write(() -> {
+      database.exists("select 1 from schedule where id = ? for update", id);
+      return work.get();
+    });
   }
 
   /** Active schedules whose next tick was due before a timestamp, the latest last. */

@@ -3,6 +3,7 @@ package dev.warren.engine.task;
 import dev.warren.Progress;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.LaterSteps;
 import dev.warren.wire.step.Life;
@@ -216,5 +217,13 @@ public record StoredTask(
         part,
         StepState.NONE,
         Life.next());
+  }
+
+  /** Returns an entity tag that changes with the state, the attempt and the wait. */
+  public String entityTag() {
+    StepState.Wait wait = waitsFor();
+    return wait == null
+        ? Precondition.tagOf(state(), attempts(), retries())
+        : Precondition.tagOf(state(), attempts(), retries(), wait.reason(), wait.step());
   }
 }

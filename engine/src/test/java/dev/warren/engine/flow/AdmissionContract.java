@@ -14,6 +14,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.engine.task.Updates;
+import dev.warren.wire.Precondition;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.Turn;
@@ -276,7 +277,7 @@ public abstract class AdmissionContract extends FlowFixture {
         .isEqualTo(2);
     assertThat(admit()).hasSize(2);
 
-    assertThat(limits.delete("crm")).isTrue();
+    assertThat(limits.delete("crm", Precondition.NONE)).isTrue();
     assertThat(admit()).hasSize(4);
   }
 

@@ -29,6 +29,7 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.wire.Precondition;
 import dev.warren.worker.Stored;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.sql.Connection;
@@ -200,7 +201,7 @@ class OneStoreTest {
 
       restored.set("warren.worker.concurrency", 1).set("warren.producer.restored-at", now).start();
       assertThat(restored.ofEngine(PausedQueues.class).names()).contains("tasks");
-      restored.ofEngine(QueuePauses.class).resume("tasks", "ada");
+      restored.ofEngine(QueuePauses.class).resume("tasks", "ada", Precondition.NONE);
       assertThat(restored.result(kept)).isEqualTo("kept");
       Deadline.await(
           "the drop in the log",

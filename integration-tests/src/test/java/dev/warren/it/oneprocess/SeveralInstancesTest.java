@@ -19,6 +19,7 @@ import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.queue.QueuePauses;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.wire.Precondition;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -183,7 +184,7 @@ class SeveralInstancesTest {
     b.set("warren.worker.concurrency", 1);
     startA();
     startB();
-    a.ofEngine(QueuePauses.class).pause("tasks", null, "ada", null);
+    a.ofEngine(QueuePauses.class).pause("tasks", null, "ada", null, Precondition.NONE);
     Deadline.await(
         "b knows", Deadline.TASK, () -> b.ofEngine(PausedQueues.class).isPaused("tasks"));
 
@@ -192,7 +193,7 @@ class SeveralInstancesTest {
       b.tasks().enqueue(call);
     }
     Awaitility.await().during(Duration.ofSeconds(1)).until(events::isEmpty);
-    b.ofEngine(QueuePauses.class).resume("tasks", "ada");
+    b.ofEngine(QueuePauses.class).resume("tasks", "ada", Precondition.NONE);
 
     awaitEvents("a begins high", "b begins high");
     assertThat(events).hasSize(2);

@@ -3,9 +3,11 @@ package dev.warren.producer.audit;
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.RequiredScope;
+import dev.warren.wire.Precondition;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.function.Function;
+import org.springframework.http.HttpHeaders;
 
 /** The caller of a request, as the engine's API sees it. Use it on the request's thread. */
 public record RestCaller(HttpServletRequest request) implements ApiCaller {
@@ -23,6 +25,12 @@ public record RestCaller(HttpServletRequest request) implements ApiCaller {
   public String name() {
     Principal caller = request.getUserPrincipal();
     return caller == null ? "" : caller.getName();
+  }
+
+  @Override
+  public Precondition expected() {
+    return new Precondition(
+        request.getHeader(HttpHeaders.IF_MATCH), request.getHeader(HttpHeaders.IF_NONE_MATCH));
   }
 
   @Override

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +106,10 @@ public final class DeadLetterController {
       @QueryParam(REASON) @Nullable String reason,
       @QueryParam(TASK) @Nullable String task,
       @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
+      @QueryParam("how many matches of each queue to leave out. Default: 0")
+          @Min(0)
+          @Max(DeadLetters.MOST)
+          @Nullable Integer skip,
       Principal caller) {
     broker.requireConnected();
     LetterFilter filter = new LetterFilter(reason, task);
@@ -113,9 +118,10 @@ public final class DeadLetterController {
     List<String> busy = new ArrayList<>();
     for (String name : broker.knownQueues().names()) {
       if (queue == null || queue.equals(name)) {
+        AtomicInteger toSkip = new AtomicInteger(skip == null ? 0 : skip);
         try {
           deadLetters
-              .list(name, most, BRIEF, filter)
+              .list(name, most + 1, BRIEF, filter.and(one -> toSkip.getAndDecrement() <= 0))
               .forEach(one ->
                   found.add(
                       new FoundLetterView(
@@ -127,8 +133,15 @@ public final class DeadLetterController {
         }
       }
     }
-    found.sort(Comparator.comparing(one -> String.valueOf(one.letter().time())));
-    return new FoundLettersView(found.stream().limit(most).toList(), busy);
+    Comparator<FoundLetterView> byTime =
+        Comparator.comparing(one -> String.valueOf(one.letter().time()));
+    if (found.stream().map(FoundLetterView::queue).distinct().count() > 1) {
+      found.sort(byTime); // one queue is cut in its own order, or skip would miss messages
+    }
+    return new FoundLettersView(
+        found.stream().limit(most).sorted(byTime).toList(),
+        busy,
+        found.stream().skip(most).map(FoundLetterView::queue).distinct().toList());
   }
 
   /** The oldest messages, in their order, without removing them. */

@@ -8,8 +8,10 @@ import java.util.List;
  *
  * @param busy the queues whose dead letters are missing, because another call or a consumer uses
  *     them
+ * @param more the queues that have further matches
  */
-public record FoundLettersView(List<FoundLetterView> messages, List<String> busy) {
+public record FoundLettersView(
+    List<FoundLetterView> messages, List<String> busy, List<String> more) {
 
   /** A dead letter of one of several queues. */
   public record FoundLetterView(String queue, @JsonUnwrapped DeadLetterView letter) {}

@@ -40,6 +40,7 @@ public record ErrorController(
 
   private static final int PAGE = 50;
   private static final int LARGEST_PAGE = 200;
+  private static final int MAX_SKIP = 100_000;
 
   record IgnoreBody(
       @JsonSetter(nulls = Nulls.SKIP)
@@ -57,7 +58,9 @@ public record ErrorController(
       @QueryParam("latest, or count: those with the most tasks first. Default: latest")
           @Nullable String order,
       @QueryParam("how many at most. Default: 50") @Min(1) @Max(LARGEST_PAGE)
-          @Nullable Integer limit) {
+          @Nullable Integer limit,
+      @QueryParam("how many to leave out at the beginning. Default: 0") @Min(0) @Max(MAX_SKIP)
+          @Nullable Integer skip) {
 
     String name = Parameters.name("task", task);
     String source = Parameters.name("queue", queue);
@@ -67,7 +70,14 @@ public record ErrorController(
       throw Parameters.invalid("order", "must be latest or count");
     }
     return readLimiter.call(() ->
-        history.errors(status, name, source, failed, isByCount, limit == null ? PAGE : limit));
+        history.errors(
+            status,
+            name,
+            source,
+            failed,
+            isByCount,
+            skip == null ? 0 : skip,
+            limit == null ? PAGE : limit));
   }
 
   @PostMapping("/{fingerprint}/resolve")

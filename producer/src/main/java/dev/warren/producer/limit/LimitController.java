@@ -3,6 +3,7 @@ package dev.warren.producer.limit;
 import dev.warren.engine.api.LimitsApi;
 import dev.warren.engine.api.LimitsApi.KeysView;
 import dev.warren.engine.api.LimitsApi.LimitView;
+import dev.warren.engine.api.SchedulesApi;
 import dev.warren.engine.flow.LimitBody;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
@@ -13,7 +14,6 @@ import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
-import dev.warren.wire.Precondition;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -37,7 +37,10 @@ import tools.jackson.databind.JsonNode;
 /** Shows and changes limits, and the keys whose tasks wait. */
 @RestController
 @RequestMapping(path = "/api/v1", produces = MediaType.APPLICATION_JSON_VALUE)
-record LimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLimiter) {
+record LimitController(
+    LimitsApi limits, SchedulesApi schedules, ObjectBody body, ReadLimiter readLimiter) {
+
+  private static final int MAX_USERS = 100;
 
   /** All limits, by name. */
   record LimitsView(List<LimitView> limits) {}
@@ -72,8 +75,7 @@ record LimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLimite
           "the body is empty; send the limit, or {} for one without values");
     }
     JsonNode given = body.read(request, LimitBody.class);
-    Precondition expected = Parameters.precondition(request);
-    boolean isNew = RestCaller.change(request, by -> limits.put(by, name, given, expected));
+    boolean isNew = RestCaller.change(request, by -> limits.put(by, name, given));
     return answer(isNew ? HttpStatus.CREATED : HttpStatus.OK, name);
   }
 
@@ -85,6 +87,22 @@ record LimitController(LimitsApi limits, ObjectBody body, ReadLimiter readLimite
     if (!RestCaller.change(request, by -> limits.delete(by, name))) {
       throw LimitsApi.unknown(name);
     }
+  }
+
+  /**
+   * What would run without a limit after its deletion.
+   *
+   * @param schedules the ids of the first 100 schedules whose tasks name it
+   */
+  record LimitUsersView(List<String> schedules) {}
+
+  @GetMapping("/limits/{name}/users")
+  @Operation(summary = "List the schedules that name a limit")
+  LimitUsersView listLimitUsers(@PathVariable String name) {
+    if (!limits.exists(name)) {
+      throw LimitsApi.unknown(name);
+    }
+    return new LimitUsersView(readLimiter.call(() -> schedules.under(name, MAX_USERS)));
   }
 
   @GetMapping("/keys")

@@ -17,7 +17,6 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
 import dev.warren.producer.web.SchemaNames;
-import dev.warren.wire.Precondition;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.ArraySchema;
@@ -116,8 +115,7 @@ public record ScheduleController(SchedulesApi schedules, ReadLimiter readLimiter
       content = @Content(schema = @Schema(ref = SchemaNames.SCHEDULE)))
   ResponseEntity<JsonNode> put(@PathVariable String id, HttpServletRequest request) {
     JsonNode definition = body.readAny(request);
-    Precondition expected = Parameters.precondition(request);
-    SchedulesApi.Put put = change(request, by -> schedules.put(by, id, definition, expected));
+    SchedulesApi.Put put = change(request, by -> schedules.put(by, id, definition));
     SchedulesApi.Shown shown = schedules.show(put.schedule(), Scope.READ_ARGS.isGranted());
     ResponseEntity.BodyBuilder answer =
         put.isNew()

@@ -3,7 +3,6 @@ package dev.warren.producer.web;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.DurationText;
-import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.codec.Timestamps;
@@ -24,7 +23,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.HttpRequestMethodNotSupportedException;
 
@@ -201,11 +199,5 @@ public final class Parameters {
 
   public static ProblemException invalid(String detail) {
     return new ProblemException(Problem.INVALID_PARAMETER, detail);
-  }
-
-  /** Returns what the headers {@code If-Match} and {@code If-None-Match} expect. */
-  public static Precondition precondition(HttpServletRequest request) {
-    return new Precondition(
-        request.getHeader(HttpHeaders.IF_MATCH), request.getHeader(HttpHeaders.IF_NONE_MATCH));
   }
 }

@@ -4,6 +4,7 @@ import dev.warren.control.RemoteControl;
 import dev.warren.engine.api.WorkersApi;
 import dev.warren.producer.audit.AuditNote;
 import dev.warren.producer.audit.Audited;
+import dev.warren.producer.audit.RestCaller;
 import dev.warren.producer.security.Scope;
 import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
@@ -90,6 +91,7 @@ public record WorkerController(
   CommandView command(@PathVariable String name, HttpServletRequest request) {
     WorkerCommandBody order = body.bind(request, WorkerCommandBody.class);
     WorkersApi.Worker worker = find(name);
+    new RestCaller(request).expected().require("worker", worker.entityTag());
     broker.requireConnected();
     WorkerAnswer.requireReach(commands, name);
     AuditNote.add(request, order.command() + " " + order.arguments());

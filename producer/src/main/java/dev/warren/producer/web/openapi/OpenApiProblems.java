@@ -69,11 +69,7 @@ final class OpenApiProblems {
               "(PUT .*/schedules/.*|POST .*/schedules/(preview|.*/reset))",
               Problem.INVALID_SCHEDULE,
               Problem.NEVER_FIRES),
-          new Rule(
-              "PUT .*/schedules/.*",
-              Problem.MANAGED_BY_CODE,
-              Problem.PRECONDITION_FAILED,
-              Problem.STORE_FULL),
+          new Rule("PUT .*/schedules/.*", Problem.MANAGED_BY_CODE, Problem.STORE_FULL),
           new Rule("DELETE .*/schedules/.*", Problem.MANAGED_BY_CODE),
           new Rule("POST .*/schedules/.*/reset", Problem.NOT_DECLARED),
           new Rule("POST .*/schedules/.*/backfill", Problem.TOO_MANY_TICKS, Problem.STORE_FULL),
@@ -97,7 +93,10 @@ final class OpenApiProblems {
               Problem.TOO_MANY_SIGNALS),
           new Rule("(GET|DELETE) .*/limits/.*|PUT .*/limits/.*/keys", Problem.LIMIT_NOT_FOUND),
           new Rule("PUT .*/limits/.*", Problem.INVALID_LIMIT),
-          new Rule("PUT .*/limits/\\{name}", Problem.PRECONDITION_FAILED),
+          new Rule(
+              "(PUT|POST|DELETE) .*/(limits/\\{name}|schedules/\\{id}.*|(queues|errors|workers)/.*|signals"
+                  + "|tasks/\\{id}(/(cancel|resume|fail|signals/.*))?)",
+              Problem.PRECONDITION_FAILED),
           new Rule("POST .*/skip", Problem.NOT_STOPPED),
           new Rule("POST .*/tasks/.*/(resume|fail)", Problem.NOT_HELD),
           new Rule("POST .*/tasks/.*/resume", Problem.NEEDS_CHOICE),
