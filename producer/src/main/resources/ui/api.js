@@ -107,8 +107,15 @@ export function change(method, parts, content, { parameters, headers } = {}) {
   ));
 }
 
+/** The names that no server takes in a path. */
+const UNADDRESSABLE = /^\.{0,2}$|[/\\;%\p{Cc}]/u;
+
 /** A path below /api/v1/ with parameters; empty ones are left out. */
 export function path(parts, parameters = {}) {
+  const wrong = [].concat(parts).find((part) => UNADDRESSABLE.test(part));
+  if (wrong !== undefined) {
+    throw new Problem(404, { title: wrong ? `“${wrong}” cannot be a name: leave out / \\ ; and %, and use more than dots` : "It needs a name" });
+  }
   const query = new URLSearchParams(
     Object.entries(parameters).filter(([, value]) => value !== undefined && value !== null && value !== ""),
   ).toString();
@@ -119,7 +126,7 @@ export const url = (parts) => new URL(path(parts), ROOT).href;
 export const get = async (parts, parameters) => (await call("GET", path(parts, parameters))).value;
 export const post = async (parts, body, options) => (await change("POST", parts, body, options)).value;
 export const put = async (parts, body, options) => (await change("PUT", parts, body, options)).value;
-export const remove = async (parts, parameters) => (await change("DELETE", parts, undefined, { parameters })).value;
+export const remove = async (parts, options) => (await change("DELETE", parts, undefined, options)).value;
 
 /** Returns a `value` with its entity `tag`. A proxy that compresses makes the tag weak, which If-Match never accepts. */
 export async function getTagged(parts) {
@@ -127,11 +134,15 @@ export async function getTagged(parts) {
   return { value, tag: headers.get("ETag")?.replace(/^W\//, "") };
 }
 
-/** The value, or the fallback if the caller may not read it or the producer lacks it. */
+/** Why parts of the page are unknown now. The frame shows that, and empties this before each load. */
+export const gaps = new Set();
+
+/** The value, or the fallback if the caller may not read it, the producer lacks it, or cannot read it now. */
 export async function optional(promise, fallback = null) {
   try {
     return await promise;
   } catch (e) {
+    if (e.status === 503) gaps.add(e.message);
     if (e instanceof Problem && [403, 404, 410, 503].includes(e.status)) return fallback;
     throw e;
   }

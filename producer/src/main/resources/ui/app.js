@@ -1,10 +1,11 @@
 // The frame of the console: routes, refresh, sign-in. Each page is a module with load() and view().
 import { html, nothing, render } from "./lib/lit-html.js";
-import { Problem, get, host, optional, post, remove } from "./api.js";
-import { attempt, isOpen, say } from "./parts/dialogs.js";
+import { Problem, gaps, get, host, optional, post, remove } from "./api.js";
+import { isOpen, prepare, say } from "./parts/dialogs.js";
 import { isHeld } from "./parts/hold.js";
 import { help, listen } from "./parts/keys.js";
-import { LOOPBACK, empty, settings } from "./parts/format.js";
+import { LOOPBACK, empty, settings, time } from "./parts/format.js";
+import { announce, forgetAll, hasEnded, watchSession } from "./parts/session.js";
 import { badge, forgetErrors, summarize } from "./parts/summary.js";
 
 /** Fragment → module; the second one shows a single object. */
@@ -44,6 +45,8 @@ let loads = 0;
 let faults = 0;
 let isPaused = false;
 let isSlow = false; // a load has not ended in time
+let loadedAt = 0; // of the data
+let missing = []; // why parts of the data are unknown
 let dataQuery = ""; // the parameters that the data are for
 let isMenuOpen = false; // only a narrow window has a menu
 let signInFault = null;
@@ -67,11 +70,20 @@ page.search = (changes) => (location.hash = page.link(changes));
 
 const link = (path, query) => `#/${path.map(encodeURIComponent).join("/")}${`${query}` ? `?${query}` : ""}`;
 
+/** A broken address leads to no page. */
+function decoded(path) {
+  try {
+    return path.split("/").filter(Boolean).map(decodeURIComponent);
+  } catch {
+    return ["missing"];
+  }
+}
+
 async function open() {
   const mine = ++visit;
   isMenuOpen = false;
   const [path, query] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/);
-  const parts = path.split("/").filter(Boolean).map(decodeURIComponent);
+  const parts = decoded(path);
   const modules = ROUTES[parts[0] ?? ""];
   const name = modules?.[Math.min(parts.length, 2) - 1] ?? (parts.length ? "missing" : "overview");
   const isSame = `${page.path}` === `${parts}`;
@@ -113,18 +125,25 @@ async function load(mine, isPeriodic = false) {
   const isLate = () => mine !== visit || turn !== loads;
   const isWanted = () => !isLate() && (!isPeriodic || page.isLive());
   const slow = setTimeout(() => isLate() || ((isSlow = true), draw()), STALE_AFTER);
+  gaps.clear();
   page.summary = summarize(page); // a page that shows these numbers waits for them; no other one does
   const counted = page.summary.catch(() => null).then((latest) => isLate() || (summary = latest));
   try {
-    const data = (await page.module?.load?.(page)) ?? {};
+    // A late answer must not reach the state of the next page.
+    const data = (await page.module?.load?.({ __proto__: page, state: page.state })) ?? {};
     if (isWanted()) {
       Object.assign(page, { data, fault: null });
       dataQuery = `${page.query}`;
+      loadedAt = Date.now();
+      missing = [...gaps];
       faults = 0;
     }
   } catch (e) {
     if (!(e instanceof Problem)) console.error(e);
+    if (e.status === 401 && page.me) return forgetAll();
+    if (e.status === 403) checkSession();
     if (isWanted()) {
+      if (e.status in REFUSALS) page.data = null;
       page.fault = e;
       faults++;
     }
@@ -156,6 +175,7 @@ async function signIn(event) {
   const form = event.target;
   if (!(await openSession(new FormData(form).get("key").trim()))) return draw();
   form.reset();
+  announce();
   start();
 }
 
@@ -177,7 +197,7 @@ const signInForm = () => html`<main tabindex="-1">
   <section class="card narrow">
     <header><h2>Sign in</h2></header>
     <form class="body form" @submit=${signIn}>
-      <p>${page.me ? "Your session has ended." : "This producer needs an API key or an access token."} You stay signed in for up to 12 hours.</p>
+      <p>${hasEnded ? "Your session has ended." : "This producer needs an API key or an access token."} You stay signed in for up to 12 hours.</p>
       <p class="muted">No key yet? Run <code>warren token</code>.</p>
       <label>API key<input name="key" type="password" required autocomplete="current-password" placeholder="wrn_…" /></label>
       ${signInFault ? html`<p class="fault" role="alert">${signInFault}</p>` : nothing}
@@ -196,9 +216,9 @@ function content() {
   return html`<main tabindex="-1" class=${isOutdated ? "outdated" : ""}>
     ${fault
       ? html`<div class="notice bad" role="alert">
-          <span>${fault.message}${data && !isOutdated ? ". The page shows what was there before." : ""}</span>
+          <span>${fault.message}${data && !isOutdated ? html`. The page shows what it read ${time(new Date(loadedAt).toISOString())}.` : ""}</span>
         </div>`
-      : nothing}
+      : data && missing.length ? html`<div class="notice" role="status"><span>Some figures are not known now: ${missing.join("; ")}.</span></div>` : nothing}
     ${module && data ? module.view(page, data) : fault ? nothing : html`<div class="empty">Loading…</div>`}
     ${isOutdated && !fault ? html`<div class="toast loading" role="status">Loading…</div>` : nothing}
   </main>`;
@@ -209,12 +229,15 @@ function beside(route) {
   return one ? html`<span class="badge ${one.tone}" title=${`${one.text} ${one.meaning}`}>${one.text}<span class="hidden"> ${one.meaning}</span></span>` : nothing;
 }
 
+/** A hidden tab loads nothing, so it returns with old data. */
+const isOld = () => Boolean(page.data) && Date.now() - loadedAt > settings.every * 1000 + 2 * STALE_AFTER;
+
 /** Returns the tone and the word that say whether the page follows the producer. */
 function freshness() {
   if (isSlow || (page.fault && !(page.fault.status in REFUSALS))) return ["bad", "stale"];
   if (isPaused) return ["warn", "paused"];
   if (!settings.every || page.module?.once) return ["", "still"];
-  return isHeld() || isOpen() ? ["warn", "held"] : ["good", "live"];
+  return isHeld() || isOpen() ? ["warn", "held"] : isOld() ? ["bad", "stale"] : missing.length ? ["warn", "partial"] : ["good", "live"];
 }
 
 function pulse() {
@@ -255,7 +278,9 @@ function draw() {
 }
 
 async function signOut() {
-  if (await attempt(null, () => remove("session"))) location.reload();
+  if (!(await prepare(() => remove("session")))) return;
+  announce();
+  location.reload();
 }
 
 function togglePause() {
@@ -268,6 +293,7 @@ export function applyTheme() {
   const dark = matchMedia("(prefers-color-scheme: dark)").matches;
   const theme = settings.theme === "system" ? (dark ? "dark" : "light") : settings.theme;
   document.documentElement.dataset.theme = theme;
+  document.documentElement.classList.toggle("exact-times", settings.exactTimes);
 }
 
 async function start() {
@@ -280,7 +306,15 @@ async function start() {
   await open();
 }
 
+const checkSession = watchSession(page, start);
+
 applyTheme();
+addEventListener("click", ({ target }) => {
+  if (!target.closest?.("time") || target.closest("a, summary, .facts")) return;
+  settings.set("exactTimes", !settings.exactTimes);
+  applyTheme();
+});
+document.addEventListener("visibilitychange", () => page.module && !page.module.once && page.isLive() && (draw(), load(visit, true)));
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", applyTheme);
 addEventListener("hashchange", () => (linkedKey() ? start() : open()));
 addEventListener("warren-settings", () => (applyTheme(), page.refresh()));

@@ -1,8 +1,8 @@
 // Operations on many tasks: how far they are, and a way to stop them.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
+import { act } from "../parts/actions.js";
 import { title as name } from "../parts/bulk.js";
-import { ask } from "../parts/dialogs.js";
 import { caller, chip, count, empty, number, older, time } from "../parts/format.js";
 import { table, unseen } from "../parts/table.js";
 
@@ -27,8 +27,8 @@ const REASONS = {
 const DONE = { cancel: "cancelled", retry: "submitted again", delete: "deleted", erase: "erased", resume: "resumed", fail: "failed", abandon: "failed without undo" };
 
 const stop = (page, operation) =>
-  ask({ title: "Stop this operation?", text: `${count(operation.done, "task")} stay changed. The others stay as they are.`, confirm: "Stop it", danger: true,
-    action: () => post(["bulk", operation.id, "stop"]) }).then((done) => done && page.refresh());
+  act(page, { title: "Stop this operation?", target: name(operation), text: `It has changed ${count(operation.done, "task")} so far. What it changes until it stops stays changed.`, confirm: "Stop it", danger: true,
+    send: () => post(["bulk", operation.id, "stop"]) });
 
 const skipped = (operation) =>
   Object.entries(operation.skipped).map(([reason, tasks]) => `${number(tasks)} ${REASONS[reason] ?? reason}`).join(", ");

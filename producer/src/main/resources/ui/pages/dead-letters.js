@@ -1,15 +1,19 @@
 // Messages that no worker could run: look, run again, drop.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, parse, post, remove, url } from "../api.js";
-import { ask, attempt, say } from "../parts/dialogs.js";
-import { bytes, code, count, empty, json, time } from "../parts/format.js";
+import { act, withId } from "../parts/actions.js";
+import { prepare, say } from "../parts/dialogs.js";
+import { bytes, code, count, empty, json, number, time, unknown } from "../parts/format.js";
 import { keyed } from "../parts/table.js";
 
 export const title = () => "Dead letters";
 
+const PAGE = 50;
+const MAX_READ = 10_000; // of a queue
+
 export async function load(page) {
-  const [queues, { messages, busy }] = await Promise.all([get("queues"), get("dead-letters", { ...Object.fromEntries(page.query), limit: 50 })]);
-  return { queues: queues.filter((queue) => queue.dead > 0), name: page.query.get("queue"), messages, busy };
+  const [queues, { messages, busy, more }] = await Promise.all([get("queues"), get("dead-letters", { ...Object.fromEntries(page.query), limit: PAGE })]);
+  return { queues: queues.filter((queue) => queue.dead > 0), name: page.query.get("queue"), messages, busy, more };
 }
 
 /** Both scopes are enough, and a read-only producer refuses both. */
@@ -17,13 +21,11 @@ const mayChange = (page) => page.may("operate") || page.may("admin");
 
 /** Asks, sends, and says how many messages it was for. */
 const change = (page, question, call, verb) =>
-  ask({ ...question, action: async (values) => {
-    const answer = await call(values);
+  act(page, { ...question, send: call, done: (answer) => {
     const outdated = verb === "requeued" && answer?.dropped ? `; ${answer.dropped} had run again already, and went without a run` : "";
     const skipped = Object.entries(answer?.skipped ?? {}).map(([reason, messages]) => `; ${messages} skipped: ${reason}`).join("");
-    say(`${count(answer?.[verb] ?? 1, "message")} ${verb}${outdated}${skipped}`);
-    return true;
-  } }).then((done) => done && page.refresh());
+    return `${count(answer?.[verb] ?? 1, "message")} ${verb}${outdated}${skipped}`;
+  } });
 
 const ONCE = "A stored task that has failed runs as its retry, unless it has run again already.";
 const AGAIN = { title: "Run this message again?", text: `It goes ahead of new tasks. ${ONCE}`, confirm: "Run again" };
@@ -33,12 +35,12 @@ const DROP = { title: "Drop this message?", text: "It is lost for good.", confir
 
 /** A question that names its message. */
 const about = (one, question) =>
-  ({ ...question, text: html`<p><b>${one.task ?? "not a task"}</b> <code>${one.id ?? one.key}</code></p>${question.text}` });
+  ({ ...question, target: withId(one.task ?? "not a task", one.id ?? one.key) });
 
 const MOST = 1000;
 const THESE = {
   requeued: { verb: "Requeue", text: `They go ahead of new tasks. ${ONCE}`, call: (name, parameters) => post(["dead-letters", name, "requeue"], undefined, { parameters }) },
-  dropped: { verb: "Drop", text: "They are lost for good.", danger: true, call: (name, parameters) => remove(["dead-letters", name], parameters) },
+  dropped: { verb: "Drop", text: "They are lost for good.", danger: true, call: (name, parameters) => remove(["dead-letters", name], { parameters }) },
 };
 
 /** Requeues or drops what the search finds, also behind the end of this page. It counts first, and takes only what it has counted. */
@@ -47,8 +49,10 @@ async function changeThese(page, done) {
   const queue = page.query.get("queue");
   const { reason, task } = Object.fromEntries(new FormData(document.querySelector("form.filters"))); // also if not yet submitted
   const find = (name) => get("dead-letters", { queue: name, reason, task, limit: MOST });
-  let found;
-  if (!(await attempt(null, async () => { found = (await find(queue)).messages; }))) return;
+  const read = await prepare(() => find(queue));
+  if (!read) return;
+  if (read.busy.length) return say(`Another call or program uses the dead letters of ${read.busy.join(", ")}. Try again.`, true);
+  const found = read.messages;
   const counted = new Set(found.map((one) => one.key));
   const left = new Set(found.map((one) => one.queue));
   const total = found.length;
@@ -57,7 +61,8 @@ async function changeThese(page, done) {
   const sum = { requeued: 0, dropped: 0, skipped: {} };
   await change(page, {
     title: `${verb} ${total < MOST ? "" : "the oldest "}${count(total, "dead letter")}?`,
-    text: html`<span class="muted">Filter:</span> <code>${scope || `none; these are all dead letters of the queue ${[...left].join(", ")}`}</code><br />${text}`,
+    target: html`Filter: <code>${scope || `none; these are all dead letters of the queue ${[...left].join(", ")}`}</code>`,
+    text,
     confirm: `${verb} them`,
     danger,
   }, async () => {
@@ -105,10 +110,12 @@ function changes(before, values) {
 
 async function edit(page, name, one) {
   const path = ["dead-letters", name, one.key];
-  const before = call(one.truncated ? await get(path) : one);
+  const whole = one.truncated ? await prepare(() => get(path)) : one;
+  if (!whole) return;
+  const before = call(whole);
   const field = (field, label, rows) => ({ name: field, label, rows, value: before[field] });
-  await change(page, { title: "Correct this message, and run it?", text: `${before.isKnown ? "What you do not change stays." : UNKNOWN} ${LATE}`, confirm: "Run it",
-    fields: [field("task", "Task"), field("args", "Arguments (JSON list)", 5), field("kwargs", "Keyword arguments (JSON object)", 3)] },
+  await change(page, about(one, { title: "Correct this message, and run it?", text: `${before.isKnown ? "What you do not change stays." : UNKNOWN} ${LATE}`, confirm: "Run it",
+    fields: [field("task", "Task"), field("args", "Arguments (JSON list)", 5), field("kwargs", "Keyword arguments (JSON object)", 3)] }),
   (values) => post([...path, "requeue"], changes(before, values)), "requeued");
 }
 
@@ -142,21 +149,39 @@ const message = (page, { queue: name, ...one }) => html`<details class="card">
     ${one.redacted ? html`<p class="muted">Your key needs the scope read-args to show this message.</p>` : body(page, name, one)}
     <div class="head"><span class="muted">${one.worker ?? ""} <code>${one.id ?? ""}</code></span>${mayChange(page) ? html`<div class="actions">
       <button @click=${() => change(page, about(one, AGAIN), () => post(["dead-letters", name, one.key, "requeue"]), "requeued")}>Run again</button>
-      ${page.may("submit") || page.may("admin") ? html`<button @click=${() => attempt(null, () => edit(page, name, one))}>Correct and run</button>` : nothing}
+      ${page.may("submit") || page.may("admin") ? html`<button @click=${() => edit(page, name, one)}>Correct and run</button>` : nothing}
       <button @click=${() => change(page, about(one, DROP), () => remove(["dead-letters", name, one.key]), "dropped")}>Drop</button></div>` : nothing}</div>
   </div>
 </details>`;
 
 const filters = (page) => html`<form class="filters" role="search" @submit=${(event) => {
   event.preventDefault();
-  page.search(Object.fromEntries(new FormData(event.target)));
+  page.search({ ...Object.fromEntries(new FormData(event.target)), skip: "" });
 }}>
   <label>Task<input name="task" .value=${page.query.get("task") ?? ""} /></label>
   <label>Reason<input name="reason" .value=${page.query.get("reason") ?? ""} placeholder="worker-lost" /></label>
   <button>Search</button>
 </form>`;
 
-export const view = (page, { queues, name, messages, busy }) => html`
+/** One queue has pages. A list of several leads to each of them. */
+function pages(page, { queues, messages, more }) {
+  const skip = Number(page.query.get("skip") ?? 0);
+  const later = (queue) => (messages.every((one) => one.queue === queue)
+    ? html`<a class="button" href=${page.link({ queue, skip: `${skip + messages.length}` })}>Later</a>`
+    : html`<a class="button" href=${page.link({ queue, skip: "" })}>All of ${queue}</a>`);
+  return html`${skip || more.length ? html`<div class="head"><span class="muted">${messages.length ? `${number(skip + 1)} to ${number(skip + messages.length)}, the oldest first` : ""}</span>
+      <div class="actions">${skip ? html`<a class="button" href=${page.link({ skip: "" })}>Oldest</a>` : nothing}${more.map(later)}</div></div>` : nothing}
+    ${queues.some((queue) => queue.dead > MAX_READ) ? html`<p class="muted">Lists and searches read the oldest ${number(MAX_READ)} of a queue. Requeue or drop those to reach the others.</p>` : nothing}`;
+}
+
+function none(page, busy) {
+  if (busy.length) return unknown("They show when the other reader has ended.");
+  return page.query.get("task") || page.query.get("reason") || page.query.get("skip")
+    ? empty("No dead letter matches", "Change the search.")
+    : empty("No dead letters", "Messages come here that are not tasks, or that lost too many workers.");
+}
+
+export const view = (page, { queues, name, messages, busy, more }) => html`
   <div class="head"><h1>Dead letters</h1>${messages.length && mayChange(page) ? html`<div class="actions">
     <button @click=${() => changeThese(page, "requeued")}>Requeue these</button>
     <button @click=${() => changeThese(page, "dropped")}>Drop these</button></div>` : nothing}</div>
@@ -165,4 +190,5 @@ export const view = (page, { queues, name, messages, busy }) => html`
   ${filters(page)}
   ${busy.length ? html`<div class="notice"><span>Another call or program uses the dead letters of ${busy.join(", ")}.</span></div>` : nothing}
   ${messages.length ? keyed(messages, (one) => message(page, one))
-    : html`<section class="card">${empty("No dead letters", "Messages come here that are not tasks, or that lost too many workers.")}</section>`}`;
+    : html`<section class="card">${none(page, busy)}</section>`}
+  ${pages(page, { queues, messages, more })}`;

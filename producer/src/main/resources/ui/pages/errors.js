@@ -1,7 +1,7 @@
 // Failures with the same cause, and what operators have decided about them.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
-import { ask, attempt } from "../parts/dialogs.js";
+import { act } from "../parts/actions.js";
 import { start } from "../parts/bulk.js";
 import { bars } from "../parts/chart.js";
 import { counted, tasksOf } from "../parts/failures.js";
@@ -13,13 +13,14 @@ export const title = () => "Errors";
 
 const TABS = { "": "open", RESOLVED: "resolved", IGNORED: "ignored" };
 const DAY = 86_400_000;
+const MAX_DAYS = 3_000;
 const MAX_HELD_SEARCHES = 20;
 
 const heldOf = (error) => `${HELD} fingerprint:${error.fingerprint}`;
 
 export async function load(page) {
   const [{ errors, total }, held] = await Promise.all([
-    get("errors", { status: page.query.get("status") || "OPEN,REGRESSED", task: page.query.get("task"), queue: page.query.get("queue"), order: "count" }),
+    get("errors", { status: page.query.get("status") || "OPEN,REGRESSED", task: page.query.get("task"), queue: page.query.get("queue"), order: "count", skip: page.query.get("skip") }),
     find(HELD),
   ]);
   const mayHold = (error) => held?.tasks.some(({ task }) => !held.exact || error.tasks.includes(task));
@@ -33,21 +34,31 @@ async function requireSeen(error) {
   if (now && now.count > error.count) throw new Error(`Not resolved: ${error.type} has happened again since the page showed it.`);
 }
 
-const decide = (page, error, action, done) =>
-  attempt(`${done}: ${error.type}${error.example ? ` in ${error.example.task}` : ""}`, async () => {
-    if (action === "resolve") await requireSeen(error);
-    await post(["errors", error.fingerprint, action], {});
-  }).then(page.refresh);
+const about = (error) => ({ target: `${error.type}${error.example ? ` in ${error.example.task}: ${error.example.message}` : ""}`, etag: error.etag });
+
+const resolve = (page, error) =>
+  act(page, {
+    ...about(error), title: "Resolve this error?", confirm: "Resolve it", done: `Resolved: ${error.type}`,
+    text: "It leaves the list of open errors until it happens again. Its tasks stay failed.",
+    send: async (_, seen) => {
+      await requireSeen(error);
+      return post(["errors", error.fingerprint, "resolve"], {}, seen);
+    },
+  });
+
+const reopen = (page, error) =>
+  act(page, {
+    ...about(error), title: "Reopen this error?", text: "It returns to the list of open errors.", confirm: "Reopen it", done: `Open again: ${error.type}`,
+    send: (_, seen) => post(["errors", error.fingerprint, "reopen"], {}, seen),
+  });
 
 const ignore = (page, error) =>
-  ask({
-    title: `Ignore ${error.type}?`,
+  act(page, {
+    ...about(error), title: "Ignore this error?", confirm: "Ignore",
     text: "It stays out of the list of open errors. Its tasks fail as before.",
-    confirm: "Ignore",
-    fields: [{ name: "days", pointer: "/until", label: "Days", type: "number", hint: "Empty: for good" }],
-    action: ({ days }) =>
-      post(["errors", error.fingerprint, "ignore"], days ? { until: new Date(Date.now() + days * DAY).toISOString() } : {}),
-  }).then((done) => done && page.refresh());
+    fields: [{ name: "days", pointer: "/until", label: "Days", min: 1, max: MAX_DAYS, hint: "Empty: for good" }],
+    send: ({ days }, seen) => post(["errors", error.fingerprint, "ignore"], days.trim() ? { until: new Date(Date.now() + days * DAY) } : {}, seen),
+  });
 
 /** When its tasks are deleted, an error has only its type, and a message with a ? for each value. */
 const description = (error) => html`<a href=${tasksOf(error)}><b>${error.tasks.join(", ") || error.type}</b></a> ${error.status === "OPEN" ? nothing : chip(error.status)}
@@ -59,11 +70,11 @@ const description = (error) => html`<a href=${tasksOf(error)}><b>${error.tasks.j
 function buttons(page, error) {
   const button = (label, action) => html`<button aria-label=${`${label}: ${error.type}`} @click=${action}>${label}</button> `;
   return [
-    error.held ? button("Resume held", () => start("resume", heldOf(error))) : nothing,
-    page.may("submit") && error.count > (error.held ?? 0) ? button("Run all again", () => start("retry", `fingerprint:${error.fingerprint} state:failed`)) : nothing,
+    error.held ? button("Resume held", () => start(page, "resume", heldOf(error))) : nothing,
+    page.may("submit") && error.canRunAgain ? button("Run all again", () => start(page, "retry", `fingerprint:${error.fingerprint} state:failed`)) : nothing,
     ["OPEN", "REGRESSED"].includes(error.status)
-      ? [button("Resolve", () => decide(page, error, "resolve", "Resolved")), button("Ignore", () => ignore(page, error))]
-      : button("Reopen", () => decide(page, error, "reopen", "Open again")),
+      ? [button("Resolve", () => resolve(page, error)), button("Ignore", () => ignore(page, error))]
+      : button("Reopen", () => reopen(page, error)),
   ];
 }
 
@@ -77,6 +88,7 @@ const columns = (page) => ({
 
 export function view(page, { errors, total }) {
   const status = page.query.get("status") ?? "";
+  const skip = Number(page.query.get("skip") ?? 0);
   const href = (one) => `#/errors${one ? `?status=${one}` : ""}`;
   return html`
     <div class="head"><h1>Errors</h1></div>
@@ -85,7 +97,10 @@ export function view(page, { errors, total }) {
     <section class="card">${errors.length
       ? table(columns(page), errors, page, "-tasks")
       : empty(`No ${TABS[status] ?? "such"} errors`, "Tasks that fail for good or are held appear here, equal failures as one error.")}</section>
-    <p class="muted">${total > errors.length ? `These are the ${errors.length} most frequent of ${number(total)} errors.` : nothing}
+    ${total > errors.length ? html`<div class="head"><span class="muted">${number(skip + 1)} to ${number(skip + errors.length)} of ${number(total)} errors, the most frequent first</span>
+      <div class="actions">${skip ? html`<button @click=${() => page.search({ skip: "" })}>First</button>` : nothing}
+        ${skip + errors.length < total ? html`<button @click=${() => page.search({ skip: `${skip + errors.length}` })}>More</button>` : nothing}</div></div>` : nothing}
+    <p class="muted">
       Each row shows the latest of its failures. These are errors of stored tasks;
       <a href="#/tasks?state=FAILED">failed tasks</a> also lists direct ones, if the producer observes them.</p>`;
 }

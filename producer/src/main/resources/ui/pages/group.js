@@ -1,6 +1,6 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, post } from "../api.js";
-import { ask } from "../parts/dialogs.js";
+import { act, withId } from "../parts/actions.js";
 import { brief, card, chip, facts, named, number, time, word } from "../parts/format.js";
 import { groupBar } from "../parts/group-bar.js";
 import { runFailedAgain } from "../parts/group-retry.js";
@@ -9,32 +9,45 @@ import { columns } from "../parts/task-columns.js";
 
 export const title = ({ data, path }) => `Group ${data ? `of ${data.group.task} ` : ""}…${path[1].slice(-6)}`;
 
-const FAILED_PARTS = 10;
+const PARTS_AT_ONCE = 100;
+const ENOUGH_ITEMS = 100;
 
-/** The failed items of some failed parts. A finished part never changes, so its items are read once. */
+/** Only a cancelled part has items that are neither done nor failed. */
+const mayHaveFailures = ({ state, group }) => ["FAILED", "EXPIRED"].includes(state) || (group.failed > 0 && group.done > 0);
+
+/** The failed items of some parts, also of running and cancelled ones. Those of a part are read once for each of its states. */
 async function failures(page, id) {
   const known = (page.state.failures ??= {});
-  const { tasks, next } = await get("tasks", { group: id, state: "FAILED,EXPIRED", limit: FAILED_PARTS, cursor: page.query.get("failed") });
-  for (const { group: { first, items } } of tasks) {
-    known[first] ??= (await get(["groups", id, "results"], { from: first, limit: items })).filter((item) => item.state !== "SUCCEEDED");
+  const parameters = { group: id, state: "FAILED,EXPIRED,REVOKED,STARTED,RETRYING,QUEUED", cursor: page.query.get("failed") };
+  const { tasks, next } = await get("tasks", { ...parameters, limit: PARTS_AT_ONCE });
+  const items = [];
+  for (const [index, part] of tasks.entries()) {
+    if (!mayHaveFailures(part)) continue;
+    if (items.length >= ENOUGH_ITEMS) return sorted(items, (await get("tasks", { ...parameters, limit: index })).next);
+    const { first, done, items: limit } = part.group;
+    const key = `${first} ${done} ${part.state}`;
+    known[key] ??= (await get(["groups", id, "results"], { from: first, limit })).filter((item) => ["FAILED", "EXPIRED"].includes(item.state));
+    items.push(...known[key]);
   }
-  return { items: tasks.flatMap((part) => known[part.group.first]).sort((one, other) => one.index - other.index), next };
+  return sorted(items, next);
 }
+
+const sorted = (items, next) => ({ items: items.toSorted((one, other) => one.index - other.index), next });
 
 export async function load(page) {
   const id = page.path[1];
   const from = Number(page.query.get("from") ?? 0);
   const group = await get(["groups", id]);
   const [results, parts, failed, open] = await Promise.all([
-    get(["groups", id, "results"], { from, limit: 100 }), get("tasks", { group: id, limit: 10 }), group.failed ? failures(page, id) : { items: [] },
+    get(["groups", id, "results"], { from, limit: 100 }), get("tasks", { group: id, limit: 10 }), group.failed > group.cancelled ? failures(page, id) : { items: [] },
     group.failed && group.finishedAt && get("tasks", { group: id, state: "FAILED,EXPIRED,REVOKED", q: "-is:retried", limit: 1 }),
   ]);
   return { group, results, from, parts, failed, hasRunAgain: open && !open.tasks.length };
 }
 
 const cancel = (page, group) =>
-  ask({ title: "Cancel this group?", text: "Parts that have not begun will not begin. The others are interrupted.", confirm: "Cancel the group", danger: true,
-    action: () => post(["groups", group.id, "cancel"]) }).then((done) => done && page.refresh());
+  act(page, { title: "Cancel this group?", target: withId(`Group of ${group.task}`, group.id), text: "Parts that have not begun will not begin. The others are interrupted.", confirm: "Cancel the group", danger: true,
+    send: () => post(["groups", group.id, "cancel"]) });
 
 const outcome = (item) => (item.error ? `${item.error.type}: ${item.error.message}` : item.result === undefined ? "" : brief(item.result));
 
@@ -56,7 +69,7 @@ export function view(page, { group, results, from, parts, failed, hasRunAgain })
       ${chip(group.state)}
       <div class="actions">${group.finishedAt || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, group)}>Cancel</button>`}
         ${group.finishedAt && group.failed && !hasRunAgain && page.may("submit")
-          ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runFailedAgain(group)}>Run failed items again</button>` : nothing}</div>
+          ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runFailedAgain(page, group)}>Run failed items again</button>` : nothing}</div>
     </div>
     ${hasRunAgain ? html`<div class="notice"><span>Its failed items have run again, in <a href="#/groups">a later group</a>.</span></div>` : nothing}
     <section class="card"><div class="body grid">
@@ -70,7 +83,8 @@ export function view(page, { group, results, from, parts, failed, hasRunAgain })
         ["Finished", group.finishedAt ? time(group.finishedAt) : null],
         ["Parts", Object.entries(group.parts).map(([state, parts]) => `${number(parts)} ${word(state)}`).join(", ")]])}
     </div></section>
-    ${failed.items.length ? card("Failed items", table(ITEM, failed.items), failed.next ? html`<a href=${page.link({ failed: failed.next })}>More</a>` : nothing) : nothing}
+    ${failed.items.length || failed.next ? card("Failed items", failed.items.length ? table(ITEM, failed.items) : html`<p class="body muted">None in these parts.</p>`,
+      failed.next ? html`<a href=${page.link({ failed: failed.next })}>More</a>` : nothing) : nothing}
     ${card("Parts", table(PART, parts.tasks), html`<a href=${`#/tasks?group=${group.id}`}>All parts</a>`)}
     ${card("Items", table(ITEM, results),
       html`<span>${from ? html`<button @click=${() => page.search({ from: `${Math.max(0, from - 100)}` })}>Earlier</button>` : nothing}

@@ -1,9 +1,11 @@
 // The limits with their use, and the keys whose tasks wait.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, getTagged, remove } from "../api.js";
+import { act, withId } from "../parts/actions.js";
 import { create, replace } from "../parts/conflicts.js";
-import { ask, attempt } from "../parts/dialogs.js";
+import { prepare } from "../parts/dialogs.js";
 import { card, chip, count, empty, named, number, time } from "../parts/format.js";
+import { OPEN_FAILURES } from "../parts/summary.js";
 import { table, unseen } from "../parts/table.js";
 import { keyLink, limitLink, limitLinks, retry, searchLink, skip } from "../parts/turns.js";
 
@@ -12,10 +14,13 @@ import { keyLink, limitLink, limitLinks, retry, searchLink, skip } from "../part
  * @typedef {Rule & {name: string, perKey?: Rule, admitted: number, waiting: number, closedUntil?: string, beforePause?: Rule}} Limit
  * @typedef {{queue: string, key: string, limits: string[], inOrder: boolean, waiting: number, stoppedBy: string, stoppedAt: string, isPaused?: boolean}} Key
  * @typedef {(definition: object) => Promise<unknown>} Save
+ * @typedef {Omit<import("../parts/actions.js").Action, "target">} Question
  * @typedef {{query: URLSearchParams, may: (...scopes: string[]) => boolean, refresh: () => void, summary: Promise<import("../parts/summary.js").Summary>}} Page
  */
 
 export const title = () => "Limits and keys";
+
+const MAX_KEYS = 50; // of a list
 
 /** @param {Page} page */
 export async function load(page) {
@@ -43,22 +48,23 @@ const definition = ({ concurrent, rate, burst, perKey }) => ({ concurrent, rate,
 /**
  * Asks about a limit as it is now, and lets the question save over only that.
  *
+ * @param {Page} page
  * @param {Limit} limit
- * @param {(limit: Limit, save: Save) => Promise<unknown>} question
+ * @param {(limit: Limit, save: Save) => Question} question
  */
-const change = ({ name }, question) =>
-  attempt(null, async () => {
-    const seen = await getTagged(["limits", name]);
-    await question(seen.value, (body) => replace(["limits", name], seen, definition, body));
-  });
+async function change(page, { name }, question) {
+  const seen = await prepare(() => getTagged(["limits", name]));
+  return seen && act(page, { ...question(seen.value, (body) => replace(["limits", name], seen, definition, body)), target: `Limit ${name}` });
+}
 
 /**
  * @param {Limit} [limit] none for a new one
  * @param {Save} [save] none for a new one
+ * @returns {Question}
  */
 const edit = (limit, save) =>
-  ask({
-    title: limit ? `Change ${limit.name}` : "New limit",
+  ({
+    title: limit ? "Change this limit?" : "Create a limit?",
     text: "An empty field sets no bound. 0 pauses.",
     confirm: "Save",
     fields: [
@@ -70,7 +76,7 @@ const edit = (limit, save) =>
       { name: "keyRate", pointer: "/perKey/rate", label: "Rate for each key", value: limit?.perKey?.rate },
       { name: "keyBurst", pointer: "/perKey/burst", label: "Burst for each key", value: limit?.perKey?.burst },
     ],
-    action: async (given) => {
+    send: async (given) => {
       const name = limit?.name ?? given.name.trim();
       if (!name) throw new Error("The limit needs a name.");
       const perKey = ruleOf(given.keyConcurrent, given.keyRate, given.keyBurst);
@@ -79,41 +85,55 @@ const edit = (limit, save) =>
     },
   });
 
-/** @type {(limit: Limit, save: Save) => Promise<unknown>} */
-const pause = ({ name, concurrent, rate, burst, perKey }, save) =>
-  ask({
-    title: `Pause ${name}?`,
+/** @type {(limit: Limit, save: Save) => Question} */
+const pause = ({ concurrent, rate, burst, perKey }, save) =>
+  ({
+    title: "Pause this limit?",
     text: `Its tasks at a time go from ${concurrent ?? "any number"} to 0. Admitted tasks still run. Resume restores the number.`,
     confirm: "Pause it",
-    action: () => save({ concurrent: 0, rate, burst, perKey }),
+    send: () => save({ concurrent: 0, rate, burst, perKey }),
   });
 
-/** @type {(limit: Limit, save: Save) => Promise<unknown>} */
-const resume = ({ name, concurrent, rate, burst, perKey, waiting, beforePause }, save) =>
-  ask({
-    title: `Resume ${name}?`,
+/** @type {(limit: Limit, save: Save) => Question} */
+const resume = ({ concurrent, rate, burst, perKey, waiting, beforePause }, save) =>
+  ({
+    title: "Resume this limit?",
     text: `Its tasks at a time go back to ${(beforePause ?? { concurrent }).concurrent ?? "any number"}. It has ${count(waiting, "waiting task")}.`,
     confirm: "Resume it",
-    action: () => save({ concurrent: (beforePause ?? { concurrent }).concurrent, rate, burst, perKey }),
+    send: () => save({ concurrent: (beforePause ?? { concurrent }).concurrent, rate, burst, perKey }),
   });
 
-/** @param {Limit} limit */
-const drop = ({ name, waiting }) =>
-  ask({
-    title: `Delete ${name}?`,
-    text: `${count(waiting, "waiting task")} will run without it. New tasks that name it are refused.`,
+/**
+ * @param {Page} page
+ * @param {Limit} limit
+ */
+async function drop(page, { name }) {
+  const read = await prepare(() => Promise.all([getTagged(["limits", name]), get(["limits", name, "users"])]));
+  if (!read) return null;
+  const [{ value, tag }, { schedules }] = read;
+  return act(page, {
+    title: "Delete this limit?",
+    target: `Limit ${name}`,
+    etag: tag,
+    text: html`${count(value.waiting, "waiting task")} will run without it. New tasks that name it are refused.
+      ${schedules.length ? html`<p>These schedules name it, and will fire without it: ${schedules.map((/** @type {string} */ id, /** @type {number} */ i) => html`${i ? ", " : ""}${named("schedules", id)}`)}.</p>` : nothing}`,
     confirm: "Delete it",
     danger: true,
-    action: () => remove(["limits", name]),
+    send: (_, seen) => remove(["limits", name], seen),
   });
+}
 
-/** @param {Key} key */
-const runAgain = ({ key, stoppedBy }) =>
-  ask({
+/**
+ * @param {Page} page
+ * @param {Key} key
+ */
+const runAgain = (page, { key, stoppedBy }) =>
+  act(page, {
     title: "Run the failed task again?",
+    target: withId(`Key ${key}, task`, stoppedBy),
     text: `It becomes a new task with the same arguments, and goes before the other tasks of key ${key}.`,
     confirm: "Run it again",
-    action: () => retry(stoppedBy),
+    send: () => retry(stoppedBy),
   });
 
 /**
@@ -123,7 +143,7 @@ const runAgain = ({ key, stoppedBy }) =>
  * @param {() => Promise<unknown>} question
  */
 const button = (page, scope, label, question) =>
-  (page.may(scope) ? html`<button @click=${async () => (await question()) && page.refresh()}>${label}</button> ` : nothing);
+  (page.may(scope) ? html`<button @click=${question}>${label}</button> ` : nothing);
 
 /** @param {Rule} [rule] */
 const isZero = (rule) => rule?.concurrent === 0 || Number.parseFloat(rule?.rate ?? "") === 0;
@@ -152,10 +172,10 @@ const limitColumns = (page) => ({
   total: { label: "In total", cell: (one) => html`${words(one)}${one.closedUntil ? html`<span class="sub">opens ${time(one.closedUntil)}</span>` : nothing}` },
   perKey: { label: "For each key", cell: (one) => words(one.perKey ?? {}) },
   actions: { label: unseen("Actions"), kind: "fit nowrap", cell: (one) => [
-    button(page, "operate", "Change", () => change(one, edit)),
-    isPaused(one) ? nothing : button(page, "operate", "Pause", () => change(one, pause)),
-    one.beforePause ? button(page, "operate", "Resume", () => change(one, resume)) : nothing,
-    button(page, "operate", "Delete", () => drop(one)),
+    button(page, "operate", "Change", () => change(page, one, edit)),
+    isPaused(one) ? nothing : button(page, "operate", "Pause", () => change(page, one, pause)),
+    one.beforePause ? button(page, "operate", "Resume", () => change(page, one, resume)) : nothing,
+    button(page, "operate", "Delete", () => drop(page, one)),
   ] },
 });
 
@@ -176,8 +196,8 @@ const stoppedColumns = (page) => ({
   ...KEY_COLUMNS,
   limits: { label: "Stopped at", kind: "nowrap", cell: (one) => html`<a href=${`#/tasks/${one.stoppedBy}`}>a failed task</a>, ${time(one.stoppedAt)}` },
   actions: { label: unseen("Actions"), kind: "fit nowrap", cell: (one) => [
-    button(page, "submit", "Run again", () => runAgain(one)),
-    button(page, "operate", "Skip", () => skip(one.stoppedBy, one.key)),
+    button(page, "submit", "Run again", () => runAgain(page, one)),
+    button(page, "operate", "Skip", () => skip(page, one.stoppedBy, one.key)),
   ] },
 });
 
@@ -186,11 +206,11 @@ const stoppedColumns = (page) => ({
  * @param {{limits: Limit[], under?: string, stopped: Key[], keys: Key[]}} data
  */
 export const view = (page, { limits, under, stopped, keys }) => html`
-  <div class="head"><h1>Limits and keys</h1><div class="actions">${button(page, "operate", "New limit", () => edit())}</div></div>
-  ${stopped.length ? card("Stopped keys", table(stoppedColumns(page), stopped)) : nothing}
+  <div class="head"><h1>Limits and keys</h1><div class="actions">${button(page, "operate", "New limit", () => act(page, { ...edit(), target: "A new limit" }))}</div></div>
+  ${stopped.length ? card("Stopped keys", table(stoppedColumns(page), stopped), stopped.length < MAX_KEYS ? nothing : html`<span class="muted">the first ${MAX_KEYS}; <a href=${searchLink(OPEN_FAILURES)}>all failed tasks</a></span>`) : nothing}
   ${card("Limits", limits.length
     ? table(limitColumns(page), limits, page)
     : empty("No limits yet", "A limit bounds how many tasks run at a time, or start in a time, over all workers."))}
   ${card(under ? `Longest backlogs under ${under}` : "Longest backlogs",
     keys.length ? table(KEY_COLUMNS, keys) : empty("No task waits for its turn", "Tasks with a key or a limit wait here."),
-    under ? html`<a href="#/limits">All keys</a>` : nothing)}`;
+    html`<span>${under ? html`<a href="#/limits">All keys</a> · ` : nothing}<a href=${searchLink(`${under ? `limit:${under} ` : ""}waiting:turn`)}>All tasks that wait</a></span>`)}`;

@@ -2,7 +2,7 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
 import { directFailures, failuresCard } from "../parts/failures.js";
-import { card, count, duration, empty, facts, named, number, quoted, tile, time } from "../parts/format.js";
+import { card, count, duration, empty, facts, named, number, quoted, tile, time, unknown } from "../parts/format.js";
 import { describe, signature } from "../parts/parameters.js";
 import { ranges, series, seriesCard } from "../parts/series.js";
 import { everySource } from "../parts/summary.js";
@@ -29,8 +29,9 @@ export async function load(page) {
   ]);
   return {
     name, outcomes, run, wait, direct, errors: open?.errors ?? null, tasks: latest.tasks, parameters: described?.parameters,
+    haveAnswered: Boolean(known),
     known: known?.tasks.find((/** @type {{name: string}} */ one) => one.name === name),
-    schedules: (found?.schedules ?? []).filter((/** @type {{task: string}} */ one) => one.task === name),
+    schedules: found?.schedules.filter((/** @type {{task: string}} */ one) => one.task === name),
   };
 }
 
@@ -64,7 +65,7 @@ function limitsCard(known) {
  * @param {any} page
  * @param {Awaited<ReturnType<typeof load>>} data
  */
-export function view(page, { name, outcomes, run, wait, errors, direct, known, schedules, tasks, parameters }) {
+export function view(page, { name, outcomes, run, wait, errors, direct, haveAnswered, known, schedules, tasks, parameters }) {
   const list = `#/tasks?q=${encodeURIComponent(`task:${quoted(name)}`)}`;
   const finished = total(outcomes, ["succeeded", "failed", "revoked", "expired"]);
   const failed = total(outcomes, ["failed"]);
@@ -75,7 +76,7 @@ export function view(page, { name, outcomes, run, wait, errors, direct, known, s
       <div class="actions">${ranges(page)}</div>
     </div>
     <div class="tiles">
-      ${tile(outcomes ? number(minutes && finished / minutes) : "–", "per minute", { href: list, note: `${number(finished)} finished` })}
+      ${tile(outcomes ? number(minutes && finished / minutes) : "–", "per minute", { href: list, note: outcomes ? `${number(finished)} finished` : "" })}
       ${tile(outcomes ? number(failed) : "–", "failed", { href: `${list}&state=FAILED`, isBad: failed > 0, note: finished ? `${number((failed / finished) * 100)} % of those` : "" })}
       ${tile(duration(run?.series[0]?.p95), "run time, p95")}
       ${tile(duration(wait?.series[0]?.p95), "wait time, p95")}
@@ -86,8 +87,8 @@ export function view(page, { name, outcomes, run, wait, errors, direct, known, s
       <div class="pile">
         ${parameters ? card("Parameters", html`<div class="body">${signature(parameters)}</div>`,
           page.may("submit") ? html`<a href=${`#/try?task=${encodeURIComponent(name)}`}>Run it</a>` : nothing) : nothing}
-        ${limitsCard(known)}
-        ${card("Schedules", schedules.length ? table(SCHEDULE, schedules) : html`<p class="body muted">No schedule runs it.</p>`)}</div>
+        ${haveAnswered ? limitsCard(known) : card("Limits", unknown())}
+        ${card("Schedules", !schedules ? unknown() : schedules.length ? table(SCHEDULE, schedules) : html`<p class="body muted">No schedule runs it.</p>`)}</div>
     </div>
     ${tasks.length ? card("Latest tasks", table(columns([...(page.may("read-args") ? ["args"] : []), "run", "submitted"]), tasks), html`<a href=${list}>All</a>`) : nothing}`;
 }

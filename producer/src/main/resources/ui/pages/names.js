@@ -19,7 +19,7 @@ export async function load(page) {
     optional(get(["task-names", "versions"])),
     series(page, [question, { ...question, q: "state:failed" }]),
   ]);
-  return { known: known.tasks, backlog: counted?.tasks ?? [], finished, failed };
+  return { known: known.tasks, backlog: counted?.tasks, finished, failed };
 }
 
 /** @type {(text: string) => string} */
@@ -53,7 +53,7 @@ function names({ known, backlog, finished, failed }) {
   for (const one of known) Object.assign(of(one.name), one);
   for (const { name, tasks, values } of finished?.series ?? []) Object.assign(of(name), { finished: tasks, perMinute: (tasks * 60) / (values.length * finished.stepSeconds) });
   for (const { name, tasks } of failed?.series ?? []) of(name).failed = tasks;
-  for (const { task, unfinished, planned, oldestAt } of backlog) {
+  for (const { task, unfinished, planned, oldestAt } of backlog ?? []) {
     if (unfinished === planned) continue;
     const one = of(task || "other");
     one.unfinished += unfinished - planned;
@@ -62,7 +62,7 @@ function names({ known, backlog, finished, failed }) {
   return [...all.values()].toSorted((one, other) => other.unfinished - one.unfinished || other.finished - one.finished);
 }
 
-const none = html`<span class="muted">–</span>`;
+const none = html`<span class="muted">0</span>`;
 
 /** @type {(one: Name, terms: string) => string} */
 const tasksOf = (one, terms) => `#/tasks?q=${encodeURIComponent(`task:${quoted(one.name)} ${terms}`)}`;
@@ -87,7 +87,9 @@ const COLUMNS = {
  */
 export function view(page, data) {
   const all = names(data);
+  const unread = Object.entries({ rate: data.finished, failed: data.failed, backlog: data.backlog }).filter(([, answer]) => !answer);
+  const columns = { ...COLUMNS, ...Object.fromEntries(unread.map(([name]) => [name, { ...COLUMNS[name], cell: () => number(null) }])) };
   return html`
     <div class="head"><h1>Task names</h1><div class="actions">${ranges(page)}</div></div>
-    <section class="card names">${all.length ? table(COLUMNS, all, page, "-failed") : empty("No worker has answered", "The tasks of connected workers appear here.")}</section>`;
+    <section class="card names">${all.length ? table(columns, all, page, "-failed") : empty("No worker has answered", "The tasks of connected workers appear here.")}</section>`;
 }

@@ -1,8 +1,9 @@
 // What runs, what waits, what needs an operator.
 import { html, nothing } from "../lib/lit-html.js";
-import { get, optional } from "../api.js";
+import { get } from "../api.js";
 import { directFailures, failuresCard } from "../parts/failures.js";
 import { card, chip, count, empty, named, number, short, tile, time, quoted } from "../parts/format.js";
+import { loadQueues } from "../parts/queue-state.js";
 import { ranges, series, seriesCard, timesCard } from "../parts/series.js";
 import { OPEN_FAILURES, tally } from "../parts/summary.js";
 import { table } from "../parts/table.js";
@@ -13,7 +14,7 @@ export async function load(page) {
   const [summary, charts, queues, direct] = await Promise.all([
     page.summary,
     series(page, [{ by: "outcome" }, { metric: "run", by: "task" }, { metric: "wait", by: "queue" }]),
-    optional(get("queues"), []),
+    loadQueues(),
     directFailures(page),
   ]);
   // Without an overview, a second call tells why.
@@ -79,7 +80,7 @@ export function view(page, { tiles, problems, turns, counts, held, openFailures 
       ${timesCard("Run time", run, "names")}
       <div class="pile">
       ${card("Queues", queues.length ? table(queueColumns(allBehind && behind), queues)
-        : empty("The broker is away", "Queues appear when it answers."))}
+        : empty("No queues", "Neither the settings nor a worker name one."))}
       ${timesCard("Wait time", wait, "queues")}
       </div>
     </div>`;

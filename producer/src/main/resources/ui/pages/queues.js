@@ -2,21 +2,21 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
 import { chip, empty, named, number, short } from "../parts/format.js";
+import { loadQueues, pauseButton, waitingIn } from "../parts/queue-state.js";
 import { figure, table, unseen } from "../parts/table.js";
-import { pauseButton, waitingIn } from "./queue.js";
 
 export const title = () => "Queues";
 
 const withLoad = async (queue) => ({ ...queue, load: await optional(get(["queues", queue.name, "load"])) });
 
 export async function load(page) {
-  const [queues, { overview }] = await Promise.all([get("queues").then((all) => Promise.all(all.map(withLoad))), page.summary]);
+  const [queues, { overview }] = await Promise.all([loadQueues().then((all) => Promise.all(all.map(withLoad))), page.summary]);
   return { queues: queues.map((one) => ({ ...one, waiting: waitingIn(one, one.load, overview).all })) };
 }
 
 const bound = (one) => (one.maxLength
   ? html`<progress class=${one.full ? "full" : ""} max=${one.maxLength} value=${one.size} aria-label="How full it is"></progress> ${number(one.maxLength)}`
-  : html`<span class="muted">none</span>`);
+  : html`<span class="muted">${one.size === undefined ? "–" : "none"}</span>`);
 
 const columns = (page) => ({
   name: { label: "Queue", kind: "name", by: (one) => one.name, cell: (one) => html`${named("queues", one.name)} ${one.paused ? chip("PAUSED") : nothing}` },
@@ -28,7 +28,7 @@ const columns = (page) => ({
   busy: { ...figure("Busy", (one) => one.load?.running), cell: ({ load }) => `${number(load?.running)} / ${number(load?.slots.all)}` },
   due: figure("Due", (one) => one.due, number),
   dead: { ...figure("Dead", (one) => one.dead), cell: (one) =>
-    (one.dead ? html`<a href=${`#/dead-letters?queue=${encodeURIComponent(one.name)}`}>${number(one.dead)}</a>` : "0") },
+    (one.dead ? html`<a href=${`#/dead-letters?queue=${encodeURIComponent(one.name)}`}>${number(one.dead)}</a>` : number(one.dead)) },
   consumers: figure("Consumers", (one) => one.consumers, number),
   actions: { label: unseen("Actions"), kind: "fit", cell: (one) => pauseButton(page, one) },
 });

@@ -1,9 +1,10 @@
 // One schedule: next ticks, past runs, pause, run now.
 import { html, nothing } from "../lib/lit-html.js";
-import { change, get, post, remove } from "../api.js";
+import { change, gaps, get, getTagged, post, remove } from "../api.js";
+import { act } from "../parts/actions.js";
 import { UNFINISHED } from "../parts/bulk.js";
-import { ask, attempt, say } from "../parts/dialogs.js";
-import { card, chip, code, count, empty, exactTime, facts, json, settings, time, tone, word } from "../parts/format.js";
+import { ask } from "../parts/dialogs.js";
+import { card, chip, code, count, empty, exactTime, facts, json, older, settings, time, tone, unknown, word } from "../parts/format.js";
 import { definition, edit } from "../parts/schedule-form.js";
 import { table } from "../parts/table.js";
 import { condition, when } from "./schedules.js";
@@ -12,53 +13,63 @@ export const title = (page) => `Schedule ${page.path[1]}`;
 
 export async function load(page) {
   const id = page.path[1];
-  const [schedule, { runs }] = await Promise.all([get(["schedules", id]), get(["schedules", id, "runs"], { limit: 60 })]);
+  const [{ value, tag }, { runs, next }] = await Promise.all([getTagged(["schedules", id]), get(["schedules", id, "runs"], { limit: 60, cursor: page.query.get("cursor") })]);
+  const schedule = { ...value, etag: tag };
   // The next ticks change only when a tick has passed or somebody has edited the schedule.
   const version = `${schedule.updatedAt} ${schedule.nextTick}`;
   if (page.state.version !== version && schedule.status !== "DONE") {
-    page.state.preview = await post(["schedules", "preview"], { ...definition(schedule), id, n: 10 }).catch(() => null);
-    page.state.version = version;
+    page.state.preview = await post(["schedules", "preview"], { ...definition(schedule), id, n: 10 })
+      .catch((e) => (e.type === "never-fires" ? { ticks: [] } : (gaps.add(e.message), null)));
+    page.state.version = page.state.preview ? version : null;
   }
-  return { schedule, runs };
+  return { schedule, runs, next };
 }
 
-const after = (page) => (done) => done && page.refresh();
+const about = ({ id, etag }) => ({ target: `Schedule ${id}`, etag });
 
-const pause = (page, { id }) =>
-  ask({ title: `Pause ${id}?`, text: "Its ticks do not fire until you resume it.", confirm: "Pause", fields: [{ name: "note", label: "Reason (others see it)" }],
-    action: ({ note }) => post(["schedules", id, "pause"], note ? { note } : {}) }).then(after(page));
+const pause = (page, schedule) =>
+  act(page, { ...about(schedule), title: "Pause this schedule?", text: "Its ticks do not fire until you resume it.", confirm: "Pause", fields: [{ name: "note", label: "Reason (others see it)" }],
+    send: ({ note }, seen) => post(["schedules", schedule.id, "pause"], note ? { note } : {}, seen) });
 
-const runNow = (page, { id }, runs) =>
-  ask({ title: `Run ${id} now?`, confirm: "Run it",
+const resume = (page, schedule) =>
+  act(page, { ...about(schedule), title: "Resume this schedule?", confirm: "Resume", done: "Resumed",
+    text: `This ends its pause${schedule.note ? ` (${schedule.note})` : ""}. The ticks of the pause do not fire.`,
+    send: (_, seen) => post(["schedules", schedule.id, "resume"], {}, seen) });
+
+const reset = (page, schedule) =>
+  act(page, { ...about(schedule), title: "Return to the code?", confirm: "Return to it", done: "As in the code",
+    text: `The changes that were made here are lost: ${schedule.differs.join(", ")}.`,
+    send: (_, seen) => post(["schedules", schedule.id, "reset"], undefined, seen) });
+
+const runNow = (page, schedule, runs) =>
+  act(page, { ...about(schedule), title: "Run this schedule now?", confirm: "Run it",
     text: runs.some((run) => UNFINISHED.includes(run.state)) ? "An earlier run has not finished. This one runs beside it." : "This run is in addition to its ticks.",
-    action: async () => {
-      const { value: task, isReplayed } = await change("POST", ["schedules", id, "run"]);
-      say(`Task …${task.id.slice(-6)} ${isReplayed ? "had been submitted by your last try" : "is submitted"}`);
-    } }).then(after(page));
+    done: ({ value: task, isReplayed }) => `Task …${task.id.slice(-6)} ${isReplayed ? "had been submitted by your last try" : "is submitted"}`,
+    send: (_, seen) => change("POST", ["schedules", schedule.id, "run"], undefined, seen) });
 
-const drop = (page, { id }) =>
-  ask({ title: `Delete ${id}?`, text: "Tasks that it has submitted stay.", confirm: "Delete", danger: true, action: () => remove(["schedules", id]) })
-    .then((done) => done && (location.hash = "#/schedules"));
+const drop = (page, schedule) =>
+  act(page, { ...about(schedule), title: "Delete this schedule?", text: "It fires no more. Tasks that it has submitted stay.", confirm: "Delete", danger: true,
+    send: (_, seen) => remove(["schedules", schedule.id], seen) }).then((done) => done && (location.hash = "#/schedules"));
 
 /** Counts first, and submits only when the user has seen the number. */
-async function backfill(page, { id }) {
+async function backfill(page, schedule) {
+  const { id } = schedule;
   const timeZone = settings.utc ? "UTC" : Intl.DateTimeFormat().resolvedOptions().timeZone;
   const field = (name, label, daysAgo) => ({ name, label: `${label} (${timeZone})`, type: "datetime-local",
     value: new Date(Date.now() - daysAgo * 86_400_000).toLocaleString("sv", { timeZone }).slice(0, 16) });
   const instant = (text) => new Date(text + (settings.utc ? "Z" : "")).toJSON();
-  const range = await ask({ title: `Run past ticks of ${id}`, confirm: "Count them", fields: [field("from", "From", 1), field("to", "To", 0)],
+  const range = await ask({ title: `Run past ticks of ${id}`, text: "This only counts them. Nothing runs yet.", confirm: "Count them", fields: [field("from", "From", 1), field("to", "To", 0)],
     action: async (values) => {
       const [from, to] = [values.from, values.to].map(instant);
+      if (!from || !to) throw new Error(`${from ? "To" : "From"}: enter a day and a time`);
       return { from, to, found: await post(["schedules", id, "backfill"], { from, to, dryRun: true }) };
     } });
   if (!range) return;
   const { from, to, found } = range;
-  ask({ title: `Run ${count(found.toRun, "tick")}?`, text: "Ticks that have run are left out. The others run in turn, unless overlap is allow.", confirm: "Run them",
-    action: async () => {
-      const done = await post(["schedules", id, "backfill"], { from, to });
-      say(`${count(done.submitted, "task")} submitted`);
-      return true;
-    } }).then(after(page));
+  act(page, { ...about(schedule), title: `Run ${count(found.toRun, "tick")}?`, confirm: "Run them",
+    text: `From ${exactTime(from)} to ${exactTime(to)}. Ticks that have run are left out. The others run in turn, unless overlap is allow.`,
+    done: ({ submitted }) => `${count(submitted, "task")} submitted`,
+    send: (_, seen) => post(["schedules", id, "backfill"], { from, to }, seen) });
 }
 
 const bars = (runs) => html`<div class="runs" role="img" aria-label=${`Last runs: ${runs.map((run) => word(run.state ?? run.outcome)).join(", ")}`}>
@@ -71,7 +82,7 @@ const RUN = {
   task: { label: "Task", cell: (run) => (run.task ? html`<a href=${`#/tasks/${run.task}`}>${run.state ? word(run.state) : "task"}</a>` : nothing) },
 };
 
-export function view(page, { schedule, runs }) {
+export function view(page, { schedule, runs, next }) {
   const { preview } = page.state;
   return html`
     <div class="head">
@@ -80,9 +91,9 @@ export function view(page, { schedule, runs }) {
         ${page.may("operate", "submit") ? html`<button @click=${() => runNow(page, schedule, runs)}>Run now</button>
           <button @click=${() => backfill(page, schedule)}>Run past ticks</button>
           <button ?disabled=${schedule.redacted} title=${schedule.redacted ? "Your key needs the scope read-args" : nothing}
-            @click=${() => attempt(null, () => edit(page, schedule.id))}>Edit</button>` : nothing}
+            @click=${() => edit(page, schedule.id)}>Edit</button>` : nothing}
         ${page.may("operate") ? html`${schedule.status === "PAUSED"
-          ? html`<button class="primary" @click=${() => attempt("Resumed", () => post(["schedules", schedule.id, "resume"], {})).then(page.refresh)}>Resume</button>`
+          ? html`<button class="primary" @click=${() => resume(page, schedule)}>Resume</button>`
           : html`<button ?disabled=${schedule.status === "DONE"} @click=${() => pause(page, schedule)}>Pause</button>`}
           <button @click=${() => drop(page, schedule)}>Delete</button>` : nothing}
       </div>
@@ -90,7 +101,7 @@ export function view(page, { schedule, runs }) {
     ${schedule.problem ? html`<div class="notice"><span>${schedule.problem}</span></div>` : nothing}
     ${schedule.note ? html`<div class="notice"><span>${schedule.note}</span></div>` : nothing}
     ${schedule.differs.length ? html`<div class="notice"><span>${schedule.differs.join(", ")}: changed here, not in the code.
-      ${page.may("operate") ? html`<a href="#" @click=${(e) => (e.preventDefault(), attempt("As in the code", () => post(["schedules", schedule.id, "reset"])).then(page.refresh))}>Return to the code</a>` : nothing}</span></div>` : nothing}
+      ${page.may("operate") ? html`<a href="#" @click=${(e) => (e.preventDefault(), reset(page, schedule))}>Return to the code</a>` : nothing}</span></div>` : nothing}
     <div class="columns">
       ${card("Schedule", html`<div class="body">${facts([
         ["When", html`${schedule.words ?? nothing} <code>${when(schedule)}</code>`], ["Time zone", schedule.zone], ["Dialect", schedule.dialect], ["Task", schedule.task],
@@ -99,9 +110,11 @@ export function view(page, { schedule, runs }) {
         ["Comes from", schedule.origin === "code" ? "the code of workers" : "the REST API"],
       ])}</div>`)}
       ${card("Next", html`<div class="body grid">${schedule.status === "PAUSED" ? html`<p class="muted">When it is resumed:</p>` : nothing}
-        ${preview?.ticks.length ? preview.ticks.map((tick) => html`<div>${exactTime(tick.tick)} <span class="muted">${time(tick.fireAt)}</span></div>`) : html`<p class="muted">No further tick.</p>`}
+        ${schedule.status === "DONE" || preview?.ticks.length === 0 ? html`<p class="muted">No further tick.</p>` : !preview ? unknown()
+          : preview.ticks.map((tick) => html`<div>${exactTime(tick.tick)} <span class="muted">${time(tick.fireAt)}</span></div>`)}
         ${(preview?.warnings ?? []).map((text) => html`<p class="notice">${text}</p>`)}</div>`)}
     </div>
     ${card("Runs", runs.length ? html`<div class="body">${bars(runs)}</div>${table(RUN, runs)}` : empty("It has not run yet", "Runs appear here, also those that were missed."))}
+    ${older(page, next)}
     ${schedule.kwargs && Object.keys(schedule.kwargs).length ? card("Keyword arguments", html`<div class="body">${code(json(schedule.kwargs))}</div>`) : nothing}`;
 }

@@ -7,6 +7,8 @@ import { table } from "../parts/table.js";
 
 export const title = () => "Schedules";
 
+const TICKS_SHOWN = 12; // of a day
+
 export async function load(page) {
   const [list, calendar] = await Promise.all([
     get("schedules", { limit: 100, ...Object.fromEntries(page.query) }),
@@ -24,13 +26,21 @@ export const condition = ({ status, health }) => chip(status === "PAUSED" || hea
 
 /** The ticks of a week by day; several at one minute are counted. */
 function days(ticks) {
-  const byDay = Map.groupBy
-    ? Map.groupBy(ticks, ({ tick }) => exactTime(tick).split(",")[0])
-    : ticks.reduce((map, one) => map.set(exactTime(one.tick).split(",")[0], [...(map.get(exactTime(one.tick).split(",")[0]) ?? []), one]), new Map());
-  return [...byDay].slice(0, 7).map(([day, ofDay]) => html`<tr><td class="fit nowrap"><b>${day}</b></td><td>
-    ${ofDay.slice(0, 12).map(({ id, tick }) => html`<a class="tick" href=${`#/schedules/${id}`}>${exactTime(tick).split(", ")[1]?.replace(/:\d\d /, " ")} ${id}</a>&ensp;`)}
-    ${ofDay.length > 12 ? html`<span class="muted">and ${ofDay.length - 12} more</span>` : nothing}</td></tr>`);
+  const link = ({ id, tick }) => html`<a class="tick" href=${`#/schedules/${id}`}>${exactTime(tick).split(", ")[1]?.replace(/:\d\d /, " ")} ${id}</a>&ensp;`;
+  return [...Map.groupBy(ticks, ({ tick }) => exactTime(tick).split(",")[0])].slice(0, 7).map(([day, ofDay]) => html`<tr><td class="fit nowrap"><b>${day}</b></td><td>
+    ${ofDay.slice(0, TICKS_SHOWN).map(link)}
+    ${ofDay.length > TICKS_SHOWN ? html`<details><summary class="muted">and ${ofDay.length - TICKS_SHOWN} more</summary>${ofDay.slice(TICKS_SHOWN).map(link)}</details>` : nothing}</td></tr>`);
 }
+
+const filters = (page) => html`<form class="filters" role="search" @submit=${(event) => {
+  event.preventDefault();
+  page.search({ ...Object.fromEntries(new FormData(event.target)), cursor: "" });
+}}>
+  <label class="grow"><span class="hidden">Search</span><input name="q" .value=${page.query.get("q") ?? ""} placeholder="Search: a part of its name, or of its task's" autocomplete="off" /></label>
+  <label><span class="hidden">Status</span><select name="status">${Object.entries({ "": "any status", ACTIVE: "active", PAUSED: "paused", DONE: "done" }).map(([value, label]) =>
+    html`<option value=${value} .selected=${value === (page.query.get("status") ?? "")}>${label}</option>`)}</select></label>
+  <button>Search</button>
+</form>`;
 
 const COLUMNS = {
   id: { label: "Schedule", kind: "name", cell: (one) => html`<a href=${`#/schedules/${one.id}`}>${one.id}</a><span class="sub">${one.task}</span>` },
@@ -44,9 +54,10 @@ const COLUMNS = {
 
 export const view = (page, { schedules, next, calendar }) => html`
   <div class="head"><h1>Schedules</h1>${page.may("operate", "submit") ? html`<div class="actions"><button class="primary" @click=${() => edit(page)}>New schedule</button></div>` : nothing}</div>
+  ${filters(page)}
   <section class="card">${schedules.length
     ? table(COLUMNS, schedules)
-    : empty("No schedules yet", "A schedule runs a task again and again, for example each night at 2:00.")}</section>
+    : page.query.size ? empty("No schedule matches", "Change the search.") : empty("No schedules yet", "A schedule runs a task again and again, for example each night at 2:00.")}</section>
   ${next ? html`<div class="head"><div class="actions"><button @click=${() => page.search({ cursor: next })}>More</button></div></div>` : nothing}
   ${calendar.ticks.length ? card("The next 7 days", html`<div class="scroll"><table><tbody>${days(calendar.ticks)}</tbody></table></div>`,
     calendar.frequent?.length ? html`<span class="muted">not shown: ${count(calendar.frequent.length, "schedule")} with several runs an hour</span>` : nothing) : nothing}`;

@@ -22,6 +22,7 @@ export const view = (page) => html`
     <div class="body form">
       ${choice("theme", "Theme", settings.theme, { system: "As the system", light: "Light", dark: "Dark" })}
       ${choice("utc", "Time zone", settings.utc, { false: "Local time", true: "UTC" })}
+      ${choice("exactTimes", "Times (a tap on one also switches)", settings.exactTimes, { false: "How long ago", true: "Also the exact time" })}
       ${choice("every", "Refresh", settings.every, { 1: "Every second", 2: "Every 2 s", 5: "Every 5 s", 15: "Every 15 s", 30: "Every 30 s", 60: "Every minute", 0: "Off" })}
       <p class="muted">This browser keeps these settings.</p>
     </div>

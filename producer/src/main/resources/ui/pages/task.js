@@ -1,9 +1,10 @@
 // One task: what it got, what became of it, why it waits.
 import { html, nothing } from "../lib/lit-html.js";
 import { events, get, optional, post, url } from "../api.js";
+import { act } from "../parts/actions.js";
 import { attemptsCard } from "../parts/attempts.js";
 import { showCode } from "../parts/copy.js";
-import { ask, attempt } from "../parts/dialogs.js";
+import { prepare } from "../parts/dialogs.js";
 import { counted, tasksOf } from "../parts/failures.js";
 import { between, brief, caller, FINAL, card, code, count, duration, exactTime, facts, json, named, number, time } from "../parts/format.js";
 import { logs, watchLog } from "../parts/log.js";
@@ -11,7 +12,7 @@ import { loadOutput, outputCard } from "../parts/output.js";
 import { byName, describe, signature } from "../parts/parameters.js";
 import { stackTrace } from "../parts/stack-trace.js";
 import { rowsOf } from "../parts/step-rows.js";
-import { childrenCard, repairButtons, sendSignal, stepNotices, willRepeat, willUndo } from "../parts/steps.js";
+import { childrenCard, repairButtons, sendSignal, stepNotices, targetOf, willRepeat, willUndo } from "../parts/steps.js";
 import { table } from "../parts/table.js";
 import { columns, kindTag, labels, nameOf, planOf, progressOf, ranFor, startOf, stateOf, waitedFor } from "../parts/task-columns.js";
 import { loadSteps, timeLine } from "../parts/time-line.js";
@@ -74,12 +75,18 @@ export async function load(page) {
   return { task: { ...task, ...call }, attempts: all?.attempts ?? [], why, same: errors?.errors[0], related, steps, output, stops: stopped?.keys.find((one) => one.stoppedBy === task.id) };
 }
 
-const runNow = (page, task) => attempt("It is due now", () => post(["tasks", task.id, "resume"], undefined, { parameters: { now: true } })).then(page.refresh);
+const runNow = (page, task) =>
+  act(page, {
+    title: "Run this task now?", target: targetOf(task), etag: task.etag, confirm: "Run it now", done: "It is due now",
+    text: html`Its wait would end ${time(task.dueAt)}.${task.state === "RETRYING" ? " This is its next attempt, and counts as that retry." : ""}`,
+    send: (_, seen) => post(["tasks", task.id, "resume"], undefined, { parameters: { now: true }, ...seen }),
+  });
 
 async function runAgain(page, task) {
   const hasArguments = task.args !== undefined && task.args !== null && !planOf(task);
-  const next = await ask({
+  const next = await act(page, {
     title: "Run this task again?",
+    target: targetOf(task),
     text: `${hasArguments ? "Change its arguments if they were wrong." : "It becomes a new task with the same arguments."} ${willRepeat(page.data.steps)}`.trim(),
     confirm: "Run again",
     fields: hasArguments
@@ -88,7 +95,7 @@ async function runAgain(page, task) {
           { name: "kwargs", label: "Keyword arguments (JSON object)", value: json(task.kwargs ?? {}), rows: 3 },
         ]
       : [],
-    action: ({ args, kwargs }) => {
+    send: ({ args, kwargs }) => {
       const isSame = !hasArguments || (args === json(task.args) && kwargs === json(task.kwargs ?? {}));
       // As text, so that large numbers keep their digits.
       return retry(task.id, isSame ? undefined : `{"args":${args},"kwargs":${kwargs}}`);
@@ -98,17 +105,20 @@ async function runAgain(page, task) {
 }
 
 const cancel = (page, task) =>
-  ask({
+  act(page, {
     title: "Cancel this task?",
-    text: `${task.state === "STARTED" ? "It runs. Its worker is asked to interrupt it." : task.waitingFor ? "It will not go on." : "It will not begin."} ${willUndo(page.data.steps)}`.trim(),
+    target: targetOf(task),
+    etag: task.etag,
+    mayInsist: true,
+    text: `${task.state === "STARTED" ? "It runs. Its worker is asked to interrupt it." : task.waitingFor ? "It will not go on." : "It will not begin."} ${task.source === "observed" || task.group ? "" : willUndo(page.data.steps)}`.trim(),
     confirm: "Cancel the task",
     danger: true,
-    action: () => post(["tasks", task.id, "cancel"]),
-  }).then((done) => done && page.refresh());
+    send: (_, seen) => post(["tasks", task.id, "cancel"], undefined, seen),
+  });
 
 /** The stack changes all the time: it is read when the user asks. */
 const showStack = (page, task) =>
-  attempt("This is what it does now", async () => {
+  prepare(async () => {
     page.state.stack = await get(["tasks", task.id, "stack"]);
     page.update();
   });
@@ -238,7 +248,7 @@ export function view(page, { task, attempts, why, same, related, stops, steps, o
         ${isFinal || !page.may("cancel") ? nothing : html`<button aria-keyshortcuts="c" @click=${() => cancel(page, task)}>Cancel</button>`}
         ${repairButtons(page, task, steps)}
         ${!isObserved && page.may("operate") && why?.reasons.some((one) => ["scheduled", "retry-wait"].includes(one.code)) ? html`<button @click=${() => runNow(page, task)}>Run now</button>` : nothing}
-        ${stops && page.may("operate") ? html`<button @click=${async () => (await skip(task.id, stops.key)) && page.refresh()}>Skip</button>` : nothing}
+        ${stops && page.may("operate") ? html`<button @click=${() => skip(page, task.id, stops.key)}>Skip</button>` : nothing}
         ${isFinal && !task.group && !isObserved && page.may("submit") ? html`<button class="primary" aria-keyshortcuts="r" @click=${() => runAgain(page, task)}>Run again</button>` : nothing}
       </div>
     </div>

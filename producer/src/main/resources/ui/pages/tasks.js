@@ -1,6 +1,7 @@
 // Find tasks, and cancel or run again the chosen ones.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional, post } from "../api.js";
+import { act, withId } from "../parts/actions.js";
 import { buttons, search, zoned } from "../parts/bulk.js";
 import { ask, say } from "../parts/dialogs.js";
 import { suggest } from "../parts/suggest.js";
@@ -8,7 +9,7 @@ import { FINAL, card, count, empty, facts, time, word } from "../parts/format.js
 import { ranges, series, seriesCard } from "../parts/series.js";
 import { everySource, tally } from "../parts/summary.js";
 import { table, unseen } from "../parts/table.js";
-import { chooser, chosenColumns, columns } from "../parts/task-columns.js";
+import { chooser, chosenColumns, columns, nameOf } from "../parts/task-columns.js";
 import { retry } from "../parts/turns.js";
 
 export const title = () => "Tasks";
@@ -135,9 +136,15 @@ async function each(page, tasks, verb, call) {
   const refused = answers.filter((answer) => answer.status === "rejected");
   page.state.list = null;
   say(`${count(answers.length - refused.length, "task")} ${verb}${refused.length ? `; ${refused.length} refused: ${refused[0].reason.message}` : ""}`, refused.length > 0);
-  page.refresh();
   return true;
 }
+
+const NAMED = 5;
+
+const targets = (tasks) => [
+  ...tasks.slice(0, NAMED).map((task) => html`${withId(nameOf(task), task.id)}<br />`),
+  tasks.length > NAMED ? `and ${tasks.length - NAMED} more` : nothing,
+];
 
 function actions(page, tasks) {
   const chosen = tasks.filter((task) => page.state.chosen.has(task.id));
@@ -146,11 +153,11 @@ function actions(page, tasks) {
   const ended = chosen.filter((task) => FINAL.has(task.state) && task.source !== "observed");
   return html`<span class="muted">${chosen.length} chosen</span>
     ${page.may("cancel") ? html`<button aria-keyshortcuts="c" ?disabled=${!running.length} @click=${() =>
-      ask({ title: `Cancel ${count(running.length, "task")}?`, text: "Tasks that run are interrupted.", confirm: "Cancel them", danger: true,
-        action: () => each(page, running, "cancelled", (task) => post(["tasks", task.id, "cancel"])) })}>Cancel</button>` : nothing}
+      act(page, { title: `Cancel ${count(running.length, "task")}?`, target: targets(running), text: "Each one is cancelled unless it has finished. One that runs is interrupted.", confirm: "Cancel them", danger: true,
+        send: () => each(page, running, "cancelled", (task) => post(["tasks", task.id, "cancel"])) })}>Cancel</button>` : nothing}
     ${page.may("submit") ? html`<button aria-keyshortcuts="r" ?disabled=${!ended.length} @click=${() =>
-      ask({ title: `Run ${count(ended.length, "task")} again?`, text: "Each one becomes a new task with the same arguments.", confirm: "Run again",
-        action: () => each(page, ended, "submitted again", (task) => retry(task.id)) })}>Run again</button>` : nothing}`;
+      act(page, { title: `Run ${count(ended.length, "task")} again?`, target: targets(ended), text: "Each one becomes a new task with the same arguments.", confirm: "Run again",
+        send: () => each(page, ended, "submitted again", (task) => retry(task.id)) })}>Run again</button>` : nothing}`;
 }
 
 function choice(page, task) {

@@ -1,8 +1,8 @@
 // Submit a task by hand.
 import { html, nothing } from "../lib/lit-html.js";
-import { get, optional, post } from "../api.js";
-import { requireJson } from "../parts/dialogs.js";
-import { describe, entered, fields } from "../parts/parameters.js";
+import { get, optional, parse, post } from "../api.js";
+import { labelled, requireJson } from "../parts/dialogs.js";
+import { describe, entered, fields, fill } from "../parts/parameters.js";
 
 export const once = true;
 export const title = () => "Run a task";
@@ -13,7 +13,7 @@ export async function load(page) {
   const task = page.query.get("task");
   const [known, queues, described] = await Promise.all([
     optional(get("task-names"), { tasks: [] }),
-    optional(get("queues"), []),
+    get("pauses"),
     task ? describe(task) : null,
   ]);
   page.state.described = described;
@@ -46,13 +46,40 @@ async function submit(event, page) {
     for (const [name, label] of Object.entries(JSON_FIELDS)) if (form.get(name)) requireJson(label, form.get(name));
     const { task, queue, args, kwargs, options } = { ...Object.fromEntries(form), ...(parameters && entered(parameters, form)) };
     // As text, so that large numbers keep their digits.
-    const place = queue ? `"queue":${JSON.stringify(queue)},` : ""; // without the broker no queue can be chosen
+    const place = queue ? `"queue":${JSON.stringify(queue)},` : "";
     const body = `{"task":${JSON.stringify(task)},${place}"args":${args || "[]"},"kwargs":${kwargs || "{}"},"options":${options || "{}"}}`;
     location.hash = `#/tasks/${(await post("tasks", body)).id}`;
   } catch (e) {
-    const { errors = [] } = e.body ?? {};
-    page.state.fault = [e.message, ...errors.map((one) => `${one.pointer ?? ""} ${one.detail ?? ""}`)].join("\n");
+    page.state.fault = labelled(e, Object.entries({ task: "Task", queue: "Queue", ...JSON_FIELDS }).map(([name, label]) => ({ name, label })));
     page.update();
+  }
+}
+
+/** Carries what is entered over to the other form. What that cannot hold stays where it is. */
+function switchForm(page, box) {
+  const { form, checked } = box;
+  const parameters = page.state.described?.parameters;
+  const values = new FormData(form);
+  const show = (isJson, fault) => {
+    Object.assign(page.state, { isJson, fault });
+    box.checked = isJson;
+    page.update();
+  };
+  try {
+    if (!parameters) return show(checked);
+    if (checked) {
+      const isBlank = parameters.every((one) => !values.get(`arg.${one.name}`));
+      const call = isBlank ? {} : entered(parameters, values, { isDraft: true });
+      show(true);
+      for (const [name, text] of Object.entries(call)) form.elements[name].value = text;
+      return;
+    }
+    for (const name of ["args", "kwargs"]) if (values.get(name)) requireJson(JSON_FIELDS[name], values.get(name));
+    const texts = fill(parameters, parse(values.get("args") || "[]"), parse(values.get("kwargs") || "{}"));
+    show(false);
+    for (const [name, text] of texts) form.elements[name].value = text;
+  } catch (e) {
+    show(!checked, e.message);
   }
 }
 
@@ -74,7 +101,7 @@ export function view(page, { names, queues }) {
     </div>
     ${parameters ? html`${fields(parameters)}` : asJson}
     <label class="check"><input type="checkbox" .checked=${Boolean(page.state.isJson)}
-      @change=${({ target }) => ((page.state.isJson = target.checked), page.update())} /><span>Enter the arguments as JSON</span></label>
+      @change=${({ target }) => switchForm(page, target)} /><span>Enter the arguments as JSON</span></label>
     <label>${JSON_FIELDS.options}<textarea name="options" rows="2" placeholder='{"maxRetries": 3, "countdown": 10}' spellcheck="false"></textarea></label>
     ${page.state.fault ? html`<p class="fault" role="alert">${page.state.fault}</p>` : nothing}
     <div class="buttons"><button class="primary">Run</button></div>

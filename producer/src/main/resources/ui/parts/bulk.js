@@ -1,7 +1,8 @@
 // Cancel, run again or delete all tasks that match a filter.
 import { html, nothing } from "../lib/lit-html.js";
 import { post } from "../api.js";
-import { ask, attempt, say } from "./dialogs.js";
+import { act } from "./actions.js";
+import { ask, prepare, say } from "./dialogs.js";
 import { count, duration, quoted, settings } from "./format.js";
 
 const ACTIONS = {
@@ -33,11 +34,11 @@ export function search(query) {
 }
 
 /** Counts first, and begins only when the user has seen the number. */
-export async function start(action, filter) {
+export async function start(page, action, filter) {
   const { label, verb, after, text, danger, fields } = ACTIONS[action];
   const order = { action, filter, ...ACTIONS[action].order };
-  let found;
-  if (!(await attempt(null, async () => { found = await post("bulk", { ...order, dryRun: true }); }))) return;
+  const found = await prepare(() => post("bulk", { ...order, dryRun: true }));
+  if (!found) return;
   const { value, exact } = found.matches;
   if (!value && exact && action !== "erase") return say(`${label}: no stored task matches${action === "retry" ? ", or all have run again" : ""}`);
   const tasks = value || exact ? `${exact ? "" : "more than "}${count(value, "task")}` : "all tasks that a longer search finds";
@@ -46,15 +47,16 @@ export async function start(action, filter) {
   if (action === "retry" && found.forecast?.exact && !outcomes.resumed && !outcomes.anew) {
     return ask({ title: "None of these tasks can run again here", text: `${found.forecast.text} ${ofGroups}` });
   }
-  const operation = await ask({
+  const operation = await act(page, {
     title: `${verb} ${tasks}${after}?`,
-    text: html`<span class="muted">Filter:</span> <code>${filter}</code><br />${text} This applies only to stored tasks.
+    target: html`Filter: <code>${filter}</code>`,
+    text: html`${text} This applies only to stored tasks.
       ${found.forecast ? html`<p><b>${found.forecast.text}</b> ${ofGroups}</p>` : nothing}
       ${value > 100 ? `This takes ${exact ? "about" : "more than"} ${duration(value / 100)}; you can stop it.` : nothing}`,
     confirm: `${verb} them${after}`,
     danger,
     fields,
-    action: (values) => post("bulk", { ...order, ...values, token: found.token }),
+    send: (values) => post("bulk", { ...order, ...values, token: found.token }),
   });
   if (operation) location.hash = "#/bulk";
 }
@@ -70,6 +72,6 @@ export function buttons(page) {
     page.may(...ACTIONS[action].scopes) && (action === "erase" ? isOfSomebody : ACTIONS[action].isRepair ? isOfHeld : action === "cancel" ? !state || UNFINISHED.includes(state) : hasState && !UNFINISHED.includes(state)));
   return search(query) && fitting.length
     ? html`<span class="muted">All that match:</span> ${fitting.map((action) =>
-        html`<button @click=${() => start(action, search(query))}>${ACTIONS[action].label}</button>`)}`
+        html`<button @click=${() => start(page, action, search(query))}>${ACTIONS[action].label}</button>`)}`
     : nothing;
 }

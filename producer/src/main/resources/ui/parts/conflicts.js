@@ -1,9 +1,7 @@
 // Saves a definition only over the version that the user has seen.
-import { Problem, getTagged, put } from "../api.js";
+import { getTagged, put } from "../api.js";
+import { isConflict } from "./actions.js";
 import { brief } from "./format.js";
-
-/** @param {unknown} e */
-const isConflict = (e) => e instanceof Problem && e.type === "precondition-failed";
 
 /**
  * Creates something, unless its name is taken.

@@ -1,7 +1,7 @@
 // Failures with the same cause, in a few lines.
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
-import { card, chip, empty, number, quoted, time } from "./format.js";
+import { card, chip, empty, number, quoted, time, unknown } from "./format.js";
 import { everySource } from "./summary.js";
 
 /** @typedef {{task: string, type: string, message: string, count: number, isMore: boolean, last: string, href: string, mark?: unknown}} Failure */
@@ -59,7 +59,7 @@ const stored = (error) => ({
  */
 export function failuresCard(errors, direct, href) {
   const all = [...(errors ?? []).map(stored), ...direct].sort((one, other) => other.count - one.count || Date.parse(other.last) - Date.parse(one.last));
-  const none = errors ? empty("No open errors", "Equal failures appear here as one line.") : empty("No numbers", "The producer cannot read them now.");
+  const none = errors ? empty("No open errors", "Equal failures appear here as one line.") : unknown();
   return card("Failures", all.length
     ? html`<ul class="failures">${all.slice(0, SHOWN).map((one) => html`<li>
         <div><a href=${one.href}>${one.task}</a> ${one.mark}<span class="sub" title=${one.type}>${one.message || one.type}</span></div>

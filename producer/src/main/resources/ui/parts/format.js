@@ -5,6 +5,9 @@ export const settings = {
   get utc() {
     return localStorage.getItem("warren.utc") === "true";
   },
+  get exactTimes() {
+    return localStorage.getItem("warren.exactTimes") === "true";
+  },
   get every() {
     return Number(localStorage.getItem("warren.every") ?? 2);
   },
@@ -58,7 +61,7 @@ const WAITS = { sleep: ["", "sleeping"], signal: ["warn", "awaits signal"], chil
 export const waitOf = (task) => (task.state === "SCHEDULED" ? WAITS[task.waitingFor?.reason] ?? ["", "delayed"] : null);
 
 const NUMBER = new Intl.NumberFormat("en", { maximumFractionDigits: 2 });
-export const number = (value) => (value === null || value === undefined ? "–" : NUMBER.format(value));
+export const number = (value) => (value === null || value === undefined || Number.isNaN(value) ? "–" : NUMBER.format(value));
 export const count = (value, one, many = `${one}s`) => `${number(value)} ${value === 1 ? one : many}`;
 
 export function bytes(value) {
@@ -96,17 +99,24 @@ export const clock = (time, isLong) =>
     ...(settings.utc && { timeZone: "UTC" }),
   }).format(time);
 
-/** How long ago, or in how long; the exact time is the tooltip. */
+/** How long ago, or in how long. Lists of facts also show the exact time; other places do after a tap on any time. */
 export function time(iso) {
   if (!iso) return html`<span class="muted">–</span>`;
   const seconds = (Date.now() - new Date(iso)) / 1000;
   const near = Math.abs(seconds) < 5;
   const text = near ? "now" : seconds > 0 ? `${short(seconds)} ago` : `in ${short(-seconds)}`;
-  return html`<time datetime=${iso} title=${exactTime(iso)}>${text}</time>`;
+  const exact = exactTime(iso);
+  return html`<time datetime=${iso} title=${exact}>${text}<span class="exact"> (${exact})</span></time>`;
 }
 
-/** Seconds in the largest unit that matters. */
-export const short = (seconds) => duration(seconds && Math.round(seconds)).split(" ").slice(0, 2).join(" ");
+/** Whole seconds, in two units. */
+export const short = (seconds) => duration(seconds && Math.round(seconds));
+
+/** An ISO duration such as PT1M30S in words; any other text as it is. */
+export function isoDuration(text) {
+  const [isTime, hours = 0, minutes = 0, seconds = 0] = /^PT(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?$/.exec(text) ?? [];
+  return isTime ? duration(hours * 3600 + minutes * 60 + Number(seconds)) : text;
+}
 
 /** JSON text for people; numbers keep all their digits. */
 export const json = (value) => JSON.stringify(value, null, 2) ?? "";
@@ -137,6 +147,8 @@ export const facts = (pairs) =>
   )}</dl>`;
 
 export const empty = (title, text) => html`<div class="empty"><b>${title}</b><span>${text}</span></div>`;
+/** Stands for a list or a figure that could not be read. It is not an empty one. */
+export const unknown = (why = "The producer cannot read this now.") => empty("Not known", why);
 export const older = (page, cursor) =>
   cursor ? html`<div class="head"><div class="actions"><button @click=${() => page.search({ cursor })}>Older</button></div></div>` : nothing;
 export const card = (title, body, actions = nothing) =>

@@ -1,19 +1,21 @@
 // Runs the items of a group that have not succeeded again, as a new group.
 import { html } from "../lib/lit-html.js";
 import { change } from "../api.js";
-import { ask } from "./dialogs.js";
+import { act, withId } from "./actions.js";
 import { count } from "./format.js";
 
 /**
  * Asks, and opens the new group.
+ * @param {any} page
  * @param {any} group a finished one
  */
-export async function runFailedAgain(group) {
-  const next = await ask({
+export async function runFailedAgain(page, group) {
+  const next = await act(page, {
     title: `Run ${count(group.failed, "item")} again?`,
-    text: "They become a new group with the same queue and options. This group keeps its results.",
+    target: withId(`Group of ${group.task}`, group.id),
+    text: "The items that have not succeeded become a new group with the same queue and options. This group keeps its results.",
     confirm: "Run them again",
-    action: async () => {
+    send: async () => {
       const { value, isReplayed } = await change("POST", ["groups", group.id, "retry"]);
       if (!isReplayed) return value;
       throw Object.assign(new Error("They have run again already."), {

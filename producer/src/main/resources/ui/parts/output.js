@@ -1,6 +1,6 @@
 // The values that a task has published, and the ends of its streams.
 import { html, nothing } from "../lib/lit-html.js";
-import { get } from "../api.js";
+import { gaps, get } from "../api.js";
 import { brief, card, facts } from "./format.js";
 
 const MOST_STREAMS = 5;
@@ -33,7 +33,8 @@ export async function loadOutput(id) {
     /** @type {{ values: Output["values"], streams: { name: string, offset: number }[] }} */
     const { values, streams } = await get(["tasks", id, "output"]);
     return { values, streams: await Promise.all(streams.slice(0, MOST_STREAMS).map((stream) => tail(id, stream))) };
-  } catch {
+  } catch (/** @type {any} */ e) {
+    if (![403, 404, 410].includes(e.status)) gaps.add(e.message);
     return null;
   }
 }

@@ -127,16 +127,17 @@ function valueOf(parameter, text) {
  *
  * @param {Parameter[]} parameters
  * @param {FormData} form
+ * @param {{isDraft?: boolean}} [options] a draft may lack required values
  * @returns {{args: string, kwargs: string}} as JSON
  * @throws {Error} if a field has no value of its type
  */
-export function entered(parameters, form) {
+export function entered(parameters, form, { isDraft } = {}) {
   const args = [];
   const named = [];
   let omitted = null;
   for (const one of parameters) {
     const text = String(form.get(`arg.${one.name}`) ?? "");
-    if (text === "" && one.kind !== "required") omitted ??= one.name;
+    if (text === "" && (isDraft || one.kind !== "required")) omitted ??= one.name;
     else if (one.kind === "keywords") named.push(...Object.entries(valueOf(one, text)));
     else if (one.kind === "rest" && omitted) throw new Error(`${one.name} follows ${omitted}, so ${omitted} needs a value, too`);
     else if (one.kind === "rest") args.push(...valueOf(one, text));
@@ -144,4 +145,33 @@ export function entered(parameters, form) {
     else args.push(valueOf(one, text));
   }
   return { args: JSON.stringify(args), kwargs: JSON.stringify(Object.fromEntries(named)) };
+}
+
+/**
+ * Returns the names and texts of the {@link fields} that hold a call.
+ *
+ * @param {Parameter[]} parameters
+ * @param {unknown} args
+ * @param {any} kwargs
+ * @returns {[string, string][]}
+ * @throws {Error} if the fields cannot hold it
+ */
+export function fill(parameters, args, kwargs) {
+  const unfit = new Error("These arguments do not fit the task's fields, so they stay as JSON.");
+  if (!Array.isArray(args) || !JSON.stringify(kwargs).startsWith("{")) throw unfit;
+  const left = [...args];
+  const named = new Map(Object.entries(kwargs));
+  const take = (/** @type {Parameter} */ { name, kind }) => {
+    if (kind === "rest") return left.length ? left.splice(0) : undefined;
+    if (kind !== "keywords" && left.length) return left.shift();
+    const value = kind === "keywords" ? named.size && Object.fromEntries(named) || undefined : named.get(name);
+    if (kind === "keywords") named.clear();
+    named.delete(name);
+    return value;
+  };
+  const values = parameters.map((one) => /** @type {const} */ ([one, take(one)])).filter(([, value]) => value !== undefined);
+  const isUnfit = (/** @type {Parameter} */ one, /** @type {any} */ value) =>
+    (isText(one) && typeof value !== "string") || (one.kind !== "rest" && (one.schema.enum?.includes(value) === false || (one.schema.type === "boolean" && typeof value !== "boolean")));
+  if (left.length || named.size || values.some(([one, value]) => isUnfit(one, value))) throw unfit;
+  return values.map(([one, value]) => [`arg.${one.name}`, isText(one) ? value : json(value)]);
 }

@@ -2,7 +2,7 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, optional } from "../api.js";
 import { chart } from "./chart.js";
-import { card, duration, empty, named, number } from "./format.js";
+import { card, duration, empty, named, number, unknown } from "./format.js";
 
 /** Age, in the fragment and for the producer → label. */
 const RANGES = { "15m": "15 min", "1h": "1 hour", "24h": "24 hours", "7d": "7 days" };
@@ -28,7 +28,7 @@ export async function series(page, questions) {
   const at = Date.now();
   const answers = await Promise.all(questions.map(({ isInBars, ...question }) =>
     optional(get("series", { ...question, from, step: isInBars ? TIME_STEPS[from] : "" }))));
-  page.state.series = { asked, at, answers };
+  page.state.series = answers.includes(null) ? null : { asked, at, answers };
   return answers;
 }
 
@@ -40,7 +40,6 @@ export const ranges = (page) => html`<nav class="tabs" aria-label="Time range">
 
 const step = (seconds) => (seconds === 60 ? "minute" : seconds === 3600 ? "hour" : duration(seconds));
 
-const noNumbers = () => empty("No numbers", "The producer cannot read them now.");
 const noTasks = () => empty("No tasks in this time", "Choose a longer time range.");
 
 /** Adds up neighbouring counts until they are few enough for bars. A bar keeps its time from one answer to the next. */
@@ -56,7 +55,7 @@ function widened({ from, stepSeconds, metric }, all) {
 
 /** A card with one of the answers; null if the producer did not answer. Times must be of one series. */
 export function seriesCard(page, title, answer, actions = nothing) {
-  if (!answer) return card(title, noNumbers(), actions);
+  if (!answer) return card(title, unknown(), actions);
   const { metric, by, series, others, ignored } = answer;
   const isCount = metric === "throughput";
   const format = isCount ? number : duration;
@@ -82,7 +81,7 @@ export function seriesCard(page, title, answer, actions = nothing) {
 
 /** A card with the times of an answer over its whole range, the slowest first. Names lead to their pages. */
 export function timesCard(title, answer, route) {
-  if (!answer?.series.length) return card(title, answer ? noTasks() : noNumbers());
+  if (!answer?.series.length) return card(title, answer ? noTasks() : unknown());
   const rows = [...answer.series.toSorted((one, other) => other.p95 - one.p95), ...(answer.others ? [answer.others] : [])];
   const longest = Math.max(1e-3, ...rows.map(({ p95 }) => p95 ?? 0));
   return card(title, html`<ul class="times">${rows.map((one) => html`<li>

@@ -6,7 +6,7 @@ import { tone, waitOf, word } from "./format.js";
  * @typedef {{id: string, task?: string, state?: string, attempts?: number, waitingFor?: {reason: string}, error?: Fault}} Child
  * @typedef {{name: string, kind: string, state: string, value?: unknown, error?: Fault, child?: Child,
  *   failedTries?: {count: number, since: string, error: Fault}, startedAt: string, endedAt?: string, tryNumber?: number}} Step
- * @typedef {{id: string, task: string, state: string, finishedAt?: string, error?: Fault, stages?: string[],
+ * @typedef {{id: string, task: string, state: string, etag?: string, finishedAt?: string, error?: Fault, stages?: string[],
  *   waitingFor?: {reason: string, signals?: Record<string, object>, signal?: string, choice?: {failed: string, laterSteps: string[]}}}} Task
  *
  * @typedef {object} Row

@@ -1,10 +1,11 @@
 // What an operator can do with a durable task, and its children as a graph.
 import { html, nothing, svg } from "../lib/lit-html.js";
 import { post } from "../api.js";
-import { ask, attempt } from "./dialogs.js";
+import { act, withId } from "./actions.js";
 import { card, json, tone, waitOf, word } from "./format.js";
 import { example } from "./parameters.js";
 import { byUrgency, labelOf, rowsOf, tallies, UNDO } from "./step-rows.js";
+import { nameOf } from "./task-columns.js";
 import { retry } from "./turns.js";
 
 /**
@@ -22,6 +23,9 @@ const MOST_COLUMNS = 50;
 const FAILED_NODES = 3; // beside the node of their group
 const NODE = { width: 170, height: 38, right: 46, below: 10 };
 
+/** @param {Task} task */
+export const targetOf = (task) => withId(nameOf(task), task.id);
+
 /**
  * @param {Page} page
  * @param {Task} task
@@ -29,19 +33,22 @@ const NODE = { width: 170, height: 38, right: 46, below: 10 };
 export function sendSignal(page, task) {
   const [awaited, schema] = Object.entries(task.waitingFor?.signals ?? {})[0] ?? [task.waitingFor?.signal ?? "", {}];
   const sample = json(example(schema) ?? true);
-  return ask({
+  return act(page, {
     title: "Send a signal?",
+    target: targetOf(task),
+    etag: task.etag,
+    mayInsist: true,
     text: "The task's next wait for this signal takes it.",
     confirm: "Send the signal",
     fields: [
       { name: "name", label: "Name", value: awaited },
       { name: "value", label: "Value (JSON)", value: sample, rows: Math.min(12, sample.split("\n").length + 2) },
     ],
-    action: ({ name, value }) => {
+    send: ({ name, value }, seen) => {
       if (!name) throw new Error("A signal needs a name.");
-      return post("signals", value, { parameters: { to: task.id, name } });
+      return post("signals", value, { parameters: { to: task.id, name }, ...seen });
     },
-  }).then((done) => done && page.refresh());
+  });
 }
 
 /** @param {string[]} names */
@@ -52,7 +59,8 @@ const listed = (names) => (names.length > MOST_NAMES ? `${names.slice(0, MOST_NA
  * @param {Steps | null} answer
  */
 export function willUndo(answer) {
-  const armed = (answer?.steps ?? []).filter((step) => step.state === "ARMED").map((step) => step.name).reverse();
+  if (!answer) return "Its steps cannot be read now. If it has undo calls, they will run.";
+  const armed = answer.steps.filter((step) => step.state === "ARMED").map((step) => step.name).reverse();
   return armed.length ? `These undo calls will run: ${listed(armed)}.` : "";
 }
 
@@ -69,37 +77,36 @@ export function willRepeat(answer) {
 }
 
 /**
- * @param {Task} task
+ * Offers the failed step and those before it. A later one would leave the failure as it is.
+ *
  * @param {Choice} choice
  * @param {Steps | null} answer
  */
-function resumeFrom(task, { failed, laterSteps }, answer) {
-  const names = (answer?.steps ?? []).filter((step) => step.kind !== "undo").map((step) => step.name);
-  const hint = `Before ${failed}, the newest first: ${listed(names.slice(0, Math.max(0, names.indexOf(failed))).reverse()) || "none"}`;
+function resumeFrom({ failed, laterSteps }, answer) {
+  const recorded = (answer?.steps ?? []).filter((step) => step.kind !== "undo" && step.name !== UNDO).map((step) => step.name);
+  const names = recorded.includes(failed) ? recorded : [failed, ...laterSteps];
+  const advice = laterSteps.length ? "Choose the step that was reversed, such as a lock." : `Choose ${failed} if an undo call has reversed it. It then gets a new idempotency key.`;
   return {
     title: "Resume from a step?",
-    text: laterSteps.length === 0 ? `Name ${failed} if an undo call has reversed it. It then gets a new idempotency key.`
-      : `That step and all later ones run again, with ${listed([failed, ...laterSteps])}. Their undo calls are dropped. Take the step that was reversed, such as a lock.`,
-    fields: [{ name: "from", label: "Step", hint }],
-    confirm: "Resume it",
-    action: (/** @type {{from: string}} */ { from }) => {
-      if (!from) throw new Error("Name a step.");
-      return post(["tasks", task.id, "resume"], undefined, { parameters: { from } });
+    text: (/** @type {{from: string}} */ { from }) =>
+      `${advice} ${from ? `These steps run again, and their undo calls are dropped: ${listed(names.slice(names.indexOf(from)))}.` : "It and all later ones run again."}`,
+    fields: [{ name: "from", label: "Step", choices: names.slice(0, names.indexOf(failed) + 1).reverse(), hint: "The newest first" }],
+    parameters: (/** @type {{from: string}} */ { from }) => {
+      if (!from) throw new Error("Choose a step.");
+      return { from };
     },
   };
 }
 
-/**
- * @param {Task} task
- * @param {Choice} choice
- */
-const resumeKeeping = (task, { failed, laterSteps }) => ({
+/** @param {Choice} choice */
+const resumeKeeping = ({ failed, laterSteps }) => ({
   title: "Resume and keep the later steps?",
   text: laterSteps.length === 0 ? `${failed} runs again, with its earlier idempotency key.`
     : `${failed} runs again. These steps have followed its failure, and do not run again: ${listed(laterSteps)}.`,
-  confirm: "Resume it",
-  action: () => post(["tasks", task.id, "resume"], undefined, { parameters: { keep: true } }),
+  parameters: () => ({ keep: true }),
 });
+
+const RESUME = { title: "Resume this task?", text: "It goes on behind its last recorded step, and tries what has failed again.", parameters: () => ({}) };
 
 /**
  * The buttons of a held task.
@@ -110,21 +117,25 @@ const resumeKeeping = (task, { failed, laterSteps }) => ({
 export function repairButtons(page, task, answer) {
   if (task.waitingFor?.reason !== "repair" || !page.may("operate")) return nothing;
   const undone = willUndo(answer);
-  const resume = () => attempt("It goes on", () => post(["tasks", task.id, "resume"])).then(page.refresh);
   const { choice } = task.waitingFor;
-  const choose = (/** @type {Parameters<typeof ask>[0]} */ question) => ask(question).then((done) => done && page.refresh());
-  const choices = choice && html`<button @click=${() => choose(resumeFrom(task, choice, answer))}>Resume from a step</button>
-    <button @click=${() => choose(resumeKeeping(task, choice))}>Resume and keep later steps</button>`;
-  const fail = (/** @type {boolean} */ undo) => ask({
+  const about = { target: targetOf(task), etag: task.etag };
+  const resume = (/** @type {{title: string, text: unknown, fields?: object[], parameters: (values: any) => object}} */ { parameters, ...question }) => act(page, {
+    ...question, ...about, confirm: "Resume it", done: "It goes on",
+    send: (values, seen) => post(["tasks", task.id, "resume"], undefined, { parameters: parameters(values), ...seen }),
+  });
+  const choices = choice && html`<button @click=${() => resume(resumeFrom(choice, answer))}>Resume from a step</button>
+    <button @click=${() => resume(resumeKeeping(choice))}>Resume and keep later steps</button>`;
+  const fail = (/** @type {boolean} */ undo) => act(page, {
+    ...about,
     title: "Fail this task?",
     text: undo && undone ? undone : "Its steps stay as they are: no undo call runs.",
     confirm: "Fail the task",
     danger: true,
-    action: () => post(["tasks", task.id, "fail"], undefined, { parameters: { undo } }),
-  }).then((done) => done && page.refresh());
+    send: (_, seen) => post(["tasks", task.id, "fail"], undefined, { parameters: { undo }, ...seen }),
+  });
   return html`${page.may("cancel") ? html`<button @click=${() => fail(true)}>Fail</button>
     ${undone ? html`<button @click=${() => fail(false)}>Fail without undo</button>` : nothing}` : nothing}
-    ${choices ?? html`<button class="primary" @click=${resume}>Resume</button>`}`;
+    ${choices ?? html`<button class="primary" @click=${() => resume(RESUME)}>Resume</button>`}`;
 }
 
 /** @param {Steps} answer */
@@ -135,18 +146,20 @@ export const stepNotices = ({ warnings = [], signals = [] }) => [
 ].map((text) => html`<div class="notice"><span class="anywhere">${text}</span></div>`);
 
 /**
+ * @param {Page} page
  * @param {Task} task
  * @param {Row} row
  * @param {Step[]} steps
  */
-export async function retryFrom(task, row, steps) {
+export async function retryFrom(page, task, row, steps) {
   const isUndone = steps.some((step) => step.name === UNDO);
-  const next = await ask({
+  const next = await act(page, {
     title: `Run again from ${row.label}?`,
+    target: targetOf(task),
     text: `A new task keeps the steps before this one.${isUndone ? " This task was undone, and those steps do not run again." : ""}`,
     confirm: "Run again",
     danger: isUndone,
-    action: () => retry(task.id, JSON.stringify({ from: row.name })),
+    send: () => retry(task.id, JSON.stringify({ from: row.name })),
   });
   if (next?.id) location.hash = `#/tasks/${next.id}`;
 }

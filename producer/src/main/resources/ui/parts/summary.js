@@ -64,7 +64,7 @@ export async function summarize(page) {
   ]);
   notUndone = new Set(undos.flatMap((found) => found?.tasks ?? []).map((undo) => undo.parent));
   const failed = counts.FAILED?.value;
-  if (!known || known.failed !== failed || Date.now() - known.at >= ERRORS_FRESH_FOR) {
+  if (!known?.errors || known.failed !== failed || Date.now() - known.at >= ERRORS_FRESH_FOR) {
     const [open, openFailures] = await Promise.all([
       optional(get("errors", { status: "OPEN,REGRESSED", order: "count" })),
       failed ? find(OPEN_FAILURES, everySource(page)) : undefined,

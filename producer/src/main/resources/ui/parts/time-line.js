@@ -106,7 +106,7 @@ export function timeLine(page, task, { steps, undone = [] }) {
     <td class="axis" title=${exactTime(row.from)}>${bar(row)}</td>
     <td class="number fit muted">${row.step?.kind === "undo" ? nothing : duration((row.to - row.from) / 1000)}</td>
     ${mayRetry ? html`<td class="fit again">${isBelow || row.name === UNDO ? nothing
-      : html`<button class="quiet" title="Run the task again from this step" @click=${() => retryFrom(task, row, steps)}>From here</button>`}</td>` : nothing}</tr>`;
+      : html`<button class="quiet" title="Run the task again from this step" @click=${() => retryFrom(page, task, row, steps)}>From here</button>`}</td>` : nothing}</tr>`;
   const gap = (/** @type {unknown} */ text) => html`<tr class="below gap"><td colspan="5" class="muted">${text}</td></tr>`;
   const lines = (/** @type {Row} */ row, isBelow = false) => {
     const { members = [] } = row;

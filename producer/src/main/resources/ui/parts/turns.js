@@ -1,8 +1,8 @@
 // Flow control of one task: its options, why it waits for its turn, and what lets its key go on.
 import { html, nothing } from "../lib/lit-html.js";
 import { Problem, post } from "../api.js";
-import { ask } from "./dialogs.js";
-import { count, number, quoted, time, word } from "./format.js";
+import { act, withId } from "./actions.js";
+import { count, isoDuration, number, quoted, time, word } from "./format.js";
 
 /**
  * @typedef {object} Options
@@ -33,8 +33,8 @@ export const turnFacts = ({ key, weight, inOrder, limits, unique, debounce }) =>
   ["Key", key ? html`${keyLink(key)}${weight ? `, weight ${weight}` : ""}` : null],
   ["Order", inOrder === "strict" ? "strict: a final failure stops the key" : inOrder ? "one task of the key at a time" : null],
   ["Limits", limits ? limitLinks(limits) : null],
-  ["Unique", unique && html`by ${unique.key ? html`<code>${unique.key}</code>` : "its arguments"}, ${unique.within ? `for ${unique.within}` : `until it has ${unique.until}`}`],
-  ["Debounce", debounce && html`by <code>${debounce.key}</code>, after ${debounce.quiet} without a call, at the latest after ${debounce.longest}`],
+  ["Unique", unique && html`by ${unique.key ? html`<code>${unique.key}</code>` : "its arguments"}, ${unique.within ? `for ${isoDuration(unique.within)}` : `until it has ${unique.until}`}`],
+  ["Debounce", debounce && html`by <code>${debounce.key}</code>, after ${isoDuration(debounce.quiet)} without a call, at the latest after ${isoDuration(debounce.longest)}`],
 ];
 
 /** @param {Reason} reason */
@@ -53,16 +53,20 @@ export const TURN_REASONS = {
 };
 
 /**
+ * The request names the failure: another one would have another id.
+ *
+ * @param {any} page
  * @param {string} id of the failed task
  * @param {string} key
  */
-export const skip = (id, key) =>
-  ask({
+export const skip = (page, id, key) =>
+  act(page, {
     title: "Skip the failed task?",
+    target: withId(`Key ${key}, task`, id),
     text: `It stays failed, and the next task of key ${key} runs without it.`,
     confirm: "Skip it",
     danger: true,
-    action: () => post(["tasks", id, "skip"]),
+    send: () => post(["tasks", id, "skip"]),
   });
 
 /** @type {WeakMap<object, Set<string>>} the tasks of which a dialog has said that they have run again */
