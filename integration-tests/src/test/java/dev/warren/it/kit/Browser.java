@@ -22,6 +22,7 @@ import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -152,6 +153,33 @@ public final class Browser implements AutoCloseable {
             "summary/descendant-or-self::*" + named,
             "label" + named),
         WebElement::click);
+  }
+
+  /** Clicks a button in the row that has a text, or outside all rows. */
+  public void clickBeside(String row, String text) {
+    String button = "//button[normalize-space()=\"%s\"]".formatted(text);
+    act(
+        By.xpath(
+            "//main//tr[contains(., \"%s\")]%s | //main%2$s[not(ancestor::tr)]"
+                .formatted(row, button)),
+        WebElement::click);
+  }
+
+  /** Chooses an option of the list with a name; an open dialog's first. */
+  public void choose(String field, String option) {
+    act(foremost("select[@name=\"%s\"]".formatted(field)), list -> list.sendKeys(option));
+  }
+
+  /** Acts in a new tab, closes it, and returns to this one. */
+  public void inOtherTab(Runnable action) {
+    String own = driver.getWindowHandle();
+    driver.switchTo().newWindow(WindowType.TAB);
+    try {
+      action.run();
+    } finally {
+      driver.close();
+      driver.switchTo().window(own);
+    }
   }
 
   /** Double-clicks the first button with a text. */

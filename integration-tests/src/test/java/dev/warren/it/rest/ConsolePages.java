@@ -43,26 +43,34 @@ abstract class ConsolePages {
   private static final String MARKED_QUEUE = QUEUE + MARKUP;
 
   @AutoClose static Browser browser;
-  @AutoClose private static WorkerProcess worker;
+  @AutoClose static WorkerProcess worker;
   @AutoClose private static ProducerProcess producer;
   private static String address;
   private static Rest rest;
   private static AccessTokens tokens;
 
   /** Each route, and a text that shows that the page has its data. */
-  private static final Map<String, String> PAGES = new LinkedHashMap<>();
+  static final Map<String, String> PAGES = new LinkedHashMap<>();
 
   @BeforeAll
   static void start() throws Exception {
     tokens = new AccessTokens();
     String uri = TestBroker.shared().uri();
-    worker = WorkerProcess.on(uri).queue(QUEUE).named(MARKUP + "@" + QUEUE).start();
+    worker =
+        WorkerProcess.on(uri)
+            .queue(QUEUE)
+            .named(MARKUP + "@" + QUEUE)
+            .set(
+                "warren.worker.control.allow",
+                "revoke,terminate,enable_events,pause_queue,resume_queue,stack,pool_grow,pool_shrink")
+            .start();
     producer =
         Keys.open(uri)
             .queue(QUEUE)
             .set("warren.producer.observe", "tasks")
             .set("warren.queues." + QUEUE + "-orders.max-length", 9)
             .set("warren.queues." + QUEUE + "-keys.max-length", 9)
+            .set("warren.queues." + ConsoleActions.IDLE_QUEUE + ".max-length", 99)
             .set(
                 "spring.application.json",
                 "{\"warren.queues[%s].max-length\": 9}".formatted(MARKED_QUEUE))
@@ -177,7 +185,7 @@ abstract class ConsolePages {
     }
   }
 
-  private static String encoded(String name) {
+  static String encoded(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
@@ -193,6 +201,11 @@ abstract class ConsolePages {
     assertThat(answer.status()).as(answer.body()).isLessThan(300);
   }
 
+  static void delete(String path) {
+    Rest.Answer answer = rest.delete(path);
+    assertThat(answer.status()).as(answer.body()).isLessThan(300);
+  }
+
   static JsonNode get(String path) {
     return rest.get(path).json();
   }
@@ -203,7 +216,7 @@ abstract class ConsolePages {
     signInWith(Keys.ALL);
   }
 
-  private static void signInWith(String key) {
+  static void signInWith(String key) {
     browser.open("");
     browser.show(1280, "light");
     Deadline.await(
@@ -217,7 +230,7 @@ abstract class ConsolePages {
     browser.awaitText("slots busy");
   }
 
-  private static void signOut() {
+  static void signOut() {
     browser.click("Sign out");
     browser.awaitText("needs an API key");
   }
@@ -319,7 +332,7 @@ abstract class ConsolePages {
     }
   }
 
-  private static void awaitData(String page) {
+  static void awaitData(String page) {
     browser.awaitText(PAGES.getOrDefault(page, ""));
     Deadline.await(
         page + " has its data", Deadline.TASK, () -> !browser.text().contains("Loading…"));

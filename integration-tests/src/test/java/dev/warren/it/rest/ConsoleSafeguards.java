@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * The console acts once, on what the operator saw, and marks what is out of date. {@link
  * ConsoleTest} runs these tests with its own.
  */
-abstract class ConsoleSafeguards extends ConsolePages {
+abstract class ConsoleSafeguards extends ConsoleRules {
 
   private static final List<?> YEARLY = List.of(Map.of("cron", "0 2 1 1 *"));
 
@@ -78,6 +78,7 @@ abstract class ConsoleSafeguards extends ConsolePages {
     browser.inject(
         "[...document.querySelectorAll(\"%s button\")].find(one => one.textContent == 'Resolve').click()"
             .formatted(row));
+    browser.click("Resolve it");
 
     browser.awaitText("has happened again");
     assertThat(get("errors?of=" + first).at("/errors/0/status").asString())
@@ -99,6 +100,7 @@ abstract class ConsoleSafeguards extends ConsolePages {
     browser.open("tasks/" + id);
 
     browser.click("Run now");
+    browser.click("Run it now");
 
     assertThat(get("tasks/" + id + "?wait=30s").path("state").asString()).isEqualTo("SUCCEEDED");
   }
@@ -143,7 +145,7 @@ abstract class ConsoleSafeguards extends ConsolePages {
 
     browser.open("schedules/shared");
     browser.click("Edit");
-    browser.awaitText("Edit shared");
+    browser.awaitText("Change this schedule?");
     put("schedules/shared", Map.of("task", "second.name", "when", YEARLY));
     browser.click("Save");
 
@@ -155,7 +157,7 @@ abstract class ConsoleSafeguards extends ConsolePages {
   void aLimitIsNotSavedOverTheChangeOfAColleague() {
     browser.open("limits");
     browser.click("Change");
-    browser.awaitText("Change mail");
+    browser.awaitText("Limit mail");
     put("limits/mail", Map.of("concurrent", 6));
     browser.click("Save");
 

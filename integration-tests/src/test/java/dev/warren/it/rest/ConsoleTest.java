@@ -201,6 +201,7 @@ class ConsoleTest extends ConsoleSafeguards {
     browser.awaitText("It is held");
     browser.photograph("held");
     browser.click("Resume");
+    browser.click("Resume it");
     browser.awaitText("It goes on");
     browser.awaitText("It is held");
 
@@ -256,7 +257,10 @@ class ConsoleTest extends ConsoleSafeguards {
 
       browser.open("tasks/" + id);
       browser.click("Resume from a step");
-      browser.fill("from", "lock");
+      assertThat(browser.text("dialog select").strip().lines().map(String::strip))
+          .containsExactly("work", "lock");
+      browser.choose("from", "lock");
+      browser.awaitText("undo calls are dropped: lock, work, unlock.");
       browser.click("Resume it");
       Deadline.await(
           "the task succeeds",
@@ -503,6 +507,7 @@ class ConsoleTest extends ConsoleSafeguards {
     browser.fill("note", "no paper");
     browser.click("Pause");
     browser.awaitText("no paper");
+    browser.click("Resume");
     browser.click("Resume");
 
     browser.awaitText("Resumed");

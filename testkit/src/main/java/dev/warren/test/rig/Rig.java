@@ -14,7 +14,6 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.inprocess.InProcessBroker.QueueView;
 import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.telemetry.WarrenTelemetry;
-import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
@@ -291,11 +290,7 @@ public final class Rig implements AutoCloseable {
           apart(() ->
               site.engine
                   .bean(LimitsApi.class)
-                  .put(
-                      ApiCaller.TEST,
-                      name,
-                      JsonMapper.shared().valueToTree(definition),
-                      Precondition.NONE));
+                  .put(ApiCaller.TEST, name, JsonMapper.shared().valueToTree(definition)));
     } catch (RefusalException e) {
       throw new IllegalArgumentException("limit " + name + ": " + e.inWords(), e);
     }
