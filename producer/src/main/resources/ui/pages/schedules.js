@@ -36,7 +36,7 @@ const filters = (page) => html`<form class="filters" role="search" @submit=${(ev
   event.preventDefault();
   page.search({ ...Object.fromEntries(new FormData(event.target)), cursor: "" });
 }}>
-  <label class="grow"><span class="hidden">Search</span><input name="q" .value=${page.query.get("q") ?? ""} placeholder="Search: a part of its name, or of its task's" autocomplete="off" /></label>
+  <label class="grow"><span class="hidden">Part of a name</span><input name="q" .value=${page.query.get("q") ?? ""} placeholder="Search: a part of its name, or of its task's" autocomplete="off" /></label>
   <label><span class="hidden">Status</span><select name="status">${Object.entries({ "": "any status", ACTIVE: "active", PAUSED: "paused", DONE: "done" }).map(([value, label]) =>
     html`<option value=${value} .selected=${value === (page.query.get("status") ?? "")}>${label}</option>`)}</select></label>
   <button>Search</button>
