@@ -262,9 +262,13 @@ public final class TaskCall<R> implements Callable<R> {
   }
 
   /**
-   * Returns this call with a key that makes it safe to repeat. All calls of one task with one key
-   * have the same id, and the first is stored. While the store keeps it, a call with other
-   * arguments is refused. Only for {@link StoredTasks}.
+   * Returns this call with a key that makes it safe to repeat. Of the calls of one task with one
+   * key, the first is stored. While the store keeps it, the id of a repeat leads to that task, and
+   * a call with other arguments or another context is refused. In a transaction, the id of such a
+   * call leads to its own refusal. Only for {@link StoredTasks}.
+   *
+   * <p>Equal calls get the same id, unless they have a {@link Secret} that is not encrypted, or the
+   * key for encryption has changed.
    */
   public TaskCall<R> idempotencyKey(String key) {
     return with(others -> {
@@ -274,8 +278,10 @@ public final class TaskCall<R> implements Callable<R> {
   }
 
   /**
-   * Returns this call with its id, in place of an {@link #idempotencyKey(String)}. A second call
-   * with the same id changes nothing. Only for {@link StoredTasks}.
+   * Returns this call with its id, in place of an {@link #idempotencyKey(String)}. A repeat with
+   * the same id changes nothing, and another call is refused. A transaction asks an engine for
+   * that. If none answers, or the other call is not committed yet, the id leads to the first call,
+   * and the refusal is a failed task with a new id. Only for {@link StoredTasks}.
    *
    * @throws IllegalArgumentException if the id is no UUID
    */

@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>With {@code until(STARTED)}, the task waits in the store until a slot is nearly free, and
  *       gives up its key as it goes to the broker. So a call that comes after its start is never
  *       dropped.
+ *   <li>Calls merge only if their headers and keys agree, apart from traces and from {@code
+ *       warren.context.ignore-in-keys}. Otherwise a named key is refused. A follow-up then runs
+ *       without its key.
  *   <li>Debounced calls merge only if they have the same queue, key, order and limits. The newest
- *       call also sets headers and expiry.
+ *       call also sets the expiry.
  * </ul>
  *
  * <p>A duplicate of another kind becomes this:

@@ -3,6 +3,7 @@ package dev.warren.autoconfigure;
 import dev.warren.ContextCarrier;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.wire.ContextHeaders;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -51,6 +52,9 @@ final class BuiltInContext implements ContextCarrier {
     }
     if (settings.principal()) {
       Security.capture(headers);
+    }
+    if (!settings.ignoreInKeys().isEmpty()) {
+      headers.put(ContextHeaders.IGNORED, String.join(",", settings.ignoreInKeys()));
     }
     TaskCall<?> call = given;
     for (Map.Entry<String, @Nullable String> header : headers.entrySet()) {

@@ -38,11 +38,16 @@ final class SendAfterCommit implements TransactionSynchronization {
       Intake intake, Predicate<Intake.Entry> latecomers, Iterable<? extends TaskCall<R>> calls) {
     SendAfterCommit waiting = new SendAfterCommit(intake, latecomers);
     List<TaskId<R>> ids = new ArrayList<>();
+    List<Intake.Entry> chosen = new ArrayList<>();
     for (TaskCall<R> call : calls) {
       Intake.Entry entry = intake.write(call);
       waiting.entries.add(entry);
       ids.add(TaskId.of(entry.id().toString(), call.task()));
+      if (call.id() != null) {
+        chosen.add(entry);
+      }
     }
+    intake.requireOwnIds(chosen);
     TransactionSynchronizationManager.registerSynchronization(waiting);
     return ids;
   }

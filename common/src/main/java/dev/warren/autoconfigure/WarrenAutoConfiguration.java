@@ -205,7 +205,7 @@ public class WarrenAutoConfiguration {
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
   @Nullable ContextCarrier warrenContext(ContextSettings settings) {
-    return settings.equals(new ContextSettings(null, null, null))
+    return settings.equals(new ContextSettings(null, null, null, null))
         ? null
         : new BuiltInContext(settings);
   }

@@ -172,4 +172,9 @@ public final class OwnEngine {
   public void failed() {
     rests = Deadline.in(REST);
   }
+
+  /** Ends the time after {@link #failed}, because the engine works, or the other way does not. */
+  public void recovered() {
+    rests = Deadline.in(Duration.ZERO);
+  }
 }

@@ -25,13 +25,16 @@ import tools.jackson.databind.node.ObjectNode;
  * The messages between a client and an engine. Thread-safe.
  *
  * <p>New tasks go to the intake, one <em>entry</em> a line. An entry is the body of {@code POST
- * /api/v1/tasks}, which begins with the task's {@code id}, and may have a {@code traceparent}.
- * Outboxes keep entries, so every later version must read them.
+ * /api/v1/tasks}, which begins with the task's {@code id}, and may have a {@code traceparent} and a
+ * {@link #KEY_ID}. Outboxes keep entries, so every later version must read them.
  *
  * <p>A request is a JSON object with an {@link Operation}. Each answer is a reply whose task id is
  * the correlation id of its message.
  */
 public final class IntakeFormat {
+
+  /** The member of an entry that has the id of its idempotency key. */
+  public static final String KEY_ID = "keyId";
 
   /** The content type of a message of entries. */
   public static final String ENTRIES = "application/x-ndjson";
@@ -106,6 +109,8 @@ public final class IntakeFormat {
      * A request about the stored map {@code id}, which its {@code verb} names; see {@link MapVerb}.
      */
     MAP,
+    /** Refuses the first of some {@code entries} whose id is that of another call. Stores none. */
+    CHECK_IDS,
     /** Takes an {@code entry} as the intake does, but only from the engine's own application. */
     TAKE,
     /** The tasks of {@code ids} whose blobs the store does not need: {@code unneeded}. */
@@ -156,6 +161,14 @@ public final class IntakeFormat {
       }
     }
     return entry;
+  }
+
+  /** Returns an entry that was written with the id of its key, with an id of its own. */
+  public static byte[] withOwnId(byte[] entry, UUID id) {
+    ByteArrayOutputStream keyed = new ByteArrayOutputStream();
+    keyed.writeBytes("%s%s\",\"%s\":\"".formatted(BEGINNING, id, KEY_ID).getBytes(UTF_8));
+    keyed.write(entry, BEGINNING.length(), entry.length - BEGINNING.length());
+    return keyed.toByteArray();
   }
 
   /** Returns a call as the REST API takes it. */

@@ -3,6 +3,7 @@ package dev.warren.wire;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * A task's state or result, as {@link WireFormat} writes and reads it.
@@ -110,5 +111,14 @@ public record ReplyMessage(
         ReplyExtras.NONE.about(extras.ticket(), extras.life(), extras.lineage()),
         started,
         done);
+  }
+
+  /** Returns about how many bytes it has, if {@link WireFormat#encodeResult} has written it. */
+  public long size() {
+    long size = result instanceof RawValue json ? json.rawValue().toString().length() : 0;
+    if (error != null) {
+      size += error.message().length() + String.valueOf(error.trace()).length();
+    }
+    return size + extras.log().stream().mapToLong(line -> line.text().length()).sum();
   }
 }

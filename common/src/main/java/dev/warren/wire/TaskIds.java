@@ -84,4 +84,12 @@ public final class TaskIds {
       return null; // another client's id
     }
   }
+
+  /**
+   * Returns what the ids of all calls with one idempotency key have in common. Those are of version
+   * 5, and differ in their lower half. Returns any other id as it is.
+   */
+  public static UUID stem(UUID id) {
+    return id.version() == 5 ? new UUID(id.getMostSignificantBits(), VARIANT) : id;
+  }
 }

@@ -18,8 +18,13 @@ interface CallersTransaction {
   /** Whether a rollback may follow, unless tasks in front of the outbox have asked that already. */
   boolean isOpen() throws SQLException;
 
+  /** Runs a query that sees what the caller sees. */
+  <T> T read(SqlWork<T> select) throws SQLException;
+
   /** The rows of a task, as the caller sees them. */
-  List<RowKey> rows(UUID task) throws SQLException;
+  default List<RowKey> rows(UUID task) throws SQLException {
+    return read(connection -> OutboxRows.of(connection, task));
+  }
 
   /** Whether the caller may have written a row of this task, and not committed it. */
   boolean mayHold(UUID task) throws SQLException;

@@ -183,8 +183,7 @@ public final class Outbox implements AutoCloseable {
     Map<RowKey, byte[]> waiting = committed(rows);
     if (waiting.keySet().stream().allMatch(row -> row.order() == null)) {
       try {
-        waiting.forEach(
-            (row, message) -> Intake.of(direct).send(new Intake.Entry(row.task(), message)).join());
+        waiting.forEach((row, message) -> Intake.of(direct).send(row.entry(message)).join());
         return;
       } catch (CompletionException e) {
         throw e.getCause() instanceof WarrenException cause ? cause : e;

@@ -1,6 +1,8 @@
 package dev.warren.jdbc;
 
 import dev.warren.client.stored.Intake;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.TaskIds;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -34,11 +36,21 @@ final class OutboxRows {
   /**
    * A row.
    *
+   * @param task the {@link TaskIds#stem} of its id, so that the calls of one key keep their order
    * @param nonce tells rows of one task apart, so that an insert never violates a constraint
    * @param size the bytes of its message
    * @param order the series within which it keeps its place, or null
    */
-  record RowKey(UUID task, long nonce, int size, @Nullable UUID order) {}
+  record RowKey(UUID task, long nonce, int size, @Nullable UUID order) {
+
+    /** Returns the entry that is this row's message. */
+    Intake.Entry entry(byte[] message) {
+      return new Intake.Entry(Objects.requireNonNullElse(IntakeFormat.id(message), task), message);
+    }
+  }
+
+  /** The times by which rows must be due: all, and those of a series. */
+  record DueBy(long any, long ofSeries) {}
 
   private OutboxRows() {}
 
@@ -52,7 +64,7 @@ final class OutboxRows {
       for (Intake.Entry entry : entries) {
         RowKey key =
             new RowKey(
-                entry.id(),
+                TaskIds.stem(entry.id()),
                 ThreadLocalRandom.current().nextLong(),
                 entry.bytes().length,
                 series.of(entry));
@@ -68,13 +80,25 @@ final class OutboxRows {
     return keys;
   }
 
-  /** The rows of a task. */
+  /** The rows of a task, and of the other calls with its idempotency key. */
   static List<RowKey> of(Connection connection, UUID task) throws SQLException {
     try (PreparedStatement select =
-        connection.prepareStatement(SELECT_KEYS + "where task_id = ?")) {
-      select.setString(1, task.toString());
+        connection.prepareStatement(SELECT_KEYS + "where task_id in (?, ?) order by place")) {
+      select.setString(1, TaskIds.stem(task).toString());
+      select.setString(2, task.toString()); // a row that an earlier release has written
       return keys(select, Long.MAX_VALUE);
     }
+  }
+
+  /** Returns the message of the first call with an id; empty if there is none. */
+  static byte[] firstCall(Connection connection, UUID id) throws SQLException {
+    for (RowKey row : of(connection, id)) {
+      byte[] message = message(connection, row);
+      if (id.equals(IntakeFormat.id(message))) {
+        return message;
+      }
+    }
+    return new byte[0];
   }
 
   /** The earliest row of each series that has one. */
@@ -164,16 +188,18 @@ final class OutboxRows {
    *
    * @param mostBytes the last row may exceed it
    */
-  static List<RowKey> claim(Connection connection, long dueBy, long until, int most, long mostBytes)
+  static List<RowKey> claim(
+      Connection connection, DueBy dueBy, long until, int most, long mostBytes)
       throws SQLException {
     List<RowKey> keys;
     try (PreparedStatement select =
         connection.prepareStatement(
             SELECT_KEYS
-                + "where due_at <= ? order by due_at limit "
+                + "where due_at <= ? and (order_key is null or due_at <= ?) order by due_at limit "
                 + most
                 + " for update skip locked")) {
-      select.setLong(1, dueBy);
+      select.setLong(1, dueBy.any());
+      select.setLong(2, dueBy.ofSeries());
       keys = keys(select, mostBytes);
     }
     if (keys.isEmpty()) {

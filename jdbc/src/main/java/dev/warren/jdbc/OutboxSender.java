@@ -13,12 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -49,12 +50,11 @@ import org.slf4j.LoggerFactory;
  *       deleted. So neither a failure nor another instance changes their order. A row passes none
  *       of another series with which it shares a key. An ordered call that names no key may have
  *       any of its queue.
+ *   <li>A frozen instance may hold the calls that {@linkplain Intake.Entry#hasOrder have an order}.
+ *       They have a {@link SendWindow} of their own, so no other row waits for them.
  * </ol>
  */
 final class OutboxSender implements AutoCloseable {
-  private static final int BATCH = 250;
-  private static final int MOST_ROWS = 2_000;
-  private static final long MOST_BYTES = 4 << 20;
   private static final int MOST_HINTS = 50_000;
   private static final Duration SWEEPS = Duration.ofSeconds(1);
   private static final Duration IDLE_SWEEPS = Duration.ofSeconds(2);
@@ -64,7 +64,7 @@ final class OutboxSender implements AutoCloseable {
   private static final Duration LAST_SENDS = Duration.ofSeconds(3);
   private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
 
-  private record Answer(RowKey row, @Nullable Throwable failure) {}
+  private record Answer(RowKey row, SendWindow window, @Nullable Throwable failure) {}
 
   private final DataSource source;
   private final SingleStatements statements;
@@ -81,7 +81,8 @@ final class OutboxSender implements AutoCloseable {
   private volatile boolean isHurried; // written by callers
 
   // Only the thread uses these.
-  private final Map<RowKey, Deadline> underWay = new LinkedHashMap<>();
+  private final SendWindow plain;
+  private final SendWindow ordered;
 
   /** Sorted, so that two instances which delete the same rows cannot deadlock. */
   private final Set<RowKey> confirmed =
@@ -90,12 +91,13 @@ final class OutboxSender implements AutoCloseable {
   /** The ordered keys that may have rows, and the row of each that was sent last. */
   private final Map<UUID, @Nullable RowKey> orders = new LinkedHashMap<>();
 
-  private long bytesUnderWay;
-  private boolean isFailing;
+  /** The series that wait for room among the ordered rows. A sweep finds any further ones. */
+  private final SequencedSet<UUID> held = new LinkedHashSet<>();
+
   private boolean hasBacklog;
   private Deadline nextSweep = Deadline.in(Duration.ZERO);
   private Deadline nextEagerSweep = Deadline.in(Duration.ZERO);
-  private Deadline nextProbe = Deadline.in(Duration.ZERO);
+
   private Deadline nextDelete = Deadline.in(Duration.ZERO);
 
   /**
@@ -111,6 +113,8 @@ final class OutboxSender implements AutoCloseable {
     this.series = series;
     this.intake = intake;
     this.lease = lease;
+    this.plain = new SendWindow(lease);
+    this.ordered = new SendWindow(lease);
     this.watch = new OutboxWatch(source, lease);
   }
 
@@ -152,11 +156,7 @@ final class OutboxSender implements AutoCloseable {
     while (!end.hasPassed()) {
       try {
         boolean hasMore = step();
-        if (isClosing()
-            && hints.isEmpty()
-            && underWay.isEmpty()
-            && confirmed.isEmpty()
-            && orders.isEmpty()) {
+        if (isClosing() && !hasUnsent() && confirmed.isEmpty()) {
           break;
         }
         if (!hasMore) {
@@ -171,9 +171,21 @@ final class OutboxSender implements AutoCloseable {
         }
       }
     }
-    if (isFailing || hasBacklog || !hints.isEmpty() || !underWay.isEmpty() || !orders.isEmpty()) {
+    if (plain.isFailing() || ordered.isFailing() || hasBacklog || hasUnsent()) {
       reportWaiting();
     }
+  }
+
+  private boolean hasUnsent() {
+    return !hints.isEmpty()
+        || plain.size() + ordered.size() > 0
+        || !orders.isEmpty()
+        || !held.isEmpty();
+  }
+
+  /** Returns whether a row is under way, or only waits to be deleted. */
+  private boolean isSent(RowKey row) {
+    return plain.contains(row) || ordered.contains(row) || confirmed.contains(row);
   }
 
   private void reportWaiting() {
@@ -197,16 +209,14 @@ final class OutboxSender implements AutoCloseable {
     if (!eager.hasPassed()) {
       return EAGER_SWEEPS;
     }
-    return confirmed.isEmpty() && underWay.isEmpty() && nextProbe.hasPassed()
-        ? nextSweep.left()
-        : DELETES;
+    return confirmed.isEmpty() && plain.isIdle() && ordered.isIdle() ? nextSweep.left() : DELETES;
   }
 
   /** Returns whether there is more to do at once. */
   private boolean step() throws SQLException {
     takeAnswers();
     watch.look();
-    if (confirmed.size() >= BATCH
+    if (confirmed.size() >= SendWindow.BATCH
         || (!confirmed.isEmpty() && (isHurried || nextDelete.hasPassed() || !orders.isEmpty()))) {
       statements.run(connection -> OutboxRows.delete(connection, confirmed));
       confirmed.clear();
@@ -214,7 +224,7 @@ final class OutboxSender implements AutoCloseable {
     }
     if (hasRoom() && !hints.isEmpty()) {
       List<RowKey> rows = takeHints();
-      rows.removeIf(row -> underWay.containsKey(row) || confirmed.contains(row)); // announced twice
+      rows.removeIf(this::isSent); // announced twice
       if (!rows.isEmpty()) {
         send(statements.run(connection -> OutboxRows.read(connection, rows)));
       }
@@ -222,7 +232,11 @@ final class OutboxSender implements AutoCloseable {
     if (hasRoom() && isSweepDue()) {
       sweep();
     }
-    boolean hasOrdered = bytesUnderWay < MOST_BYTES && !isProbing() && sendOrdered();
+    for (int i = 0; i < ordered.batch() && ordered.hasRoom() && !held.isEmpty(); i++) {
+      orders.putIfAbsent(held.removeFirst(), null);
+    }
+    orders.keySet().removeIf(held::contains);
+    boolean hasOrdered = plain.hasRoom() && sendOrdered();
     return hasOrdered || (hasRoom() && (!hints.isEmpty() || isSweepDue()));
   }
 
@@ -230,11 +244,8 @@ final class OutboxSender implements AutoCloseable {
   private boolean sendOrdered() throws SQLException {
     List<UUID> free =
         orders.entrySet().stream()
-            .filter(one ->
-                one.getValue() == null
-                    || !(underWay.containsKey(one.getValue())
-                        || confirmed.contains(one.getValue())))
-            .limit(batch())
+            .filter(one -> one.getValue() == null || !isSent(one.getValue()))
+            .limit(plain.batch())
             .map(Map.Entry::getKey)
             .toList();
     if (free.isEmpty()) {
@@ -242,16 +253,16 @@ final class OutboxSender implements AutoCloseable {
     }
     Map<UUID, RowKey> firsts = statements.run(connection -> OutboxRows.firsts(connection, free));
     List<RowKey> rows = new ArrayList<>();
-    long bytes = bytesUnderWay;
+    long room = plain.freeBytes();
     for (UUID order : free) {
       RowKey first = firsts.get(order);
       if (first == null
           || first.equals(orders.get(order))) { // it has failed, and waits for a sweep
         orders.remove(order);
-      } else if (bytes < MOST_BYTES) {
+      } else if (room > 0) {
         orders.put(order, first);
         rows.add(first);
-        bytes += first.size();
+        room -= first.size();
       }
     }
     Map<RowKey, byte[]> ready =
@@ -268,7 +279,7 @@ final class OutboxSender implements AutoCloseable {
     Map<RowKey, byte[]> ready = new LinkedHashMap<>();
     for (Map.Entry<RowKey, byte[]> one : rows.entrySet()) {
       RowKey row = one.getKey();
-      Intake.Order order = new Intake.Entry(row.task(), one.getValue()).order();
+      Intake.Order order = row.entry(one.getValue()).order();
       UUID earlier =
           order.isKeyless()
               ? OutboxRows.earlierSeries(connection, row, Objects.requireNonNull(row.order()))
@@ -303,50 +314,35 @@ final class OutboxSender implements AutoCloseable {
     return null;
   }
 
-  private int batch() {
-    return isFailing ? 1 : BATCH;
-  }
-
-  /** Whether sends fail, and it is too early for another one. */
-  private boolean isProbing() {
-    return isFailing && !(underWay.isEmpty() && nextProbe.hasPassed());
-  }
-
   private boolean hasRoom() {
-    return !isProbing()
-        && Math.max(underWay.size(), orders.size()) + BATCH <= MOST_ROWS
-        && bytesUnderWay < MOST_BYTES;
+    return plain.hasRoom()
+        && orders.size() - ordered.size() + SendWindow.BATCH <= SendWindow.MAX_ROWS;
   }
 
   private boolean isSweepDue() {
     boolean isEager = !eager.hasPassed() && nextEagerSweep.hasPassed();
-    return !isClosing() && (nextSweep.hasPassed() || ((hasBacklog || isEager) && !isStuck()));
-  }
-
-  private boolean isStuck() {
-    return isFailing
-        || (!underWay.isEmpty()
-            && underWay.values().iterator().next().left().compareTo(lease.dividedBy(2)) < 0);
+    return !isClosing() && (nextSweep.hasPassed() || ((hasBacklog || isEager) && !plain.isStuck()));
   }
 
   private List<RowKey> takeHints() {
     List<RowKey> rows = new ArrayList<>();
-    long bytes = bytesUnderWay;
+    long room = plain.freeBytes();
     RowKey row;
-    while (rows.size() < batch() && bytes < MOST_BYTES && (row = hints.poll()) != null) {
+    while (rows.size() < plain.batch() && room > 0 && (row = hints.poll()) != null) {
       rows.add(row);
-      bytes += row.size();
+      room -= row.size();
     }
     return rows;
   }
 
   private void sweep() throws SQLException {
     long now = System.currentTimeMillis();
-    long dueBy = isStuck() ? now - HEAD_START.toMillis() : now;
-    long room = MOST_BYTES - bytesUnderWay;
+    long late = now - HEAD_START.toMillis();
+    OutboxRows.DueBy dueBy =
+        new OutboxRows.DueBy(plain.isStuck() ? late : now, ordered.isStuck() ? late : now);
     nextSweep = Deadline.in(SWEEPS);
     nextEagerSweep = Deadline.in(EAGER_SWEEPS);
-    if (!hasBacklog && underWay.isEmpty() && !OutboxRows.hasAny(source)) {
+    if (!hasBacklog && plain.size() + ordered.size() == 0 && !OutboxRows.hasAny(source)) {
       nextSweep = Deadline.in(IDLE_SWEEPS);
       watch.foundEmpty();
       return;
@@ -357,9 +353,14 @@ final class OutboxSender implements AutoCloseable {
             connection ->
                 OutboxRows.read(
                     connection,
-                    OutboxRows.claim(connection, dueBy, now + lease.toMillis(), batch(), room)));
+                    OutboxRows.claim(
+                        connection,
+                        dueBy,
+                        now + lease.toMillis(),
+                        plain.batch(),
+                        plain.freeBytes())));
     send(rows);
-    hasBacklog = rows.size() == batch() || bytesUnderWay >= MOST_BYTES;
+    hasBacklog = rows.size() == plain.batch() || plain.freeBytes() <= 0;
   }
 
   private void send(Map<RowKey, byte[]> rows) {
@@ -374,45 +375,46 @@ final class OutboxSender implements AutoCloseable {
   }
 
   private void send(RowKey row, byte[] message) {
-    if (!confirmed.contains(row) && underWay.putIfAbsent(row, Deadline.in(lease)) == null) {
-      bytesUnderWay += row.size();
-      var _ =
-          CompletableFuture.completedFuture(new Intake.Entry(row.task(), message))
-              .thenCompose(intake)
-              .whenComplete((nothing, failure) -> {
-                answers.add(new Answer(row, failure));
-                LockSupport.unpark(thread);
-              });
+    if (isSent(row)) {
+      return;
     }
+    Intake.Entry entry = row.entry(message);
+    UUID order = row.order();
+    SendWindow window = order != null && entry.hasOrder() ? ordered : plain;
+    if (order != null && window == ordered && !ordered.hasRoom()) {
+      orders.remove(order);
+      if (held.size() < MOST_HINTS) {
+        held.add(order);
+      }
+      return;
+    }
+    window.add(row);
+    var _ =
+        CompletableFuture.completedFuture(entry)
+            .thenCompose(intake)
+            .whenComplete((nothing, failure) -> {
+              answers.add(new Answer(row, window, failure));
+              LockSupport.unpark(thread);
+            });
   }
 
   private void takeAnswers() {
     for (Answer answer = answers.poll(); answer != null; answer = answers.poll()) {
-      if (underWay.remove(answer.row()) != null) {
-        bytesUnderWay -= answer.row().size();
-      }
       Throwable failure = answer.failure();
-      isFailing = failure != null;
+      answer.window().answered(answer.row(), failure != null);
       watch.sent(answer.row(), failure == null ? null : ErrorText.of(failure));
       if (failure == null) {
         confirmed.add(answer.row());
       } else {
-        nextProbe = Deadline.in(DELETES);
         warn("Failed to send tasks from the outbox ({}); they stay there, and go later", failure);
       }
     }
-    Iterator<Map.Entry<RowKey, Deadline>> oldest = underWay.entrySet().iterator();
-    while (oldest.hasNext()) {
-      Map.Entry<RowKey, Deadline> row = oldest.next();
-      if (!row.getValue().hasPassed()) {
-        break;
-      }
-      bytesUnderWay -= row.getKey().size();
-      oldest.remove();
-      isFailing = true;
-      watch.sent(row.getKey(), "no engine has confirmed it; see that one runs");
-      if (warnings.tryAcquire("silence")) {
-        log.warn("Tasks from the outbox are not confirmed after {}; they stay there", lease);
+    for (SendWindow window : List.of(plain, ordered)) {
+      for (RowKey row : window.expire()) {
+        watch.sent(row, "no engine has confirmed it; see that one runs");
+        if (warnings.tryAcquire("silence")) {
+          log.warn("Tasks from the outbox are not confirmed after {}; they stay there", lease);
+        }
       }
     }
   }

@@ -11,18 +11,24 @@ import dev.warren.TaskStream;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EngineUnavailableException;
+import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.client.stored.CallIds;
 import dev.warren.client.stored.ForwardingTasks;
 import dev.warren.client.stored.Intake;
 import dev.warren.client.stored.ReportedStatus;
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.IntakeTopology;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.StrictJson;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -81,13 +87,18 @@ final class OutboxTasks extends ForwardingTasks {
   public <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls) {
     Intake intake = Intake.of(others());
     List<Intake.Entry> entries = new ArrayList<>();
+    List<Intake.Entry> chosen = new ArrayList<>();
     List<TaskId<R>> ids = new ArrayList<>();
     for (TaskCall<R> call : calls) {
       Intake.Entry entry = intake.write(call);
       entries.add(entry);
       ids.add(TaskId.of(entry.id().toString(), call.task()));
+      if (call.id() != null) {
+        chosen.add(entry);
+      }
     }
     try {
+      requireOwnIds(chosen);
       transaction.write(dueIn ->
           connection ->
               outbox
@@ -105,6 +116,25 @@ final class OutboxTasks extends ForwardingTasks {
           e);
     }
     return ids;
+  }
+
+  /** Refuses an id that another call has. Reads the outbox first, as {@link #find} does. */
+  private void requireOwnIds(List<Intake.Entry> chosen) throws SQLException {
+    Map<UUID, byte[]> firsts = new HashMap<>();
+    for (Intake.Entry entry : chosen) {
+      byte[] first = firsts.get(entry.id());
+      if (first == null) {
+        first = transaction.read(connection -> OutboxRows.firstCall(connection, entry.id()));
+        firsts.put(entry.id(), first.length == 0 ? entry.bytes() : first);
+      }
+      if (first.length > 0
+          && !CallIds.mayBeSame(StrictJson.read(first), StrictJson.read(entry.bytes()))) {
+        throw new TaskRefusedException(
+            entry.id().toString(),
+            "its id is that of another call, with another task, other arguments or another context; give it an id of its own");
+      }
+    }
+    Intake.of(others()).requireOwnIds(chosen);
   }
 
   /** Reads the outbox first: a task leaves it only after the engine has the task. */
@@ -207,7 +237,9 @@ final class OutboxTasks extends ForwardingTasks {
 
   private Optional<byte[]> message(TaskId<?> id) {
     try {
-      return outbox.committed(transaction.rows(id.uuid())).values().stream().findFirst();
+      return outbox.committed(transaction.rows(id.uuid())).values().stream()
+          .filter(message -> id.uuid().equals(IntakeFormat.id(message)))
+          .findFirst();
     } catch (SQLException e) {
       throw Outbox.unreadable(e);
     }

@@ -1,6 +1,7 @@
 package dev.warren.jdbc;
 
 import dev.warren.OutboxBacklog;
+import dev.warren.client.stored.Intake;
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -29,7 +31,7 @@ final class OutboxWatch {
   /** A long backlog is read for a twentieth of the time at most. */
   private static final int SHARE = 20;
 
-  private record Seen(String task, Instant since) {}
+  private record Seen(UUID id, String task, Instant since) {}
 
   private final DataSource source;
   private final Duration lease;
@@ -79,8 +81,8 @@ final class OutboxWatch {
       found.put(
           row,
           seen == null
-              ? new Seen(name(OutboxRows.message(connection, row)), Instant.now())
-              : new Seen(seen.task, since(row, seen.since)));
+              ? seenNow(row.entry(OutboxRows.message(connection, row)))
+              : new Seen(seen.id, seen.task, since(row, seen.since)));
     }
     note(count, found);
     return count;
@@ -90,6 +92,10 @@ final class OutboxWatch {
   private static Instant since(RowKey row, Instant noticed) {
     Instant made = row.task().version() == 7 ? TaskIds.createdAt(row.task().toString()) : null;
     return made != null && made.isBefore(noticed) ? made : noticed;
+  }
+
+  private static Seen seenNow(Intake.Entry entry) {
+    return new Seen(entry.id(), name(entry.bytes()), Instant.now());
   }
 
   private static String name(byte[] message) {
@@ -142,7 +148,7 @@ final class OutboxWatch {
         oldest.entrySet().stream()
             .map(row ->
                 new OutboxBacklog.Row(
-                    row.getKey().task(),
+                    row.getValue().id,
                     row.getValue().task,
                     Duration.between(row.getValue().since, now),
                     errors.getOrDefault(row.getKey(), lastError)))

@@ -1,10 +1,8 @@
 package dev.warren.jdbc;
 
-import dev.warren.jdbc.OutboxRows.RowKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.UUID;
 
 /** The transaction of a connection. Nobody tells of its commit, so its rows are due at once. */
@@ -30,8 +28,8 @@ record PlainTransaction(Connection connection, Outbox outbox) implements Callers
   }
 
   @Override
-  public List<RowKey> rows(UUID task) throws SQLException {
-    return OutboxRows.of(connection, task);
+  public <T> T read(SqlWork<T> select) throws SQLException {
+    return select.run(connection);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.warren.jdbc;
 
 import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.rabbit.connection.Deadline;
+import dev.warren.wire.TaskIds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,7 @@ final class RecentRows {
   List<RowKey> latest(UUID task) {
     List<RowKey> rows = rows();
     RowKey last = rows.isEmpty() ? null : rows.get(rows.size() - 1);
-    return last != null && last.task().equals(task) ? List.of(last) : List.of();
+    return last != null && last.task().equals(TaskIds.stem(task)) ? List.of(last) : List.of();
   }
 
   private List<RowKey> rows() {

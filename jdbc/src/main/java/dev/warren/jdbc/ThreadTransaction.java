@@ -52,11 +52,7 @@ record ThreadTransaction(SpringTransactions transactions, Outbox outbox, Duratio
   }
 
   @Override
-  public List<RowKey> rows(UUID task) throws SQLException {
-    return read(connection -> OutboxRows.of(connection, task));
-  }
-
-  <T> T read(SqlWork<T> select) throws SQLException {
+  public <T> T read(SqlWork<T> select) throws SQLException {
     return transactions.isActive()
             || transactions
                 .isEnding() // a second connection could wait for the callers of all others

@@ -42,6 +42,7 @@
  *   <li>An ordered call that leaves its key to {@code @Task(key = …)} keeps its place among all
  *       ordered calls of its queue. Such rows leave one at a time, so name the key where speed
  *       matters.
+ *   <li>A frozen instance delays only ordered and debounced calls, if this one has an engine.
  *   <li>Of two calls with one id or idempotency key, the first wins. If their ordered keys differ,
  *       the second may wait in the outbox for {@code take-over-after}.
  *   <li>{@code cancel}, {@code signal} and {@code retry} wait for the task's row to leave the

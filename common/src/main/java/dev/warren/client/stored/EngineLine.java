@@ -167,15 +167,25 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
     broker.ownEngine().needsAny();
     Duration limit = Collections.min(List.of(timeout, IntakeTopology.REQUEST_TIMEOUT));
     OwnEngine.Door door = operation == Operation.REHEARSE ? null : shortcut();
-    if (door == null) {
-      RawValue json = new RawValue(JsonMapper.shared().writeValueAsString(request));
-      return JsonMapper.shared()
-          .treeToValue(ask(operation, Map.of("request", json), limit).join(), StepAnswer.class);
+    try {
+      if (door == null) {
+        RawValue json = new RawValue(JsonMapper.shared().writeValueAsString(request));
+        return JsonMapper.shared()
+            .treeToValue(ask(operation, Map.of("request", json), limit).join(), StepAnswer.class);
+      }
+      CompletableFuture<StepAnswer> answer = opened();
+      failAfter(limit, answer, this::silent);
+      door.step(request, answer);
+      return answer.join();
+    } catch (CompletionException e) {
+      // The next try takes the other way. Over the broker, a frozen engine may have got this one.
+      if (door != null) {
+        avoidOwnEngine();
+      } else if (intake.equals(broker.settings().intake())) {
+        trustOwnEngine();
+      }
+      throw e;
     }
-    CompletableFuture<StepAnswer> answer = opened();
-    failAfter(limit, answer, this::silent);
-    door.step(request, answer);
-    return answer.join();
   }
 
   /**
@@ -225,8 +235,18 @@ final class EngineLine implements ReplyListener.Handler, SharedRequests.Line, Au
 
   /** Returns the application's engine for new tasks; null if they have to take the broker. */
   @Nullable LocalEngine ownEngine() {
-    OwnEngine.Door door = shortcut();
+    OwnEngine.Door door = broker.ownEngine().workingDoor();
     return door == null ? null : door.forClients();
+  }
+
+  /** Whether that engine has not lately failed. */
+  boolean trustsOwnEngine() {
+    return shortcut() != null;
+  }
+
+  /** Ends what {@link #avoidOwnEngine} has begun. */
+  void trustOwnEngine() {
+    broker.ownEngine().recovered();
   }
 
   /** As {@link OwnEngine#onlyEngine()}, and null once this line is closed. */

@@ -6,7 +6,6 @@ import dev.warren.StoredMap;
 import dev.warren.TaskCall;
 import dev.warren.Workflows;
 import dev.warren.client.submit.Messages;
-import dev.warren.schedule.Hash;
 import dev.warren.wire.CallClock;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.IntakeFormat;
@@ -32,9 +31,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Writes calls as entries of the intake. Thread-safe. */
 public final class EntryWriter {
-
-  /** The namespace of the ids that idempotency keys give. Stored tasks depend on it. */
-  private static final UUID KEYS = UUID.fromString("8a7d3c52-0f1e-4b6a-9d44-5e2c71b0a9f3");
 
   private final WireFormat wire;
   private final IntakeFormat format;
@@ -216,7 +212,7 @@ public final class EntryWriter {
 
   private static UUID id(TaskCall<?> call) {
     if (call.idempotencyKey() != null) {
-      return Hash.uuid(KEYS, call.task().name() + "\n" + call.idempotencyKey());
+      return CallIds.ofKey(call.task().name(), call.idempotencyKey());
     }
     return Objects.requireNonNullElseGet(
         call.id(), () -> TaskIds.at(System.currentTimeMillis(), 7));

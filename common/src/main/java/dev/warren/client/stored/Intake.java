@@ -54,12 +54,29 @@ public interface Intake {
       return IntakeFormat.changesSchedule(bytes);
     }
 
-    /** Parses the entry, if it may keep an order. */
-    public Order order() {
-      if (ORDERING.stream().noneMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)) {
-        return new Order(List.of(), null);
+    /**
+     * Whether it matters which calls are stored before this one. Of two duplicates either may be
+     * the first, so an id or a unique key gives no order.
+     */
+    public boolean hasOrder() {
+      if (changesSchedule()) {
+        return true;
       }
-      JsonNode call = JsonMapper.shared().readTree(bytes);
+      JsonNode options = callIfOrdered().path("options");
+      return options.has("inOrder") || options.has("debounce");
+    }
+
+    /** Parses only an entry that may keep an order; any other gives a missing node. */
+    private JsonNode callIfOrdered() {
+
+      return ORDERING.stream().anyMatch(new String(bytes, StandardCharsets.ISO_8859_1)::contains)
+          ? JsonMapper.shared().readTree(bytes)
+          : MissingNode.getInstance();
+    }
+
+    /** Returns the calls among which the entry keeps its place in an outbox. */
+    public Order order() {
+      JsonNode call = callIfOrdered();
       JsonNode options = call.path("options");
       List<UUID> series = new ArrayList<>();
       if (options.has("inOrder")) {
@@ -116,6 +133,14 @@ public interface Intake {
    * @throws IllegalArgumentException if the call has callbacks
    */
   Entry write(TaskCall<?> call);
+
+  /**
+   * Refuses calls whose ids, which their caller has given them, belong to other calls in the store.
+   * For a caller that will not hear of a later refusal. Blocks for an engine, if one answers.
+   *
+   * @throws WarrenException.TaskRefusedException for the first such call
+   */
+  default void requireOwnIds(List<Entry> chosen) {}
 
   /**
    * Sends an entry. Never blocks. A call that the engine refuses becomes a failed task.

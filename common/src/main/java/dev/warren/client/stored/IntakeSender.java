@@ -55,16 +55,11 @@ import tools.jackson.databind.node.ObjectNode;
  *       have to be sent again.
  *   <li><b>I5</b> For an entry from an outbox only an engine's answer counts, because the broker
  *       may lose its data. In one process that holds for every entry.
- *   <li><b>I6</b> The application's own engine gets messages without the broker, also while the
- *       intake is silent, where a frozen instance may hold them. Such a message overtakes the
- *       intake, so it has no ordered entry. Nor has it one that a transaction sends itself, because
- *       other engines look for those behind a mark in the intake.
- *   <li><b>I7</b> Entries that may overtake have a {@link Lane} of their own, so they never wait
- *       for a message that needs the broker. I2 holds for each lane.
- *   <li><b>I8</b> Rows of an outbox stay in the common lane, and keep their order. They skip the
- *       broker only if nothing that this sender has published may still be in the intake, and only
- *       with new ids, on which no other sender's call can have an earlier claim. The lane then
- *       waits for the answer.
+ *   <li><b>I6</b> Entries without an order go to the application's own engine, and not through the
+ *       intake, where a frozen instance may hold them. If that engine has lately been slow or has
+ *       failed, they take both ways at once, and the first answer counts.
+ *   <li><b>I7</b> Such entries have a {@link Lane} of their own, so they never wait for a message
+ *       that needs the broker. I2 holds for each lane.
  * </ol>
  */
 final class IntakeSender {
@@ -92,8 +87,6 @@ final class IntakeSender {
       Intake.Entry entry,
       boolean isOrdered,
       boolean needsCommit,
-      boolean mayOvertake,
-      boolean isPlainRow,
       Deadline deadline,
       CompletableFuture<Void> sent) {}
 
@@ -103,15 +96,12 @@ final class IntakeSender {
     final Deque<Waiting> waiting = new ArrayDeque<>();
     int inFlight;
     boolean isOrderOpen;
-    boolean isHandingOver; // its only open message has rows for the own engine (I8)
   }
 
   private final EngineLine line;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final AtomicLong left = new AtomicLong(); // with the broker, since the last answer
-  private final AtomicLong abandoned = new AtomicLong(); // messages that ended without an answer
-  private final AtomicLong drained = new AtomicLong(); // those of them that have left the intake
   private final Lane common = new Lane();
   private final Lane overtaking = new Lane();
   private volatile long room = Long.MAX_VALUE; // written under the lock, which guards the next two
@@ -188,18 +178,15 @@ final class IntakeSender {
 
   /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
   CompletableFuture<Void> send(Intake.Entry entry, Origin origin) {
-    boolean isOrdered = !entry.order().series().isEmpty();
-    boolean isPlain = !isOrdered && !entry.changesSchedule();
+    boolean mayOvertake = line.hasSharedEngine() && !entry.hasOrder();
     Waiting one =
         new Waiting(
             entry,
-            isOrdered,
+            !mayOvertake && !entry.order().series().isEmpty(),
             origin == Origin.OUTBOX || line.isInProcess(),
-            origin == Origin.CALLER && isPlain,
-            origin == Origin.OUTBOX && isPlain && !entry.hasChosenId(),
             Deadline.in(settings.publishTimeout()),
             new CompletableFuture<>());
-    Lane lane = one.mayOvertake && line.hasSharedEngine() ? overtaking : common;
+    Lane lane = mayOvertake ? overtaking : common;
     synchronized (this) {
       int waiting = common.waiting.size() + overtaking.waiting.size();
       if (waiting >= settings.maxPending()) {
@@ -229,7 +216,6 @@ final class IntakeSender {
   private synchronized List<Waiting> nextBatch(Lane lane) {
     Deque<Waiting> waiting = lane.waiting;
     if (waiting.isEmpty()
-        || lane.isHandingOver
         || lane.inFlight >= (waiting.size() < MANY ? 1 : MOST_IN_FLIGHT)
         || (lane.isOrderOpen && waiting.element().isOrdered)
         || !(line.isClosed()
@@ -247,12 +233,6 @@ final class IntakeSender {
       batch.add(waiting.remove());
     }
     lane.isOrderOpen |= batch.stream().anyMatch(Waiting::isOrdered);
-    lane.isHandingOver =
-        lane.inFlight == 1
-            && drained.get() == abandoned.get()
-            && line.hasSharedEngine()
-            && batch.stream().anyMatch(Waiting::isPlainRow)
-            && batch.stream().allMatch(one -> one.isPlainRow || one.mayOvertake);
     return List.copyOf(batch);
   }
 
@@ -278,14 +258,10 @@ final class IntakeSender {
               line.replies().queue());
       Deadline deadline = batch.get(0).deadline;
       Runnable toDisk = () -> sendToDisk(message, deadline, answer);
-      if (!maySkipBroker(lane, batch) || !offered(batch, answer, heard, toDisk)) {
+      if (lane == common || !offered(batch, answer, heard, toDisk)) {
         boolean isPersistent = isSilent || !wasAnswered;
         Runnable unanswered =
             isPersistent ? () -> answer.complete(MissingNode.getInstance()) : toDisk;
-        long ahead = abandoned.get();
-        var _ =
-            answer.thenAccept(
-                value -> drained.accumulateAndGet(value.isMissingNode() ? 0 : ahead, Math::max));
         line.publish(
             settings.intake(),
             message,
@@ -296,9 +272,6 @@ final class IntakeSender {
       }
       var _ =
           answer.whenComplete((value, failure) -> {
-            if (failure != null || value.isMissingNode()) {
-              abandoned.incrementAndGet();
-            }
             ended(lane, batch);
             if (failure == null && value.isMissingNode()) {
               left.addAndGet(batch.stream().filter(one -> !one.needsCommit).count());
@@ -320,11 +293,7 @@ final class IntakeSender {
     }
   }
 
-  private synchronized boolean maySkipBroker(Lane lane, List<Waiting> batch) {
-    return lane.isHandingOver || batch.stream().allMatch(Waiting::mayOvertake);
-  }
-
-  /** Returns false if the application has no engine to take the message (I6). */
+  /** Hands a message to the own engine. Returns false if it has to take the broker now (I6). */
   private boolean offered(
       List<Waiting> batch,
       CompletableFuture<JsonNode> answer,
@@ -334,7 +303,9 @@ final class IntakeSender {
     if (engine == null) {
       return false;
     }
-    AtomicBoolean isOpen = new AtomicBoolean(true);
+    boolean isTrusted = line.trustsOwnEngine();
+    AtomicBoolean isOpen = new AtomicBoolean(isTrusted);
+    Deadline inTime = Deadline.in(PATIENCE);
     Runnable giveUp =
         () -> {
           if (isOpen.getAndSet(false)) {
@@ -349,12 +320,15 @@ final class IntakeSender {
             .accept(batch.stream().map(one -> one.entry.call()).toList(), false)
             .whenComplete((refusals, failure) -> {
               if (failure == null) {
+                if (!inTime.hasPassed()) {
+                  line.trustOwnEngine();
+                }
                 heard.accept(asAnswer(refusals, engine.room()));
               } else {
                 line.after(Duration.ZERO, answer, giveUp); // not on the engine's thread
               }
             });
-    return true;
+    return isTrusted;
   }
 
   private static JsonNode asAnswer(List<Optional<String>> refusals, long room) {
@@ -436,7 +410,7 @@ final class IntakeSender {
 
   private synchronized void ended(Lane lane, List<Waiting> batch) {
     lane.inFlight--;
-    lane.isHandingOver = false;
+
     lane.gathering.ended(batch.size(), lane.waiting.size());
     lane.isOrderOpen &= batch.stream().noneMatch(Waiting::isOrdered);
   }

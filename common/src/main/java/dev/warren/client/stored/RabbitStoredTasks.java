@@ -31,6 +31,7 @@ import dev.warren.client.submit.SendGuard;
 import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.connection.TaskWaits;
 import dev.warren.wire.ClientAction;
+import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.codec.Causes;
@@ -58,12 +59,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The implementation of {@link StoredTasks} on a broker. Thread-safe. */
 public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseable {
 
   /** How many tasks of one {@link #enqueueAll} are on their way at most. */
   private static final int WINDOW = 2000;
+
+  private static final long WINDOW_BYTES = 4 * 1024 * 1024;
 
   private static final Logger log = LoggerFactory.getLogger(RabbitStoredTasks.class);
 
@@ -73,6 +77,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   private final IntakeSender sender;
   private final AwaitedResults results;
   private final Management management;
+  private final IdCheck idCheck;
   private final AtomicLong ends = new AtomicLong(); // of all followers
 
   /** Touches the broker only when it is first used. */
@@ -81,6 +86,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     this.entries = new EntryWriter(warren.wire(), warren.broker().settings().defaultQueue());
     this.line = new EngineLine(warren);
     this.sender = new IntakeSender(line, warren.broker().settings());
+    this.idCheck = new IdCheck(line);
     this.results = new AwaitedResults(warren, line);
     this.management = new Management(line, warren.wire(), this);
   }
@@ -90,7 +96,18 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
     TaskCall<?> sent = warren.interceptors().apply(call);
     Entry entry = entries.write(sent, warren.telemetry().traceParent());
     CallCheck.require(entry.id(), sent, warren.wire().clock().now());
-    return new Entry(entry.id(), entry.bytes(), CallCheck.requireReadable(entry, sent));
+    JsonNode parsed = CallCheck.requireReadable(entry, sent);
+    if (sent.idempotencyKey() == null) {
+      return new Entry(entry.id(), entry.bytes(), parsed);
+    }
+    UUID id = CallIds.ofCall(entry.id(), parsed);
+    ((ObjectNode) parsed).put("id", id.toString()).put(IntakeFormat.KEY_ID, entry.id().toString());
+    return new Entry(id, IntakeFormat.withOwnId(entry.bytes(), id), parsed);
+  }
+
+  @Override
+  public void requireOwnIds(List<Entry> chosen) {
+    idCheck.require(chosen);
   }
 
   @Override
@@ -156,18 +173,23 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
       Iterable<? extends TaskCall<R>> calls, Predicate<Entry> goesAnotherWay) {
     List<TaskId<R>> ids = new ArrayList<>();
     Deque<Sent> open = new ArrayDeque<>();
+    long bytes = 0;
     boolean isSingle = calls instanceof Collection<?> all && all.size() == 1;
     try {
       for (TaskCall<R> call : calls) {
         Entry entry = write(Objects.requireNonNull(call, "a call is null"));
-        while (!open.isEmpty() && open.size() >= Math.min(WINDOW, sender.room())) {
+        while (!open.isEmpty()
+            && (open.size() >= Math.min(WINDOW, sender.room()) || bytes >= WINDOW_BYTES)) {
+          bytes -= open.element().bytes;
           awaitOldest(open);
         }
         if (!entry.changesSchedule()) {
           sender.requireRoom();
         }
         if (!goesAnotherWay.test(entry)) {
-          open.add(new Sent(ids.size(), send(entry, Origin.CALLER, isSingle)));
+          open.add(
+              new Sent(ids.size(), entry.bytes().length, send(entry, Origin.CALLER, isSingle)));
+          bytes += entry.bytes().length;
         }
         ids.add(TaskId.of(entry.id().toString(), call.task()));
       }
@@ -187,7 +209,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
   }
 
   /** The call with this number in its {@link #enqueueAll}. */
-  private record Sent(int number, CompletableFuture<Void> stored) {}
+  private record Sent(int number, int bytes, CompletableFuture<Void> stored) {}
 
   private static void awaitOldest(Deque<Sent> open) throws InterruptedException {
     EngineLine.await(open.element().stored);

@@ -48,12 +48,19 @@ public final class StepClient implements RehearsalSource {
   private final Map<EngineLine, ClaimBreaker> breakers = new ConcurrentHashMap<>();
   private final EngineLine line;
   private final boolean isStepped;
+  private final boolean isInProcess;
 
   /** Touches the broker only when it is first used. */
   public StepClient(Broker broker, WireFormat wire, ScheduledExecutorService timer) {
     this.opener = intake -> new EngineLine(broker, wire, () -> timer, ANSWERS, intake);
     this.line = lines.computeIfAbsent(broker.settings().intake(), opener);
     this.isStepped = broker.isStepped();
+    this.isInProcess = broker.inProcess() != null;
+  }
+
+  /** Whether the broker is in this process, and so stands still with it. */
+  public boolean isInProcess() {
+    return isInProcess;
   }
 
   /**
@@ -82,14 +89,7 @@ public final class StepClient implements RehearsalSource {
     Deadline end = Deadline.in(patience);
     try {
       return retrying(end)
-          .on(e -> {
-            boolean isTransient =
-                e instanceof CompletionException && !(e.getCause() instanceof EncodingException);
-            if (isTransient) {
-              its.avoidOwnEngine();
-            }
-            return isTransient;
-          })
+          .on(e -> e instanceof CompletionException && !(e.getCause() instanceof EncodingException))
           .call(() -> its.step(operation, request, end.left()));
     } catch (CompletionException e) {
       return e.getCause() instanceof EncodingException tooLarge

@@ -60,8 +60,12 @@ public final class BatchConsumer<T> {
 
   private static final Logger log = LoggerFactory.getLogger(BatchConsumer.class);
 
-  /** A small heap has room for this many replies, even for the largest. */
-  private static final int PREFETCH = 200;
+  /**
+   * The broker bounds only the number of messages. So they get an eighth of the heap at their
+   * default maximum of 1 MiB, which leaves room for what is read from them.
+   */
+  private static final int PREFETCH =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 8 / (1024 * 1024), 16, MOST);
 
   /** The largest number of bytes in a batch, which may be one transaction. */
   private static final int MOST_BYTES = 8 * 1024 * 1024;

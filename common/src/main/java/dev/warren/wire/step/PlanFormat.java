@@ -2,7 +2,10 @@ package dev.warren.wire.step;
 
 import dev.warren.Signal;
 import dev.warren.Workflows;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The tasks that an engine runs itself. Each argument of such a task is a stage, which begins when
@@ -45,5 +48,20 @@ public final class PlanFormat {
   /** Whether an engine runs the task of this name. */
   public static boolean is(@Nullable String task) {
     return WORKFLOW.equals(task) || UNDO.equals(task) || SIGNAL.equals(task);
+  }
+
+  /** Removes the options of a plan's calls from its stages, and nothing from other arguments. */
+  public static void dropOptions(String task, JsonNode stages) {
+    if (!is(task)) {
+      return;
+    }
+    for (JsonNode stage : stages) {
+      for (JsonNode call : stage.has("call") ? List.of(stage.path("call")) : stage.path("calls")) {
+        if (call instanceof ObjectNode member) {
+          member.remove("options");
+          dropOptions(member.path("task").asString(""), member.path("args"));
+        }
+      }
+    }
   }
 }

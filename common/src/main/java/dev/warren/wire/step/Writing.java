@@ -3,6 +3,7 @@ package dev.warren.wire.step;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -71,5 +72,13 @@ public record Writing(int number, Map<String, String> values, List<Piece> pieces
       }
     }
     return count;
+  }
+
+  /** Returns the characters of its values and chunks. */
+  public long size() {
+    return Stream.concat(
+            values.values().stream(), pieces.stream().flatMap(piece -> piece.chunks.stream()))
+        .mapToLong(String::length)
+        .sum();
   }
 }

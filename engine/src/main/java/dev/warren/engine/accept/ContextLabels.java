@@ -3,6 +3,7 @@ package dev.warren.engine.accept;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.TaskOptions;
+import dev.warren.wire.ContextHeaders;
 import dev.warren.wire.OptionRules;
 import java.util.List;
 import java.util.SortedMap;
@@ -15,9 +16,6 @@ import tools.jackson.databind.JsonNode;
  * @param names see {@link dev.warren.engine.TaskProperties#contextLabels}
  */
 record ContextLabels(List<String> names) {
-  /** How the headers of the logging context begin, those of principal and locale, and any other. */
-  private static final List<String> PREFIXES = List.of("context-mdc-", "context-", "");
-
   /** A label of the call itself stays. */
   TaskOptions addTo(TaskOptions options, FieldErrors errors) {
     String text = options.headers();
@@ -28,7 +26,7 @@ record ContextLabels(List<String> names) {
     SortedMap<String, String> labels = new TreeMap<>(options.labels());
     for (String name : names) {
       String value =
-          PREFIXES.stream()
+          ContextHeaders.PREFIXES.stream()
               .map(prefix -> headers.path(prefix + name).asString(""))
               .filter(one -> !one.isEmpty())
               .findFirst()

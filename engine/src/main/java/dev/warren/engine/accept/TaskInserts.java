@@ -59,7 +59,7 @@ public final class TaskInserts {
       "select request_key, task_id from idempotency where request_key = any(:keys)";
 
   private static final String EARLIER =
-      "select k.request_key, k.fingerprint, k.task_id, t.accepted from idempotency k"
+      "select k.request_key, k.fingerprint, k.context, k.task_id, t.accepted from idempotency k"
           + " left join task t on t.id = k.task_id where k.request_key = any(:keys)";
 
   private static final String MARK_RETRIED = "update task set retried_as = ? where id = ?";
@@ -91,32 +91,44 @@ public final class TaskInserts {
   public List<@Nullable Earlier> addNow(List<NewRow> rows) {
     Set<NewRow> repeated = repeated(rows);
     List<NewRow> added = rows.stream().filter(row -> !repeated.contains(row)).toList();
-    Map<UUID, UUID> duplicates = insert(added);
+    UniqueKeys.Sifted sifted = insert(added);
     List<@Nullable Earlier> earlier = earlier(rows, repeated);
-    if (duplicates.isEmpty()) {
+    if (sifted.rows().size() == added.size()) {
       return earlier;
     }
     Map<UUID, StoredTask> holders = new HashMap<>();
-    reads.findAll(Set.copyOf(duplicates.values())).forEach(task -> holders.put(task.id(), task));
+    reads
+        .findAll(Set.copyOf(sifted.duplicates().values()))
+        .forEach(task -> holders.put(task.id(), task));
     for (int i = 0; i < rows.size(); i++) {
-      UUID holder = duplicates.get(rows.get(i).task().id());
+      NewRow row = rows.get(i);
+      UUID holder = sifted.duplicates().get(row.task().id());
+      UUID other = sifted.conflicts().get(row.task().id());
       if (holder != null) {
-        redirectKey(rows.get(i), holder);
+        redirectKey(row, row.task().options().origin().retryOf() == null ? holder : null);
         earlier.set(i, new Earlier(Earlier.DUPLICATE, holder, holders.get(holder), true));
+      } else if (other != null) {
+        redirectKey(row, null);
+        earlier.set(i, new Earlier(Earlier.CONFLICT, other, null, true));
       }
     }
     return earlier;
   }
 
-  /** A repeated request finds the same task. A refused retry may be repeated later. */
-  private void redirectKey(NewRow row, UUID holder) {
+  /**
+   * Lets a repeated request find the same task.
+   *
+   * @param holder null for a refused request, which may be repeated later
+   */
+  private void redirectKey(NewRow row, @Nullable UUID holder) {
     Idempotency key = row.idempotency();
-    if (key != null && row.task().options().origin().retryOf() != null) {
+    if (key != null && holder == null) {
       database.sql("delete from idempotency where request_key = ?").param(key.key()).update();
     } else if (key != null) {
       database
           .sql("update idempotency set task_id = ? where request_key = ?")
-          .params(holder, key.key())
+          .param(holder)
+          .param(key.key())
           .update();
     }
   }
@@ -128,24 +140,35 @@ public final class TaskInserts {
    * @return the tasks that were added
    */
   public List<NewRow> addMissing(List<NewRow> rows) {
-    Set<UUID> known =
-        new HashSet<>(reads.existing(rows.stream().map(row -> row.task().id()).toList()));
-    List<NewRow> added = rows.stream().filter(row -> !known.contains(row.task().id())).toList();
-    Map<UUID, UUID> duplicates = insert(added);
-    return added.stream().filter(row -> !duplicates.containsKey(row.task().id())).toList();
+    return insert(missing(rows)).rows();
   }
 
   /**
-   * A task that may still be withdrawn is counted by its publisher, and a part by the release of
-   * its group.
-   *
-   * @return the duplicates, which are not added, and the task that each leads to
+   * As {@link #addMissing}, for follow-ups. Nobody would hear of a refusal, so one whose key
+   * another context holds runs without that key.
    */
-  public Map<UUID, UUID> insert(List<NewRow> rows) {
+  public void addFollowUps(List<NewRow> rows) {
+    Set<UUID> conflicts = insert(missing(rows)).conflicts().keySet();
+    if (!conflicts.isEmpty()) {
+      insertUnsifted(rows.stream().filter(row -> conflicts.contains(row.task().id())).toList());
+    }
+  }
+
+  private List<NewRow> missing(List<NewRow> rows) {
+    Set<UUID> known =
+        new HashSet<>(reads.existing(rows.stream().map(row -> row.task().id()).toList()));
+    return rows.stream().filter(row -> !known.contains(row.task().id())).toList();
+  }
+
+  /**
+   * Inserts tasks, except duplicates and conflicts. A task that may still be withdrawn is counted
+   * by its publisher, and a part by the release of its group.
+   */
+  public UniqueKeys.Sifted insert(List<NewRow> rows) {
     UniqueKeys.Sifted sifted = new UniqueKeys(database, reads).sift(rows);
     insertUnsifted(sifted.rows());
     new OrphanedBlobs(database).add(sifted.orphans());
-    return sifted.duplicates();
+    return sifted;
   }
 
   /** Inserts tasks that neither take a unique key nor yield to one. */
@@ -223,10 +246,10 @@ public final class TaskInserts {
   }
 
   private List<@Nullable Earlier> earlier(List<NewRow> rows, Set<NewRow> repeated) {
-    Map<String, Earlier> known = repeated.isEmpty() ? Map.of() : known(repeated);
+    Map<NewRow, Earlier> known = repeated.isEmpty() ? Map.of() : known(repeated);
     List<@Nullable Earlier> all = new ArrayList<>(rows.size());
     for (NewRow row : rows) {
-      Earlier earlier = repeated.contains(row) ? known.get(key(row).key()) : null;
+      Earlier earlier = repeated.contains(row) ? known.get(row) : null;
       if (repeated.contains(row)
           && (earlier == null || (earlier.task() == null && !earlier.accepted()))) {
         throw withdrawn();
@@ -245,16 +268,23 @@ public final class TaskInserts {
     return database.sql(EARLIER).param("keys", SqlValues.texts(keys)).query(Known::of).list();
   }
 
-  private Map<String, Earlier> known(Collection<NewRow> repeated) {
+  private Map<NewRow, Earlier> known(Collection<NewRow> repeated) {
     List<Known> found = findKeys(keys(repeated));
     Map<UUID, StoredTask> tasks = new HashMap<>();
     reads
         .findAll(found.stream().map(Known::task).toList())
         .forEach(task -> tasks.put(task.id(), task));
-    Map<String, Earlier> earlier = new HashMap<>();
-    for (Known key : found) {
-      StoredTask task = tasks.get(key.task());
-      earlier.put(key.key(), new Earlier(key.fingerprint(), key.task(), task, key.accepted()));
+    Map<String, Known> byKey = found.stream().collect(Collectors.toMap(Known::key, key -> key));
+    Map<NewRow, Earlier> earlier = new HashMap<>();
+    for (NewRow row : repeated) {
+      Idempotency request = key(row);
+      Known first = byKey.get(request.key());
+      if (first != null) {
+        boolean isAlike = first.context() != null && first.context().equals(request.context());
+        String fingerprint = isAlike ? request.fingerprint() : first.fingerprint();
+        earlier.put(
+            row, new Earlier(fingerprint, first.task(), tasks.get(first.task()), first.accepted()));
+      }
     }
     return earlier;
   }
@@ -268,11 +298,13 @@ public final class TaskInserts {
   }
 
   /** The task or group of a key. A pruned task and a group were accepted. */
-  private record Known(String key, String fingerprint, UUID task, boolean accepted) {
+  private record Known(
+      String key, String fingerprint, @Nullable String context, UUID task, boolean accepted) {
     static Known of(ResultSet row, int index) throws SQLException {
       return new Known(
           TaskRows.text(row, "request_key"),
           TaskRows.text(row, "fingerprint"),
+          row.getString("context"),
           TaskRows.uuid(row, "task_id"),
           !Boolean.FALSE.equals(row.getObject("accepted", Boolean.class)));
     }
@@ -371,8 +403,17 @@ public final class TaskInserts {
     /** In place of a fingerprint: the task holds the unique key of the request. */
     public static final String DUPLICATE = "duplicate";
 
+    /** In place of a fingerprint: the task holds that key, but is of another context. */
+    static final String CONFLICT = "conflict";
+
+    /** Whether the task holds the unique key or the debounce key of the request. */
     public boolean isDuplicate() {
-      return fingerprint.equals(DUPLICATE);
+      return fingerprint.equals(DUPLICATE) || isConflict();
+    }
+
+    /** Whether the request has to be refused, because another context holds its key. */
+    public boolean isConflict() {
+      return fingerprint.equals(CONFLICT);
     }
 
     /** Whether a request repeats this one. */
@@ -388,6 +429,9 @@ public final class TaskInserts {
     public Submitted answer(NewRow row) {
       if (isDuplicate() && row.task().options().origin().retryOf() != null) {
         throw new NotAcceptedException(Reason.DUPLICATE, Resubmission.duplicateOf(id));
+      }
+      if (isConflict()) {
+        throw new NotAcceptedException(Reason.DUPLICATE, UniqueKeys.refusal(row.task()));
       }
       if (!isDuplicate() && !isSame(row)) {
         throw new NotAcceptedException(

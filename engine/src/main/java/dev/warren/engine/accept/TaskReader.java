@@ -13,6 +13,7 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.ChordMessage;
+import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.OptionRules;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.RefusalException;
@@ -58,6 +59,7 @@ public final class TaskReader implements Destinations {
   private final WireFormat wire;
   private final TaskProperties properties;
   private final ContextLabels labels;
+  private final IgnoredContext ignored;
 
   TaskReader(
       WarrenSettings settings,
@@ -66,7 +68,9 @@ public final class TaskReader implements Destinations {
       Clock clock,
       FlowRules flows,
       WireFormat wire,
-      TaskProperties properties) {
+      TaskProperties properties,
+      IgnoredContext ignored) {
+    this.ignored = ignored;
     this.wire = wire;
     this.properties = properties;
     this.labels = new ContextLabels(properties.contextLabels());
@@ -84,7 +88,14 @@ public final class TaskReader implements Destinations {
   public TaskOptions validOptions(ObjectNode entry, Instant now) {
     TaskReader lenient =
         new TaskReader(
-            settings, queues, binder, clock, FlowRules.declaredIn(flows), wire, properties);
+            settings,
+            queues,
+            binder,
+            clock,
+            FlowRules.declaredIn(flows),
+            wire,
+            properties,
+            ignored);
     ObjectNode body = entry.deepCopy();
     while (true) {
       FieldErrors errors = new FieldErrors();
@@ -185,7 +196,9 @@ public final class TaskReader implements Destinations {
    */
   public NewTask readEntry(ObjectNode entry, Instant now) {
     ObjectNode body = entry.objectNode().setAll(entry);
-    JsonNode id = body.remove("id");
+    JsonNode own = body.remove("id");
+    JsonNode key = body.remove(IntakeFormat.KEY_ID);
+    JsonNode id = key == null ? own : key; // a repeat must get the same envelopes
     JsonNode trace = body.remove(TraceHeaders.PARENT);
     FieldErrors errors = new FieldErrors();
     NewTask task =
@@ -213,7 +226,7 @@ public final class TaskReader implements Destinations {
     TaskOptions options =
         call.options() == null
             ? TaskOptions.NONE
-            : labels.addTo(call.options().toOptions(asOf, errors), errors);
+            : labels.addTo(ignored.addTo(call.options().toOptions(asOf, errors)), errors);
     NewTask given = new NewTask(name, args, kwargs, queue, options);
     // A key is clear text, so a caller's own key goes before an argument that it has encrypted.
     NewTask keyed =
@@ -331,7 +344,7 @@ public final class TaskReader implements Destinations {
     TaskOptions read =
         options == null
             ? TaskOptions.NONE
-            : labels.addTo(options.toOptions(clock.instant(), errors), errors);
+            : labels.addTo(ignored.addTo(options.toOptions(clock.instant(), errors)), errors);
     Flow.Uniqueness unique = read.flow().unique();
     if (read.flow().debounce() != null) {
       errors.add("/options/debounce", "is only for a single task");

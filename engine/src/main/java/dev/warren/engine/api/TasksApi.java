@@ -91,8 +91,10 @@ public record TasksApi(
    */
   public Submission submit(JsonNode call, @Nullable Idempotency key, Duration wait) {
     NewTask task = read(call, key);
+    Idempotency request = key == null ? null : key.ignoring(task.options(), call);
     AwaitedTask awaited = new AwaitedTask(accepting.watch, wait);
-    CompletableFuture<Submitted> stored = accepting.submissions.submit(task, key, awaited::watch);
+    CompletableFuture<Submitted> stored =
+        accepting.submissions.submit(task, request, awaited::watch);
     return new Submission(task.queue(), stored, awaited.finished(stored), awaited::cancel);
   }
 

@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.RowCallbackHandler;
-import tools.jackson.databind.util.RawValue;
 
 /**
  * The rows that this process owns, from their claim to the commit of their end. Thread-safe.
@@ -85,7 +84,7 @@ public final class OwnedTasks implements AutoCloseable {
         new GroupCommit<>(
             "warren-claims-end",
             MAX_AT_ONCE,
-            OwnedTasks::bytes,
+            ReplyMessage::size,
             Gathering.FOR_CALLERS,
             replies -> record(recorder, replies));
     this.returns =
@@ -97,10 +96,6 @@ public final class OwnedTasks implements AutoCloseable {
               return Collections.nCopies(tasks.size(), true);
             });
     timer.every(FENCE_CHECK, this::fence);
-  }
-
-  private static long bytes(ReplyMessage reply) {
-    return reply.result() instanceof RawValue json ? json.rawValue().toString().length() : 0;
   }
 
   /** Returns for each reply whether it is recorded. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -28,6 +29,10 @@ public final class GroupCommit<T, R> implements AutoCloseable {
   /** A driver copies the values of a transaction several times. A single request may be larger. */
   static final long MAX_BYTES = 4 * 1024 * 1024;
 
+  /** Callers that have given up leave their requests behind, so they cannot bound what waits. */
+  static final long MAX_WAITING_BYTES =
+      Math.max(8 * MAX_BYTES, Runtime.getRuntime().maxMemory() / 8);
+
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
   private final String name;
@@ -35,13 +40,14 @@ public final class GroupCommit<T, R> implements AutoCloseable {
   private final ToLongFunction<T> bytes;
   private final Function<List<T>, List<R>> work;
   private final BlockingQueue<Entry<T, R>> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
+  private final AtomicLong waitingBytes = new AtomicLong();
   private final BackgroundLoop loop;
   private final Gathering gathering; // guarded by turn
   private final Lock turn = new ReentrantLock(); // held by the thread that works
   private volatile boolean wasAlone = true; // the last request; written under turn
   private volatile boolean ended; // written by the thread, at its end
 
-  private record Entry<T, R>(T item, CompletableFuture<R> outcome) {}
+  private record Entry<T, R>(T item, long bytes, CompletableFuture<R> outcome) {}
 
   /**
    * @param most how many requests one transaction may have
@@ -74,8 +80,10 @@ public final class GroupCommit<T, R> implements AutoCloseable {
 
   /** Adds a request. The future completes on this class's thread, which must not be blocked. */
   public CompletableFuture<R> add(T item) {
-    Entry<T, R> entry = new Entry<>(item, new CompletableFuture<>());
-    if (loop.isStopping() || !waiting.offer(entry)) {
+    Entry<T, R> entry = entry(item);
+    if (loop.isStopping()
+        || waitingBytes.get() - entry.bytes > MAX_WAITING_BYTES
+        || !waiting.offer(entry)) {
       refuse(entry);
     }
     loop.wake();
@@ -92,7 +100,7 @@ public final class GroupCommit<T, R> implements AutoCloseable {
     if (!wasAlone || !waiting.isEmpty() || loop.isStopping() || !turn.tryLock()) {
       return add(item);
     }
-    Entry<T, R> entry = new Entry<>(item, new CompletableFuture<>());
+    Entry<T, R> entry = entry(item);
     try {
       perform(List.of(entry));
     } finally {
@@ -101,12 +109,21 @@ public final class GroupCommit<T, R> implements AutoCloseable {
     return entry.outcome;
   }
 
+  /** Counts a request's bytes until it is refused or performed. */
+  private Entry<T, R> entry(T item) {
+    Entry<T, R> entry = new Entry<>(item, bytes.applyAsLong(item), new CompletableFuture<>());
+    waitingBytes.addAndGet(entry.bytes);
+    return entry;
+  }
+
   private void refuse(Entry<T, R> entry) {
+    waitingBytes.addAndGet(-entry.bytes);
     entry.outcome.completeExceptionally(
         new StoreUnavailableException(
             loop.isStopping() || ended
                 ? name + " has ended"
-                : MOST_WAITING + " requests wait for the database",
+                : "%d requests with %d bytes wait for the database"
+                    .formatted(waiting.size(), waitingBytes.get()),
             null,
             true));
   }
@@ -144,8 +161,7 @@ public final class GroupCommit<T, R> implements AutoCloseable {
       gathering.fill(batch, waiting);
       waiting.drainTo(batch, most - batch.size());
       while (!batch.isEmpty()) {
-        int fitting =
-            SqlValues.fitting(batch, entry -> bytes.applyAsLong(entry.item), MAX_BYTES).size();
+        int fitting = SqlValues.fitting(batch, Entry::bytes, MAX_BYTES).size();
         perform(batch.subList(0, fitting));
         batch.subList(0, fitting).clear();
       }
@@ -161,6 +177,8 @@ public final class GroupCommit<T, R> implements AutoCloseable {
     } catch (Throwable e) { // also an Error: no caller may wait forever
       batch.forEach(entry -> entry.outcome.completeExceptionally(e));
       return;
+    } finally {
+      waitingBytes.addAndGet(-batch.stream().mapToLong(Entry::bytes).sum());
     }
     gathering.ended(Math.min(most, batch.size() + waiting.size()), 0);
     wasAlone = batch.size() == 1 && waiting.isEmpty();

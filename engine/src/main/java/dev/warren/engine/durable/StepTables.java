@@ -341,10 +341,18 @@ public final class StepTables {
     return new UniqueKeys(database, reads).holder(task, key);
   }
 
-  /** Adds a task, unless another one holds its unique key. Returns the id of the holder. */
+  /**
+   * Adds a task, unless another one holds its unique key. Returns the id of the holder.
+   *
+   * @throws IllegalArgumentException if that one is of another context
+   */
   UUID addUnique(NewRow task) {
     UUID id = task.task().id();
-    return new TaskInserts(database, after, relatives).insert(List.of(task)).getOrDefault(id, id);
+    UniqueKeys.Sifted sifted = new TaskInserts(database, after, relatives).insert(List.of(task));
+    if (!sifted.conflicts().isEmpty()) {
+      throw new IllegalArgumentException(UniqueKeys.refusal(task.task()));
+    }
+    return sifted.duplicates().getOrDefault(id, id);
   }
 
   /** Notes from when on a task needs an operator. That ends when it is claimed or released. */

@@ -81,6 +81,9 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     }
     OwnDatabase database = OwnDatabase.open(pool, settings.schema());
     try {
+      if (!database.pool().getJdbcUrl().startsWith("jdbc:h2:")) {
+        StoreOwner.of(application, settings).claim(database.pool(), application, settings);
+      }
       GenericApplicationContext context = new GenericApplicationContext();
       PrivateContext.scan(context, application, "dev.warren.engine");
       Broker broker = application.getBean(Broker.class);

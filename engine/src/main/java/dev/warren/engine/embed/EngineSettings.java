@@ -7,8 +7,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * The settings of an engine inside an application ({@code warren.engine.*}).
  *
  * @param enabled whether this process runs the engine. Default: true
- * @param schema the schema of the engine's tables in PostgreSQL. The engine creates it. Default:
- *     warren
+ * @param schema the schema of the engine's tables in PostgreSQL. The engine creates it.
+ *     Applications share a store only if they set it. Default: warren
  * @param poolSize how many connections the engine may open to its database. At least 6. Default: 10
  */
 @ConfigurationProperties("warren.engine")

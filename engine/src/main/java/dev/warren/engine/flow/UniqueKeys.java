@@ -8,6 +8,7 @@ import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.OrphanedBlobs;
 import dev.warren.engine.task.OrphanedBlobs.Orphan;
 import dev.warren.engine.task.StoredTask;
@@ -44,9 +45,9 @@ import tools.jackson.databind.JsonNode;
  *       which never becomes true again.
  *   <li><b>I3</b> A debounced task changes only while it is parked and has not run. It then takes
  *       the arguments and the options of the newest call together.
- *   <li><b>I4</b> Equal arguments are duplicates only within one {@link CallerContext}. A call
- *       takes the row of its arguments, or a row of its own while another caller holds that. The
- *       first row's lock covers both.
+ *   <li><b>I4</b> Calls merge only within one {@link CallerContext}. A named key that another
+ *       context holds is a conflict. A call that is unique by its arguments takes their row, or a
+ *       row of its own while another context holds that. The first row's lock covers both.
  * </ol>
  */
 public final class UniqueKeys {
@@ -66,9 +67,15 @@ public final class UniqueKeys {
    * New tasks without their duplicates.
    *
    * @param duplicates the task that each duplicate leads to
+   * @param conflicts the calls that have to be refused (I4), and the task that holds the key of
+   *     each
    * @param orphans to be listed once the rows are inserted
    */
-  public record Sifted(List<NewRow> rows, Map<UUID, UUID> duplicates, List<Orphan> orphans) {}
+  public record Sifted(
+      List<NewRow> rows,
+      Map<UUID, UUID> duplicates,
+      Map<UUID, UUID> conflicts,
+      List<Orphan> orphans) {}
 
   private record Holder(UUID id, @Nullable Instant until) {}
 
@@ -96,7 +103,7 @@ public final class UniqueKeys {
       }
     }
     if (byKey.isEmpty()) {
-      return new Sifted(rows, Map.of(), List.of());
+      return new Sifted(rows, Map.of(), Map.of(), List.of());
     }
     Map<UUID, Holder> holders = lock(byKey.keySet().stream().map(Key::shared).toList());
     holders.putAll(
@@ -110,17 +117,32 @@ public final class UniqueKeys {
     Map<UUID, UUID> duplicates = new HashMap<>();
     Map<UUID, Holder> taken = new HashMap<>();
     List<Orphan> orphans = new ArrayList<>();
-    byKey.forEach((key, calls) -> {
-      NewRow newest = calls.get(calls.size() - 1);
-      StoredTask task = holding(holders.get(key.shared), tasks, newest);
+    Map<UUID, UUID> conflicts = new HashMap<>();
+    byKey.forEach((key, all) -> {
+      StoredTask task = holding(holders.get(key.shared), tasks, all.getLast());
       boolean isFree = task == null && !taken.containsKey(key.shared);
-      if (key.context != null
-          && (task == null || !key.context.equals(CallerContext.of(task.options())))) {
-        task = holding(holders.get(key.own()), tasks, newest);
+      if (key.context != null && (task == null || !agree(all.getFirst().task(), task))) {
+        task = holding(holders.get(key.own()), tasks, all.getLast());
       }
-      StoredTask first = calls.get(0).task();
+      StoredTask target = task != null ? task : all.getFirst().task();
+      List<NewRow> calls = new ArrayList<>();
+      for (NewRow call : all) {
+        if (key.context != null || agree(call.task(), target)) {
+          calls.add(call);
+        } else {
+          kept.remove(call.task().id());
+          conflicts.put(call.task().id(), target.id());
+        }
+      }
+      if (calls.isEmpty()) {
+        return;
+      }
+      NewRow newest = calls.getLast();
+      StoredTask first = calls.getFirst().task();
       boolean isHeld = task != null;
-      StoredTask target = task != null ? task : first;
+      if (isHeld && first.options().flow().debounce() != null) {
+        join(target, newest);
+      }
       if (isFree || !isHeld) {
         taken.put(isFree ? key.shared : key.own(), holder(target.id(), target));
       }
@@ -150,7 +172,17 @@ public final class UniqueKeys {
     });
     insert(taken.keySet().stream().filter(hash -> !holders.containsKey(hash)).toList());
     take(taken);
-    return new Sifted(List.copyOf(kept.values()), duplicates, orphans);
+    return new Sifted(List.copyOf(kept.values()), duplicates, conflicts, orphans);
+  }
+
+  private static boolean agree(StoredTask call, StoredTask holder) {
+    return CallerContext.of(call.options()).agreesWith(CallerContext.of(holder.options()));
+  }
+
+  /** Returns why a call is refused whose key is a conflict (I4). */
+  public static String refusal(StoredTask call) {
+    return CallerContext.refusal(
+        call.options().flow().debounce() != null ? "debounce key" : "unique key");
   }
 
   /**
@@ -171,7 +203,7 @@ public final class UniqueKeys {
     StoredTask task = row.task();
     return hasNamedKey(task.options().flow())
         ? new Key(ofNamedKey(task.task(), row.args(), task.queue(), task.options().flow()), null)
-        : new Key(ofArguments(row), CallerContext.of(task.options()));
+        : new Key(ofArguments(row), CallerContext.of(task.options()).text());
   }
 
   /** Returns the task of a row if it holds that row against a call; else null. */
@@ -285,10 +317,10 @@ public final class UniqueKeys {
         (to, one) -> to.id(one.getValue().id).timestamp(one.getValue().until).id(one.getKey()));
   }
 
-  /** Whether a task holds its key against a call. A debounced one then has the call's arguments. */
+  /** Whether a task holds its key against a call. */
   private boolean isHeld(StoredTask task, Holder holder, NewRow call) {
     if (call.task().options().flow().debounce() != null) {
-      return joins(task, call);
+      return !hasExpired(task, call.task().submittedAt()) && lockUnadmitted(task);
     }
     if (holder.until != null) {
       return holder.until.isAfter(call.task().submittedAt());
@@ -311,10 +343,8 @@ public final class UniqueKeys {
     return task.state() != TaskState.STARTED && expires != null && !expires.isAfter(now);
   }
 
-  private boolean joins(StoredTask task, NewRow call) {
-    if (hasExpired(task, call.task().submittedAt()) || !lockUnadmitted(task)) {
-      return false;
-    }
+  /** Gives a debounced task, whose row is locked, the arguments and options of a call. */
+  private void join(StoredTask task, NewRow call) {
     reads
         .content(task.id())
         .map(old -> NewRow.due(task, old.args(), old.kwargs()))
@@ -325,7 +355,6 @@ public final class UniqueKeys {
     if (task.dueAt() != null && moved.dueAt() != null && moved.dueAt().isBefore(task.dueAt())) {
       TurnRequests.bringForward(database, task.id(), task.dueAt(), moved.dueAt());
     }
-    return true;
   }
 
   /** A series after one more call. */
@@ -343,7 +372,11 @@ public final class UniqueKeys {
         "select id from task where id = ? and " + UNADMITTED + " for update", task.id());
   }
 
-  /** Returns the group that makes one that is about to be sealed a duplicate, or null. */
+  /**
+   * Returns the group that makes one that is about to be sealed a duplicate, or null.
+   *
+   * @throws NotAcceptedException if a group of another context holds its key
+   */
   public @Nullable UUID earlierGroup(UUID group) {
     StoredTask part = reads.parts(group, 0, 1).stream().findFirst().orElse(null);
     Flow.Uniqueness unique = part == null ? null : part.options().flow().unique();
@@ -360,6 +393,8 @@ public final class UniqueKeys {
                 holder.id);
     if (!isHeld) {
       take(Map.of(key, holder(group, part)));
+    } else if (reads.parts(holder.id, 0, 1).stream().anyMatch(its -> !agree(part, its))) {
+      throw new NotAcceptedException(NotAcceptedException.Reason.DUPLICATE, refusal(part));
     }
     return isHeld ? holder.id : null;
   }

@@ -12,6 +12,7 @@ import dev.warren.engine.flow.TurnRequests.Request;
 import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.task.AfterCommit;
+import dev.warren.engine.task.CallerContext;
 import dev.warren.engine.task.GroupRows;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
@@ -92,6 +93,7 @@ public final class GroupLifecycle {
    * @param follower the task that waits for the group, or null
    * @return the earlier group with this key, in which case this group is removed; null if this
    *     group is sealed
+   * @throws NotAcceptedException if a group of another context holds its unique key
    */
   public @Nullable EarlierGroup seal(
       UUID id, int items, @Nullable Idempotency key, @Nullable NewRow follower, Instant now) {
@@ -181,8 +183,15 @@ public final class GroupLifecycle {
   public UUID sealPages(UUID id, int items, @Nullable Idempotency key, Instant now) {
     Integer stored = database.<@Nullable Integer>write(() -> openItems(id));
     if (stored != null && stored == items) {
-      EarlierGroup earlier = seal(id, items, key, null, now);
-      return earlier == null ? id : holder(Objects.requireNonNull(key)).orElse(earlier.id());
+      try {
+        EarlierGroup earlier = seal(id, items, key, null, now);
+        return earlier == null
+            ? id
+            : Optional.ofNullable(key).flatMap(this::holder).orElse(earlier.id());
+      } catch (NotAcceptedException e) {
+        drop(id);
+        throw e;
+      }
     }
     return Optional.ofNullable(key)
         .flatMap(this::holder)
@@ -204,7 +213,8 @@ public final class GroupLifecycle {
           if (key.hasOtherContext(row.getString("context"))) {
             throw new NotAcceptedException(
                 NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
-                "its idempotency key is that of a map with other arguments, other headers or another key. All callers share these keys, so put the tenant into it; and give a repeat the same context as the first call");
+                "its idempotency key is that of a map with other arguments, or else "
+                    + CallerContext.refusal("key"));
           }
           if (key.hasOtherItems(TaskRows.text(row, "fingerprint"))) {
             throw new NotAcceptedException(

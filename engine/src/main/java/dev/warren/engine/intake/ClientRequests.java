@@ -178,6 +178,7 @@ record ClientRequests(
 
           case MANAGE -> helpers.actions.answer(to, request.body);
           case MAP -> helpers.maps.answer(to, request.body);
+          case CHECK_IDS -> Optional.of(checkIds(to, request.body));
           case TAKE -> Optional.of(take(to, request.body));
           case BLOBS -> isBehindIntake ? Optional.of(unneeded(request.body)) : Optional.empty();
         };
@@ -218,6 +219,22 @@ record ClientRequests(
             from,
             null,
             null));
+    return Map.of();
+  }
+
+  private Object checkIds(Recipient from, JsonNode request) {
+    helpers
+        .writer
+        .otherCall(
+            request
+                .path("entries")
+                .valueStream()
+                .map(entry ->
+                    OfferReader.entry(entry.asString("").getBytes(StandardCharsets.UTF_8), from))
+                .toList())
+        .ifPresent(why -> {
+          throw new IllegalArgumentException(why);
+        });
     return Map.of();
   }
 

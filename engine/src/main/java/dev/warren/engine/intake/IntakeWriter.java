@@ -82,6 +82,14 @@ record IntakeWriter(
     return Optional.of(refusal);
   }
 
+  /** Returns why one of some entries would be refused for its id. Stores nothing. */
+  Optional<String> otherCall(List<Offer> offers) {
+    Instant now = DatabaseTime.micros(clock.instant());
+    Set<String> absent = new HashSet<>();
+    return acceptor.otherCall(
+        offers.stream().map(offer -> rules.judge(offer, now, absent)).toList());
+  }
+
   /** Takes the calls of messages, and answers. Throws if they have to come again. */
   void write(List<Offer> offers) {
     answer(offers, store(offers));

@@ -82,8 +82,8 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
             Idempotency.ofMap(
                 key,
                 request.path("fingerprint").asString(""),
-                request.path("arguments").asString("")
-                    + CallerContext.of(request.path("options"))));
+                request.path("arguments").asString(""),
+                CallerContext.of(request.path("options"))));
   }
 
   /** Sums up the parts only at the end, where a group that is gone has no parts either. */

@@ -86,7 +86,7 @@ final class OfferReader {
         : new Offer(call.id(), call.entry(), LOCAL, null, fault(call.id()), false, call.parsed());
   }
 
-  private static Offer entry(byte[] entry, @Nullable Recipient sender) {
+  static Offer entry(byte[] entry, @Nullable Recipient sender) {
     UUID id = IntakeFormat.id(entry);
     if (id == null) {
       return new Offer(storable(null), entry, sender, null, "an entry begins with its id, a UUID");

@@ -22,8 +22,10 @@ import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.ArrivalCipher;
+import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.OneLine;
@@ -140,7 +142,9 @@ final class OfferRules implements StepMachine.CallRules {
           (offer.fromCelery() ? task : task.withOptions(task.options().fromJava()))
               .row(offer.id(), now, json);
       requireSmall(row.content());
-      return new Arrival(row, true, offer.recipient(), null);
+      UUID keyId = TaskIds.parse(body.path(IntakeFormat.KEY_ID).asString(""));
+      return new Arrival(
+          row, true, offer.recipient(), null, Objects.requireNonNullElse(keyId, offer.id()));
     } catch (RefusalException e) {
       return refused(offer, body, Objects.requireNonNullElse(offer.fault(), e.inWords()), now);
     }

@@ -9,6 +9,7 @@ import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequestReader;
+import dev.warren.wire.step.Writing;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -48,9 +49,11 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   }
 
   private static long bytes(StepRequests.Call call) {
-    return call.request().steps().stream()
-        .mapToLong(step -> step.value() == null ? 0 : step.value().length())
-        .sum();
+    Writing writing = call.request().writing();
+    return (writing == null ? 0 : writing.size())
+        + call.request().steps().stream()
+            .mapToLong(step -> step.value() == null ? 0 : step.value().length())
+            .sum();
   }
 
   private static <T> GroupCommit<T, Boolean> together(

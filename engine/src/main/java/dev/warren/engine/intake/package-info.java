@@ -14,10 +14,10 @@
  *
  * <p>A client in the engine's JVM calls {@code LocalCalls} with its requests and new tasks, also
  * those of the outbox. Without RabbitMQ that is its only way, and {@code LocalWatches} completes
- * its handles. With RabbitMQ, ordered calls take the intake, and so does all else while this engine
- * fails or lacks its database ({@code GivingWay}). The application's worker gives its claims, steps
- * and replies to {@code OwnDoor}. The task itself still takes RabbitMQ, because a redelivery
- * reveals a dead worker.
+ * its handles. With RabbitMQ, ordered and debounced calls take the intake, and so does all else
+ * while this engine fails or lacks its database ({@code GivingWay}). The application's worker gives
+ * its claims, steps and replies to {@code OwnDoor}. The task itself still takes RabbitMQ, because a
+ * redelivery reveals a dead worker.
  *
  * <h2>Why it is built this way</h2>
  *

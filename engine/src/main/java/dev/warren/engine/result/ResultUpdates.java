@@ -198,7 +198,7 @@ public final class ResultUpdates {
       }
     }
     if (!rows.isEmpty()) {
-      new TaskInserts(database, after, relatives).addMissing(rows);
+      new TaskInserts(database, after, relatives).addFollowUps(rows);
     }
   }
 

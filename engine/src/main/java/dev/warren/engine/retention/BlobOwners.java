@@ -24,14 +24,14 @@ public final class BlobOwners {
 
   /**
    * A retry has the values of the first task, however many retries lie between them. Steps,
-   * children and follow-ups have values of other tasks, too. Any task or schedule may have a shared
-   * value.
+   * children and follow-ups have values of other tasks, too. A refused call may have those of its
+   * idempotency key. Any task or schedule may have a shared value.
    */
   private static final String IN_RETRIES =
       """
       select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
       where c.task_id between :from and :to
-        and (:anyTask or t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.headers like '%"parent_id"%')
+        and (:anyTask or t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.error_type = 'TaskRefused' or t.headers like '%"parent_id"%')
         and (c.args like :name or c.kwargs like :name or t.on_failure like :name
           or (:anyTask and concat(c.args, c.kwargs, t.on_failure) like :wrapped))
       union all select step_value, '', '' from task_step where task_id between :from and :to

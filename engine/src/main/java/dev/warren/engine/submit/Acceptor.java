@@ -9,8 +9,10 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.rabbit.connection.OncePerMinute;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -66,14 +68,21 @@ public final class Acceptor {
     return verdicts;
   }
 
-  /** A batch ends before a second call with one id, which has to find the first. */
+  /** A batch ends before a second call with one id or key, which has to find the first. */
   private static List<Arrival> nextBatch(List<Arrival> arrivals, int from) {
     Set<UUID> ids = new HashSet<>();
     int to = from;
-    while (to < arrivals.size() && ids.size() < MAX_ROWS && ids.add(arrivals.get(to).id())) {
-      to++;
+    while (to < arrivals.size()
+        && to - from < MAX_ROWS
+        && Collections.disjoint(ids, arrivals.get(to).ids())) {
+      ids.addAll(arrivals.get(to++).ids());
     }
     return arrivals.subList(from, to);
+  }
+
+  /** As {@link ArrivalRows#otherCall}. */
+  public Optional<String> otherCall(List<Arrival> arrivals) {
+    return rows.otherCall(arrivals);
   }
 
   private List<Verdict> store(List<Arrival> batch) {

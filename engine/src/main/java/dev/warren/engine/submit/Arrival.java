@@ -1,7 +1,9 @@
 package dev.warren.engine.submit;
 
+import dev.warren.engine.task.CallerContext;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -12,15 +14,26 @@ import org.jspecify.annotations.Nullable;
  *     finds the task or its refusal under that id
  * @param replyTo the Celery client that waits for the task's reply, or null
  * @param refusal why it must not run, or null
+ * @param keyId the id of its idempotency key; without one, its own id
  */
 public record Arrival(
-    NewRow row, boolean hasCallersId, @Nullable ReplyTo replyTo, @Nullable String refusal) {
+    NewRow row,
+    boolean hasCallersId,
+    @Nullable ReplyTo replyTo,
+    @Nullable String refusal,
+    UUID keyId) {
 
   /** The name of the task and of the queue of a refused call that has none that can be stored. */
   public static final String UNREADABLE = "unreadable";
 
   /** A client's queue, and the id under which it knows the task. */
   public record ReplyTo(String queue, String correlationId) {}
+
+  /** Creates a call without an idempotency key. */
+  public Arrival(
+      NewRow row, boolean hasCallersId, @Nullable ReplyTo replyTo, @Nullable String refusal) {
+    this(row, hasCallersId, replyTo, refusal, row.task().id());
+  }
 
   /** Returns a call whose id the engine has chosen. */
   public static Arrival of(NewRow row) {
@@ -32,7 +45,7 @@ public record Arrival(
   }
 
   Arrival with(NewRow changed) {
-    return new Arrival(changed, hasCallersId, replyTo, refusal);
+    return new Arrival(changed, hasCallersId, replyTo, refusal, keyId);
   }
 
   /** Returns whether the store may know its id, although it comes for the first time. */
@@ -41,7 +54,17 @@ public record Arrival(
         && (row.task().options().flow().mayBeDuplicate() || row.task().mayHaveForerunner());
   }
 
+  /** Returns whether another caller may choose its id too, so that the store notes whose it is. */
+  boolean hasKey() {
+    return hasCallersId && keyId.version() != 7;
+  }
+
+  /** Returns its id, and that of its key if it has one. */
+  List<UUID> ids() {
+    return keyId.equals(id()) ? List.of(keyId) : List.of(id(), keyId);
+  }
+
   Idempotency key() {
-    return Idempotency.ofCall(id(), row.task().options());
+    return Idempotency.ofCall(keyId, ArgumentsHash.of(row), CallerContext.of(row.task().options()));
   }
 }

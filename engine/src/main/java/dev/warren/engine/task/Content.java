@@ -2,9 +2,7 @@ package dev.warren.engine.task;
 
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.step.PlanFormat;
-import java.util.List;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Arguments as JSON texts: an array and an object. */
 public record Content(String args, String kwargs) {
@@ -14,7 +12,7 @@ public record Content(String args, String kwargs) {
    */
   public JsonNode asMeant(String task) {
     JsonNode both = HintedJson.compared(ExactJson.read("[" + args + "," + kwargs + "]"));
-    dropOptions(task, both.path(0));
+    PlanFormat.dropOptions(task, both.path(0));
     return both;
   }
 
@@ -26,19 +24,5 @@ public record Content(String args, String kwargs) {
     return part == null || !part.star()
         ? this
         : new Content(ExactJson.write(ExactJson.read(args).path(0)), kwargs);
-  }
-
-  private static void dropOptions(String task, JsonNode stages) {
-    if (!PlanFormat.is(task)) {
-      return;
-    }
-    for (JsonNode stage : stages) {
-      for (JsonNode call : stage.has("call") ? List.of(stage.path("call")) : stage.path("calls")) {
-        if (call instanceof ObjectNode member) {
-          member.remove("options");
-          dropOptions(member.path("task").asString(""), member.path("args"));
-        }
-      }
-    }
   }
 }

@@ -1,8 +1,10 @@
 package dev.warren.engine.task;
 
 import dev.warren.schedule.Hash;
+import dev.warren.wire.ContextHeaders;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Identifies a repeated request.
@@ -13,34 +15,65 @@ import org.jspecify.annotations.Nullable;
  *     error
  * @param context a hash of what else a repeat must share, such as its {@link CallerContext}. Null
  *     matches any
+ * @param fullContext the same hash without ignored entries left out, as a key has it that was
+ *     stored before they were named
  */
-public record Idempotency(String key, String fingerprint, @Nullable String context) {
+public record Idempotency(
+    String key, String fingerprint, @Nullable String context, @Nullable String fullContext) {
 
   private static final String ANY_ITEMS = Hash.of("").hex();
 
   public Idempotency(String key, String fingerprint) {
-    this(key, fingerprint, null);
+    this(key, fingerprint, null, null);
   }
 
-  /** Returns the key of a call whose caller has chosen its id. */
-  public static Idempotency ofCall(UUID id, TaskOptions options) {
-    return new Idempotency("call " + id, "", Hash.of(CallerContext.of(options)).hex());
-  }
-
-  /** Returns the key of a stored map. */
-  public static Idempotency ofMap(String key) {
-    return ofMap(key, "", "");
+  /** Returns the name of the key of a call whose caller has chosen its id, or that of its key. */
+  public static String nameOfCall(UUID id) {
+    return "call " + id;
   }
 
   /**
-   * As above, with a client's fingerprint of the items, and the call's arguments and context. An
-   * empty text matches any.
+   * Returns the key of such a call.
+   *
+   * @param arguments their hash; empty if they cannot be compared by one
    */
-  public static Idempotency ofMap(String key, String items, String context) {
+  public static Idempotency ofCall(UUID id, String arguments, CallerContext caller) {
     return new Idempotency(
-        "map " + Hash.of(key).hex(),
+        nameOfCall(id), arguments, Hash.of(caller.text()).hex(), Hash.of(caller.fullText()).hex());
+  }
+
+  /** Returns the key of a stored map, which matches any items and any context. */
+  public static Idempotency ofMap(String key) {
+    return new Idempotency("map " + Hash.of(key).hex(), ANY_ITEMS);
+  }
+
+  /**
+   * As above, with a client's fingerprints of the items and of the call's arguments. An empty text
+   * matches any.
+   */
+  public static Idempotency ofMap(
+      String key, String items, String arguments, CallerContext caller) {
+    String context = arguments + caller.text();
+    return new Idempotency(
+        ofMap(key).key(),
         Hash.of(items).hex(),
-        context.isEmpty() ? null : Hash.of(context).hex());
+        context.isEmpty() ? null : Hash.of(context).hex(),
+        Hash.of(arguments + caller.fullText()).hex());
+  }
+
+  /**
+   * Returns this key of a posted task. If the task ignores entries of its context, the key also
+   * matches a request that differs only in those.
+   */
+  public Idempotency ignoring(TaskOptions options, JsonNode body) {
+    String ignored = ContextHeaders.ignoredBy(CallerContext.of(options).headers());
+    if (ignored.isEmpty()) {
+      return this;
+    }
+    JsonNode rest = body.deepCopy();
+    rest.withObject("/options")
+        .set("headers", ContextHeaders.counted(body.at("/options/headers"), ignored));
+    return new Idempotency(key, fingerprint, Hash.of(ExactJson.canonical(rest)).hex(), null);
   }
 
   /** Whether this key of a map was sent with other items than a stored fingerprint stands for. */
@@ -52,6 +85,9 @@ public record Idempotency(String key, String fingerprint, @Nullable String conte
 
   /** Whether this key was sent in another context than a stored one. */
   public boolean hasOtherContext(@Nullable String stored) {
-    return context != null && stored != null && !context.equals(stored);
+    return context != null
+        && stored != null
+        && !context.equals(stored)
+        && !stored.equals(fullContext);
   }
 }

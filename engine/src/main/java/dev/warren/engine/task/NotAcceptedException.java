@@ -19,7 +19,7 @@ public final class NotAcceptedException extends WarrenException {
     IDEMPOTENCY_MISMATCH,
     /** Another request with the same idempotency key is under way. */
     IN_PROGRESS,
-    /** A retry would be the duplicate of a task that holds its unique key. */
+    /** Another task holds the key of a retry, or a task of another context that of a call. */
     DUPLICATE,
     /** The producer is about to end. */
     DRAINING

@@ -10,6 +10,7 @@ import dev.warren.rabbit.KnownQueues;
 import dev.warren.wire.WireFormat;
 import jakarta.validation.Validation;
 import java.time.Clock;
+import java.util.List;
 
 /** Binds request bodies without Spring. */
 public final class RequestFixture {
@@ -27,6 +28,7 @@ public final class RequestFixture {
         clock,
         FlowRules.declaredIn(mock()),
         new WireFormat(settings.maxMessageBytes()),
-        new TaskProperties(null, null));
+        new TaskProperties(null, null),
+        new IgnoredContext(List.of()));
   }
 }

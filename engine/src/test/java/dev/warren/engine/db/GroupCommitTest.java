@@ -47,6 +47,25 @@ class GroupCommitTest {
   }
 
   @Test
+  void whatWaitsIsBoundedByBytesUntilItIsWritten() {
+    CompletableFuture<Boolean> works = new CompletableFuture<>();
+    try (GroupCommit<Long, Long> writes =
+        new GroupCommit<>(
+            "batch",
+            100,
+            bytes -> bytes,
+            Duration.ZERO,
+            batch -> works.join() ? batch : List.of())) {
+      CompletableFuture<Long> large = writes.add(GroupCommit.MAX_WAITING_BYTES + 1);
+
+      assertThat(writes.add(1L)).isCompletedExceptionally();
+      works.complete(true);
+      assertThat(large).succeedsWithin(LIMIT, TimeUnit.SECONDS);
+      assertThat(writes.add(1L)).succeedsWithin(LIMIT, TimeUnit.SECONDS);
+    }
+  }
+
+  @Test
   void afterTheEndItIsRefused() {
     GroupCommit<Integer, Integer> batcher = new GroupCommit<>("batch", 10, List::copyOf);
     batcher.close();

@@ -2,6 +2,7 @@ package dev.warren.engine.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.schema.StoreFixture;
@@ -10,11 +11,15 @@ import dev.warren.engine.submit.Arrival;
 import dev.warren.engine.submit.ArrivalRows;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
+import dev.warren.engine.task.StoredTask;
+import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +27,7 @@ import java.util.concurrent.Phaser;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,7 +69,7 @@ public abstract class UniquenessContract extends FlowFixture {
     assertThat(submit(call("t", "[1]", options.formatted("b")))).isNotEqualTo(first);
   }
 
-  /** The engines of 048412c6 know only that row, also while they run beside this one. */
+  /** Stored keys are in these rows. */
   @Test
   void theFirstCallerHoldsTheRowOfItsArgumentsAndOthersKeepTheirsAfterItsEnd() {
     String options = "'unique':true,'headers':{'tenant':'%s'}";
@@ -84,6 +90,65 @@ public abstract class UniquenessContract extends FlowFixture {
     assertThat(submit(call("t", "[1]", options.formatted("b")))).isEqualTo(second);
     assertThat(holder.get()).isEqualTo(second);
     assertThat(submit(call("t", "[1]", "'unique':true"))).isNotIn(first, second);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'unique':'k'", SERIES})
+  void aNamedKeyIsRefusedInAnotherContextAndItsTaskStaysAsItWas(String key) {
+    String options = key + ",'headers':{'tenant':'%s'}";
+    NewRow first = call("t", "[1]", options.formatted("a"));
+    NewRow beside = call("t", "[2]", options.formatted("b"));
+
+    List<@Nullable Earlier> earlier = new ArrayList<>(store.add(List.of(first, beside)));
+    earlier.addAll(store.add(List.of(call("t", "[3]", key))));
+
+    assertThat(earlier.subList(1, 3)).allMatch(one -> one != null && one.isConflict());
+    assertThat(store.content(first.task().id()).orElseThrow().args()).isEqualTo("[1]");
+    assertThat(rows("task")).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'unique':true", "'unique':'k'", SERIES})
+  void anIgnoredEntryDoesNotCountEvenInATaskFromBeforeItWasNamed(String key) {
+    UUID first = submit(key + ",'headers':{'context-mdc-request':'1'}");
+
+    assertThat(submit(key + ",'headers':{'context-mdc-request':'2','context-ignored':'x,request'}"))
+        .isEqualTo(first);
+  }
+
+  @Test
+  void aFollowUpWhoseKeyAnotherContextHoldsStillRuns() {
+    submit("'unique':'k','headers':{'tenant':'a'}");
+
+    fail(
+        submit("'onFailure':{'task':'t','options':{'unique':'k','headers':{'tenant':'b'}}}"),
+        null,
+        null);
+
+    assertThat(rows("task")).isEqualTo(3);
+  }
+
+  @Test
+  void aKeyThatWasStoredAsItsTasksIdStillFindsItsCall() {
+    ArrivalRows intake =
+        new ArrivalRows(store.database, store.inserts, store.results, store.retention);
+    UUID key = Hash.uuid("k");
+    intake.add(List.of(keyed(key, key, "[1]")), clock.instant());
+    new JdbcTemplate(source).update("update idempotency set fingerprint = ''");
+    UUID same = new UUID(key.getMostSignificantBits(), Long.MIN_VALUE + 1);
+    UUID other = new UUID(key.getMostSignificantBits(), Long.MIN_VALUE + 2);
+
+    intake.add(List.of(keyed(same, key, "[1]")), clock.instant());
+    intake.add(List.of(keyed(other, key, "[2]")), clock.instant());
+
+    assertThat(store.aliases(List.of(same, other))).isEqualTo(Map.of(same, key));
+    assertThat(task(other).state()).isEqualTo(TaskState.FAILED);
+  }
+
+  private Arrival keyed(UUID id, UUID key, String args) {
+    StoredTask task =
+        StoredTask.submitted(id, "t", "tasks", TaskOptions.NONE, clock.instant(), null);
+    return new Arrival(NewRow.due(task, args, "{}"), true, null, null, key);
   }
 
   /** On a busy machine, so many transactions on one row may time out, which callers are told. */
@@ -271,10 +336,10 @@ public abstract class UniquenessContract extends FlowFixture {
   @ValueSource(booleans = {true, false})
   void aSeriesTakesTheOptionsOfItsNewestCallWithItsArguments(boolean inOneTransaction) {
     NewRow first =
-        call("t", "[1]", SERIES + ",'expires':3,'labels':{'a':'1'},'headers':{'tenant':'a'}");
+        call("t", "[1]", SERIES + ",'expires':3,'labels':{'a':'1'},'headers':{'b3':'a'}");
     clock.tick(Duration.ofSeconds(1));
     NewRow newest =
-        call("t", "[2]", SERIES + ",'labels':{'b':'2'},'headers':{'tenant':'b'},'maxRetries':2");
+        call("t", "[2]", SERIES + ",'labels':{'b':'2'},'headers':{'b3':'b'},'maxRetries':2");
 
     if (inOneTransaction) {
       store.add(List.of(first, newest));

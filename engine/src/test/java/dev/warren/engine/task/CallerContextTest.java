@@ -15,7 +15,9 @@ class CallerContextTest {
 
   private static String context(String trace, String baggage) {
     return CallerContext.of(
-        ExactJson.read(
-            "{\"headers\":{\"traceparent\":\"%s\",\"baggage\":\"%s\"}}".formatted(trace, baggage)));
+            ExactJson.read(
+                "{\"headers\":{\"traceparent\":\"%s\",\"baggage\":\"%s\"}}"
+                    .formatted(trace, baggage)))
+        .text();
   }
 }

@@ -775,9 +775,45 @@ class OutboxTest {
               return app.tasks().enqueue(Ledger.NOTE.with(other).idempotencyKey(key));
             });
 
-    app.result(id);
+    assertThatThrownBy(() -> app.result(id)).hasMessageContaining("other arguments");
+    Deadline.await("the first has run", Deadline.TASK, () -> app.effects(entry) == 1);
     app.awaitEmptyOutbox();
-    assertThat(List.of(app.effects(entry), app.effects(other))).containsExactly(1, 0);
+    assertThat(app.effects(other)).isZero();
+  }
+
+  @Test
+  void rowsWithoutAnOrderPassOrderedOnesThatHangOrFail() throws Exception {
+    LedgerContext app = site.on(UserDatabase.H2);
+    AtomicInteger ordered = new AtomicInteger();
+    CountDownLatch plain = new CountDownLatch(1);
+    StoredTasks frozen =
+        new StandInIntake(
+            app.tasks(),
+            sent -> {
+              if (!sent.hasOrder()) {
+                plain.countDown();
+                return CompletableFuture.completedFuture(null);
+              }
+              return ordered.incrementAndGet() == 1
+                  ? new CompletableFuture<>()
+                  : CompletableFuture.failedFuture(new IllegalStateException("no engine answers"));
+            });
+    JdbcSettings patient =
+        JdbcSettings.defaults().withCreateTables(true).withTakeOverAfter(Duration.ofMinutes(10));
+    try (HikariDataSource pool = UserDatabase.H2.newPool();
+        Outbox outbox = Outbox.start(frozen, pool, patient);
+        Connection connection = pool.getConnection()) {
+      for (String key : List.of("hangs", "fails")) {
+        int before = ordered.get();
+        outbox.on(connection).enqueue(Ledger.NOTE.with(entry).key(key).inOrder());
+        Deadline.await("it is sent", Deadline.TASK, () -> ordered.get() > before);
+      }
+      Deadline.await("it has failed", Deadline.TASK, () -> outbox.backlog().lastError() != null);
+
+      outbox.on(connection).enqueue(Ledger.NOTE.with(entry));
+
+      assertThat(plain.await(1, TimeUnit.MINUTES)).isTrue();
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.warren.it.model.Program.Line;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A call or a retry, and what its program has done with its id. Times are ticks of the journal. */
@@ -96,6 +97,14 @@ final class Call {
 
   String key() {
     return program + (has(Option.OTHER_KEY) ? "-b" : "-a");
+  }
+
+  /** A unique key would be refused beside another key. */
+  String uniqueKey() {
+    return Stream.of(Option.ORDER, Option.STRICT, Option.LIMIT, Option.OTHER_KEY)
+            .anyMatch(this::has)
+        ? key()
+        : program;
   }
 
   /** REST's keys are those of a caller, and Java's those of a task. They do not meet. */

@@ -29,9 +29,9 @@ enum Option {
   STRICT((call, its) -> call.key(its.key()).strictlyInOrder()),
   LIMIT((call, its) -> call.key(its.key()).limits(Site.ONE_PER_KEY)),
   OTHER_KEY((call, its) -> call.key(its.key())),
-  UNIQUE((call, its) -> call.unique(its.program())),
+  UNIQUE((call, its) -> call.unique(its.uniqueKey())),
   UNIQUE_UNTIL_STARTED(
-      (call, its) -> call.unique(Unique.of(its.program() + "-s").until(Unique.Until.STARTED))),
+      (call, its) -> call.unique(Unique.of(its.uniqueKey() + "-s").until(Unique.Until.STARTED))),
   DEBOUNCE((call, its) -> call.debounce(its.program(), quiet(), Duration.ofSeconds(1))),
   DELAY((call, its) -> call.countdown(Duration.ofMillis(50))),
   /** Is not due while the test runs, so it waits however slow the machine is. */

@@ -171,6 +171,7 @@ final class Rules {
   private void areUnique(Life earlier, Life later) {
     long bothStoredBy = Math.max(earlier.calls().get(0).storedBy, later.calls().get(0).storedBy);
     if (earlier.first().line.kind() == later.first().line.kind()
+        && earlier.first().uniqueKey().equals(later.first().uniqueKey())
         && Stream.of(earlier, later)
             .allMatch(life ->
                 keyRule(life.first()) == Option.UNIQUE

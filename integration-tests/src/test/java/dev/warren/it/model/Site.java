@@ -14,6 +14,7 @@ import dev.warren.it.kit.StoredText;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.jdbc.WarrenJdbcAutoConfiguration;
+import dev.warren.wire.TaskIds;
 import dev.warren.worker.pool.PoolWorker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -78,6 +80,7 @@ final class Site implements AutoCloseable {
     Map<String, Object> settings = new HashMap<>();
     settings.put("warren.embedded", !hasRabbitMq);
     settings.put("warren.limits." + ONE_PER_KEY + ".per-key.concurrent", 1);
+    settings.put("warren.context.ignore-in-keys", Journal.CALLER);
     settings.put("warren.producer.allow-clients", "search,bulk");
     ProducerProcess.Spec producer =
         ProducerProcess.on(uri).database(url, TestPostgres.USER, TestPostgres.PASSWORD);
@@ -143,7 +146,9 @@ final class Site implements AutoCloseable {
 
   boolean isInOutbox(Object id) {
     return !new JdbcTemplate(pool)
-        .queryForList("select task_id from warren_outbox where task_id = ?", id.toString())
+        .queryForList(
+            "select task_id from warren_outbox where task_id = ?",
+            TaskIds.stem(UUID.fromString(id.toString())).toString())
         .isEmpty();
   }
 

@@ -14,6 +14,7 @@ import dev.warren.it.kit.Rest;
 import dev.warren.it.model.Program.Door;
 import dev.warren.it.model.Program.Kind;
 import dev.warren.it.model.Program.Line;
+import dev.warren.wire.IntakeFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -157,6 +158,15 @@ final class Trial {
       underway.add(id);
     }
     if (holder != null && holder.id().equals(id)) {
+      return;
+    }
+    if (holder != null
+        && holder.line.number() != line.number()
+        && line.door() != Door.REST) { // it has gone through the outbox
+      sync();
+      if (!get(Site.TASKS + "/" + id).at("/error/type").asString("").equals(IntakeFormat.REFUSED)) {
+        broken("another call with a key leads to its own refusal", "%s and %s", holder, call);
+      }
       return;
     }
     if (holder != null) {

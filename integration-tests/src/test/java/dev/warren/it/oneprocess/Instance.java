@@ -69,6 +69,13 @@ final class Instance implements AutoCloseable {
     return this;
   }
 
+  /** The user's name is that of the default schema, so its own tables need another. */
+  Instance withDefaultSchema() {
+    settings.remove("warren.engine.schema");
+    pool.setSchema("public");
+    return this;
+  }
+
   Instance onRabbit(String uri) {
     return set("warren.embedded", false).set("spring.rabbitmq.addresses", uri);
   }

@@ -13,6 +13,7 @@ import dev.warren.engine.intake.IntakeConsumers;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.LocalEngine;
 import dev.warren.rabbit.OwnEngine;
 import org.junit.jupiter.api.AutoClose;
@@ -62,25 +63,20 @@ class OwnDoorTest {
   }
 
   @Test
-  void aRowWithAnIdempotencyKeyDoesNotOvertakeTheIntake() {
+  void onlyCallsThatHaveAnOrderWaitForAFrozenIntake() {
     one.ofEngine(IntakeConsumers.class).close();
-
-    commit(PLAIN.with("row").idempotencyKey("k"));
-
+    commit(PLAIN.with("ordered").key("k").inOrder());
     awaitInIntake(1);
-    assertThat(one.count("row", "ran")).isZero();
-  }
-
-  @Test
-  void aRowDoesNotOvertakeAnEarlierOneInTheIntake() {
-    one.ofEngine(IntakeConsumers.class).close();
-    commit(PLAIN.with("row").key("k").inOrder());
-    awaitInIntake(1);
+    one.beans.getBean(Broker.class).ownEngine().failed(); // as after the frozen instance's locks
 
     commit(PLAIN.with("row"));
+    commit(PLAIN.with("row").idempotencyKey("k"));
+    commit(PLAIN.with("row").unique("k"));
+    one.transaction.executeWithoutResult(
+        open -> one.tasks().afterCommit().enqueue(PLAIN.with("row")));
 
-    awaitInIntake(3); // the first row also has a persistent copy
-    assertThat(one.count("row", "ran")).isZero();
+    one.awaitEffects("row", "ran", 4);
+    assertThat(one.count("ordered", "ran")).isZero();
   }
 
   @Test

@@ -10,23 +10,33 @@ import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.TaskQuery;
 import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
+import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.engine.api.SchedulesApi;
+import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.schedule.WorkerDeclarations;
+import dev.warren.engine.task.Idempotency;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.TestPostgres;
+import dev.warren.wire.TaskIds;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Nobody gets another's work. */
 class OwnWorkTest {
@@ -65,7 +75,7 @@ class OwnWorkTest {
   void anIdempotencyKeyIsRefusedInAnotherContextButNotInAnotherTrace() {
     StoredTasks tasks = one.start(Reports.class).tasks();
     TaskCall<String> later = REPORT.with("all", 1).countdown(Duration.ofDays(1));
-    tasks.enqueue(later.unique("held").header("tenant", "initech"));
+    tasks.enqueue(later.unique("held").header("tenant", "acme"));
 
     Map.<TaskCall<String>, Function<TaskCall<String>, Object>>of(
             later.idempotencyKey("call"), tasks::enqueue,
@@ -81,6 +91,137 @@ class OwnWorkTest {
                 .hasMessageContainingAll("other headers", "put the tenant into it");
           }
         });
+  }
+
+  @Test
+  void everyKeyIsRefusedInAnotherContextAtEveryDoorButForTheIgnoredEntries() throws Exception {
+    one.set("warren.context.ignore-in-keys", "request").start(Reports.class);
+    StoredTasks tasks = one.tasks();
+    TaskCall<String> later = REPORT.with("all", 1).countdown(Duration.ofDays(1));
+    List<Function<TaskCall<String>, TaskId<String>>> doors =
+        List.of(
+            tasks::enqueue,
+            call -> one.transaction.execute(open -> tasks.enqueue(call)),
+            call -> one.transaction.execute(open -> tasks.afterCommit().enqueue(call)));
+
+    for (var door : doors) {
+      String key = UUID.randomUUID().toString();
+      for (TaskCall<String> call :
+          List.of(
+              later.withId(key),
+              later.withId(TaskIds.next()),
+              later.idempotencyKey(key),
+              later.unique(key),
+              REPORT.with("all", 1).debounce(key, Duration.ofDays(1), Duration.ofDays(1)))) {
+        TaskCall<String> acme = call.header("tenant", "acme");
+        TaskId<String> first = tasks.enqueue(acme.header("request", "1"));
+        TaskId<String> repeat = door.apply(acme.header("request", "2"));
+
+        assertThatThrownBy(() -> one.result(door.apply(call.header("tenant", "globex"))))
+            .isInstanceOf(TaskRefusedException.class)
+            .hasMessageContaining("another context");
+        tasks.cancel(repeat);
+        one.awaitState(first, TaskStatus.State.REVOKED);
+      }
+    }
+  }
+
+  @Test
+  void aPostedTaskFollowsTheSameRuleWithTheEnginesSetting() {
+    one.set("warren.context.ignore-in-keys", "request").start(Reports.class);
+    UUID first = post("k", "acme", 1);
+
+    assertThat(List.of(post("k", "acme", 2), post(null, "acme", 3))).containsOnly(first);
+    assertThatThrownBy(() -> post("k", "globex", 4)).hasMessageContaining("another request");
+    assertThatThrownBy(() -> post("other", "globex", 5)).hasMessageContaining("another context");
+  }
+
+  private UUID post(@Nullable String key, String tenant, int request) {
+    Map<String, ?> options =
+        Map.of(
+            "unique",
+            "u",
+            "countdown",
+            3600,
+            "headers",
+            Map.of("tenant", tenant, "request", request));
+    return one.ofEngine(TasksApi.class)
+        .submit(
+            JsonMapper.shared().valueToTree(Map.of("task", "report", "options", options)),
+            key == null ? null : new Idempotency(key, "body " + request),
+            Duration.ZERO)
+        .stored()
+        .join()
+        .task()
+        .id();
+  }
+
+  @Test
+  void theIdOfAKeyInATransactionNeverLeadsToAnotherCall() throws Exception {
+    StoredTasks tasks = one.start(Reports.class).tasks();
+
+    List<TaskId<String>> ids =
+        one.transaction.execute(open ->
+            tasks.enqueueAll(
+                Stream.of("ada", "zoe", "ada")
+                    .map(name -> REPORT.with(name, 1).idempotencyKey("k"))
+                    .toList()));
+
+    assertThat(one.result(ids.get(0))).isEqualTo("ada 1");
+    assertThatThrownBy(() -> one.result(ids.get(1))).hasMessageContaining("other arguments");
+    assertThat(ids.get(2)).isEqualTo(ids.get(0));
+  }
+
+  @Test
+  void anIdThatATransactionHasGivenToAnotherCallIsRefusedAtOnce() {
+    StoredTasks tasks = one.start(Reports.class).tasks();
+    String id = UUID.randomUUID().toString();
+
+    one.transaction.executeWithoutResult(open -> {
+      tasks.enqueue(REPORT.with("ada", 1).withId(id));
+      assertThatThrownBy(() -> tasks.enqueue(REPORT.with("zoe", 1).withId(id)))
+          .isInstanceOf(TaskRefusedException.class);
+    });
+  }
+
+  @Test
+  void theKeyOfADuplicateIsRefusedWithOtherArguments() {
+    StoredTasks tasks = one.start(Reports.class).tasks();
+    Function<String, TaskCall<String>> call =
+        name -> REPORT.with(name, 1).countdown(Duration.ofDays(1)).unique("u");
+    tasks.enqueue(call.apply("first"));
+    tasks.enqueue(call.apply("ada").idempotencyKey("k"));
+
+    assertThatThrownBy(() -> tasks.enqueue(call.apply("zoe").idempotencyKey("k")))
+        .hasMessageContaining("other arguments");
+  }
+
+  @Test
+  void theUniqueKeyOfAMapIsRefusedInAnotherContext() {
+    StoredTasks tasks = one.start(Reports.class).tasks();
+    TaskCall<String> call = REPORT.with("all").countdown(Duration.ofDays(1)).unique("u");
+    String first = tasks.map(call.header("tenant", "acme"), List.of(1)).id();
+
+    assertThat(tasks.map(call.header("tenant", "acme"), List.of(2)).id()).isEqualTo(first);
+    assertThatThrownBy(() -> tasks.map(call.header("tenant", "globex"), List.of(1)))
+        .hasMessageContaining("another context");
+  }
+
+  @Test
+  void aSecondApplicationOnOneDatabaseStartsOnlyIfItNamesASchema() {
+    String url = TestPostgres.shared().newDatabase();
+    Function<String, Instance> named =
+        name -> new Instance(url).withDefaultSchema().set("spring.application.name", name);
+
+    try (Instance shop = named.apply("shop");
+        Instance secondShop = named.apply("shop");
+        Instance clinic = named.apply("clinic");
+        Instance sharing = named.apply("billing").set("warren.engine.schema", "warren")) {
+      shop.start();
+      sharing.start();
+      assertThatThrownBy(clinic::start).hasStackTraceContaining("another application, 'shop'");
+      secondShop.start();
+    }
   }
 
   @Test

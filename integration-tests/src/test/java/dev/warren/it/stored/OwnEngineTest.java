@@ -206,10 +206,10 @@ class OwnEngineTest {
     });
     try {
       Intake intake = Intake.of(tasks);
-      CompletableFuture<Void> ofATransaction = intake.send(intake.write(later));
+      CompletableFuture<Void> ordered = intake.send(intake.write(later.key(id).inOrder()));
 
       assertThat(tasks.find(tasks.enqueue(later))).isPresent();
-      assertThat(ofATransaction).isNotDone();
+      assertThat(ordered).isNotDone();
     } finally {
       proxy.toBroker(AmqpProxy.changing(frame -> frame));
     }

@@ -141,6 +141,11 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   }
 
   @Override
+  public void requireOwnIds(List<Entry> chosen) {
+    intake.requireOwnIds(chosen);
+  }
+
+  @Override
   public void fedBy(BooleanSupplier hasRows) {
     rig.underWay.outboxes.add(hasRows);
   }

@@ -15,6 +15,7 @@ import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.settle.FailureLog;
 import dev.warren.worker.settle.UnknownTaskWait;
+import dev.warren.worker.settle.UnwrittenBytes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -37,11 +38,13 @@ final class ClaimSettlement {
   private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
 
   private final ClaimParts parts;
+  private final UnwrittenBytes unwritten;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final FailureLog failures = new FailureLog(logLimit);
   private CompletableFuture<?> lastAttempt = DONE; // guarded by this
 
-  ClaimSettlement(ClaimParts parts) {
+  ClaimSettlement(ClaimParts parts, UnwrittenBytes unwritten) {
+    this.unwritten = unwritten;
     this.parts = parts;
   }
 
@@ -159,7 +162,10 @@ final class ClaimSettlement {
 
   private CompletableFuture<?> end(ClaimedJob job, TaskStatus status, Outcome outcome) {
     ended(job, outcome);
-    return job.claim().end(reply(job, status, outcome));
+    ReplyMessage reply = reply(job, status, outcome);
+    CompletableFuture<?> written = job.claim().end(reply);
+    // The job keeps its arguments until then.
+    return unwritten.add(reply.size() + job.bytes(), written);
   }
 
   private void ended(ClaimedJob job, Outcome outcome) {

@@ -132,12 +132,13 @@ final class ClaimedJob implements Job, HeldTask {
     TaskRegistry registry = parts.jobs().registry();
     StepRun steps =
         new StepRun(
-            UUID.fromString(call.id()),
-            facts.run(),
-            registry.wire(),
-            parts.context().telemetry(),
-            request -> ask(call, request),
-            () -> forgiven = call.lostAttempts());
+                UUID.fromString(call.id()),
+                facts.run(),
+                registry.wire(),
+                parts.context().telemetry(),
+                request -> ask(call, request),
+                () -> forgiven = call.lostAttempts())
+            .beginningIf(claim::isOwned);
     Outcome refused =
         steps.claim(
             new StepRequest.RunClaim(

@@ -9,6 +9,7 @@ import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.settle.HeldTask;
+import dev.warren.worker.settle.UnwrittenBytes;
 import dev.warren.worker.slot.SlotThreads;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -24,12 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the slots the tasks that the engine has claimed for them. The slots also run direct tasks.
- * Thread-safe; never blocks.
+ * Thread-safe; blocks only slots.
  *
  * <ul>
  *   <li>S1: A task is claimed only for a free slot, or as one of the {@link ClaimPrefetch}.
  *   <li>S2: A task that waits here for long goes back to the store, for another instance.
  *   <li>S3: While direct tasks keep the slots busy, one claimed task waits for its turn among them.
+ *   <li>S4: No task is claimed or begun while too many {@link UnwrittenBytes} wait for the store.
  * </ul>
  */
 public final class StoreSource implements Claimer {
@@ -51,6 +53,7 @@ public final class StoreSource implements Claimer {
   private final ClaimPrefetch prefetch = new ClaimPrefetch();
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicLong waitingBytes = new AtomicLong();
+  private final UnwrittenBytes unwritten = new UnwrittenBytes();
   private final AtomicInteger withoutOutcome = new AtomicInteger();
   private final AtomicInteger unsettled = new AtomicInteger();
   private volatile int reserved; // written under this lock
@@ -61,7 +64,7 @@ public final class StoreSource implements Claimer {
   public StoreSource(Claimers engines, ClaimParts parts) {
     this.engines = engines;
     this.parts = parts;
-    this.settlement = new ClaimSettlement(parts);
+    this.settlement = new ClaimSettlement(parts, unwritten);
   }
 
   public void start() {
@@ -139,7 +142,9 @@ public final class StoreSource implements Claimer {
 
   /** The call of a batched task leaves its slot before it has an outcome. */
   private int free(int ahead) {
-    if (isStopped || unsettled.get() - withoutOutcome.get() > MAX_UNCOMMITTED) {
+    if (isStopped
+        || unwritten.isFull()
+        || unsettled.get() - withoutOutcome.get() > MAX_UNCOMMITTED) {
       return 0;
     }
     SlotThreads threads = parts.jobs().threads();
@@ -155,6 +160,7 @@ public final class StoreSource implements Claimer {
   private boolean needsTurn() { // S3
     SlotThreads threads = parts.jobs().threads();
     return !isStopped
+        && !unwritten.isFull()
         && reserved == 0
         && waiting.isEmpty()
         && threads.free() <= 0
@@ -191,6 +197,7 @@ public final class StoreSource implements Claimer {
 
   /** Runs once for each task, and finds none if one was given back. */
   private void takeNext() {
+    unwritten.awaitRoom(waiting::isEmpty); // S2 ends the wait, so that direct tasks go on
     ClaimedJob job = left(waiting.poll());
     if (job == null) {
       return;

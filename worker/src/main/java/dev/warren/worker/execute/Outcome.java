@@ -388,4 +388,10 @@ public record Outcome(
     String cut = text.length() <= longest ? text : text.substring(0, longest) + "…";
     return new String(cut.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }
+
+  /** The run has not begun, because its task may belong to another one by now. */
+  public static Outcome staleClaim() {
+    return notStarted(
+        "its claim is no longer fresh, because this process has stood still or was cut off");
+  }
 }

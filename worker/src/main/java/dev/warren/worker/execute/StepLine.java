@@ -53,6 +53,20 @@ public interface StepLine {
     return false;
   }
 
+  /**
+   * Returns whether the run's claim still holds. Call it after the last wait before the task's
+   * code, and return {@link Outcome#staleClaim} if it does not. May block.
+   */
+  default boolean mayBegin() {
+    return true;
+  }
+
+  /** As {@link #mayBegin}, for the task that this thread is about to run. */
+  static boolean currentMayBegin() {
+    StepLine line = current();
+    return line == null || line.mayBegin();
+  }
+
   /** The format of values and calls. */
   WireFormat wire();
 

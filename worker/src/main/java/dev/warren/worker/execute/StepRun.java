@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
  *       claims before it stores its first value or chunk.
  *   <li>D2: once the store has released the run, or has not answered, nothing more is asked. That
  *       decides the outcome, whatever the code then returns or throws.
+ *   <li>D3: the code begins only on a fresh claim. A process may stand still between the grant and
+ *       the begin, while others run the task and its successors.
  * </ul>
  */
 public final class StepRun implements StepLine {
@@ -50,6 +53,7 @@ public final class StepRun implements StepLine {
   private volatile boolean hasAdvanced;
   private volatile boolean isDurable;
   private volatile boolean hasSentSteps;
+  private volatile BooleanSupplier isFresh = () -> true; // D3; set before the run
   private @Nullable Supplier<RunClaim> lateClaim; // guarded by this; null once it is sent
 
   /**
@@ -96,6 +100,32 @@ public final class StepRun implements StepLine {
   /** Returns the outcome after a cancel has killed the run's process. */
   public Outcome killedByCancel() {
     return needsUndoReplay() ? Outcome.beforeUndoReplay() : Outcome.terminated();
+  }
+
+  /** Sets what tells whether the claim is still fresh (D3). Returns this. */
+  public StepRun beginningIf(BooleanSupplier check) {
+    isFresh = check;
+    return this;
+  }
+
+  @Override
+  public boolean mayBegin() {
+    return isFresh.getAsBoolean();
+  }
+
+  /** Asks the store whether the task is still this run's. Silence ends the run (D2). */
+  public boolean confirm() {
+    if (isUnclaimed()) {
+      claimNow();
+    } else {
+      send(askingForVerdict());
+    }
+    return last.get() == null;
+  }
+
+  /** Gives the run up, because the task's message has gone back to the broker. */
+  public void release() {
+    last.compareAndSet(null, StepAnswer.of(Verdict.RELEASED));
   }
 
   /** Lets the run begin without a claim. Returns this. */

@@ -164,6 +164,9 @@ public final class ThreadExecutor implements TaskExecutor {
       BooleanSupplier revoked,
       Consumer<Progress> reports,
       Consumer<Outcome> stuck) {
+    if (!StepLine.currentMayBegin()) {
+      return Outcome.staleClaim();
+    }
     ThreadState before = ThreadState.now();
     TimeLimits limits = TimeLimits.begin(task, timer, stackAt, stuck);
     RunningTask.Watch watch =

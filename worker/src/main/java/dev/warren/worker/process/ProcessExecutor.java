@@ -174,7 +174,9 @@ public final class ProcessExecutor implements TaskExecutor {
       if (chunk != null) {
         chunk.begin(child.chunks(), task, limits);
       }
-      return run(child, task, run, revoked, reports);
+      return StepLine.currentMayBegin()
+          ? run(child, task, run, revoked, reports)
+          : Outcome.staleClaim();
     } finally {
       if (chunk != null) {
         chunk.end();

@@ -57,7 +57,8 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
   private volatile @Nullable LastAttempt lastAttempt;
   private volatile @Nullable Instant begunAt;
   private volatile @Nullable Source source;
-  private volatile BooleanSupplier hasMetPause = () -> false; // written at the arrival
+  private volatile @Nullable PauseDetector pauses; // written at the arrival, as is the next
+  private volatile long arrivedAt;
   private volatile Runnable claimCheck = () -> {}; // written by the slot, before the task runs
 
   private record LastAttempt(int minLosses, CompletableFuture<Void> over) {}
@@ -118,14 +119,22 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
   }
 
   /** Notes the time of the arrival, for {@link #hasMetPause}. */
-  public void arrives(PauseDetector pauses) {
-    long now = pauses.now();
-    hasMetPause = () -> pauses.affects(now);
+  public void arrives(PauseDetector detector) {
+    arrivedAt = detector.now();
+    pauses = detector;
   }
 
   /** Whether this process has stood still while it held the message, or just before. */
   public boolean hasMetPause() {
-    return hasMetPause.getAsBoolean();
+    PauseDetector detector = pauses;
+    return detector != null && detector.affects(arrivedAt);
+  }
+
+  /** Returns what tells whether this process has stood still since now. */
+  public BooleanSupplier watchForPause() {
+    PauseDetector detector = pauses;
+    long since = detector == null ? 0 : detector.now();
+    return () -> detector != null && detector.hasPausedSince(since);
   }
 
   /** Whether no earlier delivery of the task is known to have been lost, or to have claimed it. */

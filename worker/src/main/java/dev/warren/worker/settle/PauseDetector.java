@@ -45,6 +45,11 @@ public final class PauseDetector {
     return nanoTime.getAsLong();
   }
 
+  /** Returns whether the process has stood still since a time. */
+  boolean hasPausedSince(long time) {
+    return now() - lastTick > MIN_PAUSE || time - (doubtUntil - AFTERMATH) < 0;
+  }
+
   /** Returns whether a message of this time has arrived before a pause, or soon after one. */
   boolean affects(long arrival) {
     return now() - lastTick > MIN_PAUSE || arrival - doubtUntil < 0;

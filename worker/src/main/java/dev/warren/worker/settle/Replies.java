@@ -60,6 +60,7 @@ public final class Replies {
   private final Clock clock;
   private final ScheduledExecutorService timer;
   private final StartNotices starts;
+  private final UnwrittenBytes unsent = new UnwrittenBytes();
   private volatile Deadline brokerOnly = Deadline.in(Duration.ZERO); // written when a commit fails
 
   public Replies(
@@ -149,14 +150,15 @@ public final class Replies {
   CompletableFuture<Void> sendFinal(
       Delivery delivery, String replyTo, TaskMessage task, TaskReport report, boolean withOthers) {
     WireMessage message = message(delivery, task, report, clock.instant());
-    return ReplySending.start(
-            delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers), parts)
-        .exceptionallyCompose(failure -> {
-          TaskReport failed =
-              TaskReport.failed("ResultNotEncodable", failure.getMessage(), report.startedAt());
-          return send(
-              delivery, replyTo, task.id(), message(delivery, task, failed, clock.instant()));
-        });
+    CompletableFuture<Void> sent =
+        ReplySending.start(
+            delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers), parts);
+    var _ = unsent.add(message.body().length, CompletableFuture.anyOf(sent, delivery.done()));
+    return sent.exceptionallyCompose(failure -> {
+      TaskReport failed =
+          TaskReport.failed("ResultNotEncodable", failure.getMessage(), report.startedAt());
+      return send(delivery, replyTo, task.id(), message(delivery, task, failed, clock.instant()));
+    });
   }
 
   /**
@@ -357,5 +359,10 @@ public final class Replies {
       return false;
     }
     return true;
+  }
+
+  /** Returns the final replies that the broker or the engine does not have yet. */
+  UnwrittenBytes unsent() {
+    return unsent;
   }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -308,5 +309,10 @@ public final class Settlement {
       List<? extends @Nullable Object> results) {
     TaskReport report = new TaskReport(TaskStatus.SUCCESS, results, null, null);
     delivery.ackAfter(first.thenCompose(done -> continuations.end(delivery, header, report)));
+  }
+
+  /** As {@link UnwrittenBytes#awaitRoom}, for the replies of deliveries. */
+  public void awaitRoom(BooleanSupplier isPointless) {
+    replies.unsent().awaitRoom(isPointless);
   }
 }

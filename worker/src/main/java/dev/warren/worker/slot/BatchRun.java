@@ -4,6 +4,7 @@ import dev.warren.rabbit.connection.DeferredInterrupts;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.execute.BatchMessage;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskLogContext;
 import java.time.Instant;
@@ -29,6 +30,7 @@ final class BatchRun {
   static final class Call {
     final TaskMessage task;
     final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private final @Nullable StepLine line = StepLine.current();
     private @Nullable BatchRun run; // guarded by this; null unless it runs
     private volatile boolean hasRun; // written under this lock
     private volatile boolean isCancelled; // written under this lock
@@ -42,6 +44,13 @@ final class BatchRun {
       Instant expires = task.expires();
       if (expires != null && !now.isBefore(expires)) {
         outcome.complete(Outcome.expired());
+      }
+    }
+
+    /** Ends the call if its claim has gone stale while it waited. May block. */
+    void endIfStale() {
+      if (line != null && !outcome.isDone() && !line.mayBegin()) {
+        outcome.complete(Outcome.staleClaim());
       }
     }
 

@@ -210,6 +210,7 @@ public final class Batches {
       List<Call> calls = taken(batch);
       Instant now = clock.instant();
       calls.forEach(call -> call.expireAt(now));
+      calls.forEach(Call::endIfStale);
       again = new BatchRun().run(calls, executor, slots, held);
     } catch (InterruptedException e) {
       abandon(batch);

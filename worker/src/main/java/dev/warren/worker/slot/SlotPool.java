@@ -131,6 +131,7 @@ public final class SlotPool {
    * meanwhile.
    */
   private void takeNext() {
+    settlement.awaitRoom(() -> stopping);
     Delivery delivery = waiting.next();
     if (delivery == null) {
       return;

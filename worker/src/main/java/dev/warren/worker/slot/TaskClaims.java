@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * #mustClaim} has the one exception. Thread-safe.
  */
 public final class TaskClaims implements AutoCloseable {
+
+  /** A run whose process keeps pausing is deferred. */
+  private static final int MAX_CONFIRMATIONS = 3;
 
   private static final Logger log = LoggerFactory.getLogger(TaskClaims.class);
 
@@ -121,16 +125,42 @@ public final class TaskClaims implements AutoCloseable {
   /** A claim that comes first can defer its task. A later one has work to lose, so it waits. */
   private StepRun run(Delivery delivery, TaskMessage task, int losses, boolean claimsFirst) {
     String intake = Ticket.intake(delivery.message().headers());
-    return new StepRun(
-        UUID.fromString(task.id()),
-        UUID.randomUUID(),
-        wire,
-        telemetry,
-        request ->
-            claimsFirst && request.verb() == StepRequest.Verb.CLAIM
-                ? forRun(task, request, engine.askBriefly(intake, request))
-                : ask(intake, task, request),
-        () -> delivery.forgive(losses));
+    StepRun run =
+        new StepRun(
+            UUID.fromString(task.id()),
+            UUID.randomUUID(),
+            wire,
+            telemetry,
+            request ->
+                claimsFirst && request.verb() == StepRequest.Verb.CLAIM
+                    ? forRun(task, request, engine.askBriefly(intake, request))
+                    : ask(intake, task, request),
+            () -> delivery.forgive(losses));
+    return run.beginningIf(() -> isFresh(delivery, run));
+  }
+
+  /**
+   * Returns whether a run may begin now. After a pause, neither a grant nor an open channel proves
+   * anything: both may date from before it. So the broker and the store have to answer once more.
+   */
+  private boolean isFresh(Delivery delivery, StepRun run) {
+    if (!delivery.hasMetPause() && (delivery.isOpen() || !delivery.hasClaimed())) {
+      return true;
+    }
+    for (int tries = 0; tries < MAX_CONFIRMATIONS; tries++) {
+      BooleanSupplier hasPaused = delivery.watchForPause();
+      if (!(engine.isInProcess() ? delivery.isOpen() : delivery.pingChannel())) {
+        run.release();
+        return false;
+      }
+      if (!run.confirm()) {
+        return false;
+      }
+      if (!hasPaused.getAsBoolean()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private RunClaim claim(Delivery delivery, TaskMessage task, int losses, Instant begin) {

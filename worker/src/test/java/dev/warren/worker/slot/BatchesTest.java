@@ -12,6 +12,7 @@ import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.execute.BatchRules;
 import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.execute.StepLine;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import java.time.Clock;
@@ -48,6 +49,27 @@ class BatchesTest {
 
       assertThat(call.get(30, SECONDS).kind()).isEqualTo(Outcome.revoked().kind());
       assertThat(next).succeedsWithin(30, SECONDS);
+      verifyNoInteractions(executor);
+    } finally {
+      slots.interrupt(Duration.ZERO);
+    }
+  }
+
+  @Test
+  void aCallWhoseClaimHasGoneStaleInItsBatchDoesNotRun() throws Exception {
+    TaskMessage task = TaskMessage.of("id", "many", List.of(), Map.of());
+    TaskRegistry registry = mock();
+    when(registry.batchRules("many")).thenReturn(new BatchRules(1, Duration.ZERO, 100, Map.of()));
+    when(registry.slotsOf(task)).thenReturn(1);
+    TaskExecutor executor = mock();
+    SlotThreads slots = new SlotThreads(1, Threads.named("test-slot"));
+    Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC(), false);
+    StepLine stale = mock();
+    try {
+      Outcome outcome =
+          StepLine.during(stale, () -> batches.join(new Batches.Arrival(1, false, null), task));
+
+      assertThat(outcome.kind()).isEqualTo(Outcome.Kind.NOT_STARTED);
       verifyNoInteractions(executor);
     } finally {
       slots.interrupt(Duration.ZERO);

@@ -1,7 +1,9 @@
 package dev.warren.worker.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.timeout;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.mockito.InOrder;
 
 /** Slots take deliveries in turn, and do what the admission says. */
 class SlotPoolTest {
@@ -52,6 +55,19 @@ class SlotPoolTest {
     slots.accept(delivery);
 
     verify(runner, timeout(DEADLINE)).run(delivery, task);
+  }
+
+  @Test
+  void aSlotWaitsForRoomAmongTheUnsentRepliesBeforeItTakesATask() {
+    Delivery delivery = delivery();
+    when(policy.admit(delivery))
+        .thenReturn(AdmissionDecision.of(AdmissionDecision.Kind.RUN, task()));
+
+    slots.accept(delivery);
+
+    InOrder order = inOrder(settlement, policy);
+    order.verify(settlement, timeout(DEADLINE)).awaitRoom(any());
+    order.verify(policy, timeout(DEADLINE)).admit(delivery);
   }
 
   @Test

@@ -17,7 +17,10 @@ import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.execute.StepRun;
 import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.PauseDetector;
 import dev.warren.worker.settle.TestDeliveries;
@@ -25,6 +28,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -91,6 +95,43 @@ class TaskClaimsTest {
         .extracting(one -> runs.mustClaim(one, stored()))
         .containsExactly(true, true, false);
     assertThat(TestDeliveries.successor(before)).containsKey(Ticket.CLAIM);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, RELEASED, true",
+    "true, RELEASED, false",
+    "true, SILENT, false",
+    "true, GO_ON, true"
+  })
+  void aGrantFromBeforeAPauseIsConfirmedBeforeTheCodeBegins(
+      boolean pauses, Verdict now, boolean begins) throws Exception {
+    AtomicLong time = new AtomicLong();
+    PauseDetector detector = new PauseDetector(time::get);
+    Delivery ordered = delivery(Map.of(Life.HEADER, 1L, Ticket.CLAIM, "lineage"));
+    ordered.arrives(detector);
+    StepAnswer granted = mock(RETURNS_MOCKS);
+    when(granted.verdict()).thenReturn(Verdict.GO_ON);
+    when(engine.askBriefly(any(), any())).thenReturn(granted);
+    when(engine.ask(any(), any(), any())).thenReturn(StepAnswer.of(now));
+    when(engine.isInProcess()).thenReturn(true);
+    AtomicBoolean hasBegun = new AtomicBoolean();
+    TaskRegistry registry = new TaskRegistry(wire);
+    registry.register("any", new Work(hasBegun), Work.class.getMethod("run"));
+    StepRun run = Objects.requireNonNull(runs.claim(ordered, stored(), false));
+
+    time.addAndGet(Duration.ofSeconds(pauses ? 30 : 1).toNanos());
+    detector.tick();
+    StepLine.during(
+        run, () -> new ThreadExecutor(registry, mock()).run(stored(), () -> false, progress -> {}));
+
+    assertThat(hasBegun.get()).isEqualTo(begins);
+  }
+
+  public record Work(AtomicBoolean hasBegun) {
+    public void run() {
+      hasBegun.set(true);
+    }
   }
 
   private static TaskMessage stored() {
