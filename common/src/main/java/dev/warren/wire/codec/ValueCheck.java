@@ -121,8 +121,9 @@ public final class ValueCheck {
    * As above, for a result. An object inside an {@code Object} passes, because the work is done and
    * nobody may read the result. Its hint makes a reader refuse it who declares no class for it.
    */
-  public @Nullable String lossOfResult(Object value, @Nullable JavaType declared) {
-    return guardedLoss(value, declared, new Mode(false, true));
+  public @Nullable String lossOfResult(
+      Object value, @Nullable JavaType declared, boolean withZones) {
+    return guardedLoss(value, declared, new Mode(withZones, true));
   }
 
   /** How a value is written, and whether it is a result. */

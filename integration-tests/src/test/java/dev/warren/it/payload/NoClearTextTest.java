@@ -99,7 +99,7 @@ class NoClearTextTest {
   void withoutEncryptionTheSameSearchFindsTheArgument() throws Exception {
     try (Warren warren = caller()) {
       assertThat(placesOf("CLEAR4111", warren))
-          .contains("broker", "log", "observed_task", "task", "task_content", "warren_outbox");
+          .contains("broker", "observed_task", "task", "task_content", "warren_outbox");
     }
   }
 
@@ -119,7 +119,7 @@ class NoClearTextTest {
         Deadline.TASK,
         () -> producer.tasks().get(letter.id()).json().path("state").asString("").equals("FAILED"));
 
-    // Binding fails, and Jackson's reason quotes the value.
+    // Binding fails, and the reason must not quote the value.
     TaskId<Integer> misfit =
         warren
             .stored()

@@ -47,7 +47,7 @@ import tools.jackson.databind.type.TypeBindings;
 
 /**
  * A user's method as a task. Binds arguments to the parameters as Python does for a function, and
- * calls the method. A parameter of type {@link TaskContext} takes no argument. Immutable.
+ * calls the method. A parameter of type {@link TaskContext} takes no argument. Thread-safe.
  */
 final class TaskMethod implements TaskHandler {
 
@@ -77,6 +77,7 @@ final class TaskMethod implements TaskHandler {
   private final boolean varargs;
   private final boolean isStored;
   private final SecretPlaces secrets;
+  private volatile boolean isTyped; // written by its registration, before the first call
 
   /**
    * One parameter.
@@ -141,7 +142,12 @@ final class TaskMethod implements TaskHandler {
     return type.isJavaLangObject() ? null : type;
   }
 
-  ResultForm resultForm(boolean isTyped) {
+  /** Records that an interface declares this task. */
+  void makeTyped() {
+    isTyped = true;
+  }
+
+  ResultForm resultForm() {
     return new ResultForm(resultType, isTyped);
   }
 
@@ -149,7 +155,7 @@ final class TaskMethod implements TaskHandler {
   @Nullable Object checked(@Nullable Object result, RunningTask context) {
     String loss =
         result != null && context.hasCaller() && ThreadExecutor.isReadInJava(context.message())
-            ? check.lossOfResult(result, resultType)
+            ? check.lossOfResult(result, resultType, isTyped)
             : null;
     if (loss != null) {
       throw new ResultNotEncodable("the task has run, but JSON would change its result: " + loss);

@@ -76,7 +76,6 @@ public final class TaskRegistry {
   private final Map<String, Integer> slots = new HashMap<>(); // of the tasks that take several
   private final BuildId build = new BuildId();
   private final Set<String> onceNames = new HashSet<>();
-  private final Set<String> typed = new HashSet<>();
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
@@ -147,11 +146,11 @@ public final class TaskRegistry {
 
   /** Records that an interface declares a registered method, so that Java reads its result. */
   void makeTyped(List<String> names) {
-    typed.addAll(names);
+    names.forEach(name -> Objects.requireNonNull(methods.get(name)).makeTyped());
   }
 
   private ResultForm resultForm(String name) {
-    return Objects.requireNonNull(methods.get(name)).resultForm(typed.contains(name));
+    return Objects.requireNonNull(methods.get(name)).resultForm();
   }
 
   /** Lets a registered method run many calls at once. */
