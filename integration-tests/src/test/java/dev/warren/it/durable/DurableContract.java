@@ -220,8 +220,8 @@ abstract class DurableContract {
 
   @Test
   void theFirstRunGetsTheValueAfterItsRoundTrip() throws Exception {
-    assertThat(run(c -> c.step("a", Object.class, () -> 7L).getClass().getSimpleName()))
-        .isEqualTo("Integer");
+    assertThat(run(c -> c.step("a", Object.class, () -> List.of(7L)).getClass().getSimpleName()))
+        .isEqualTo("ArrayList");
   }
 
   @Test

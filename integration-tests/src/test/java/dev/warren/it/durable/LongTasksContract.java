@@ -1041,7 +1041,11 @@ abstract class LongTasksContract extends DurableContract {
                 .maxRetries(1));
     Iterator<StreamEvent<String>> inJava = tasks.follow(id, Saga.SAID, 1).iterator();
     Iterator<String> lines =
-        follow(id, "1").body().filter(line -> line.matches("[a-z]+:.+")).iterator();
+        follow(id, "1")
+            .body()
+            .filter(line -> line.matches("[a-z]+:.+"))
+            .map(line -> line.replaceFirst("^data: ", "data:")) // the protocol allows both
+            .iterator();
 
     assertThat(inJava.next()).isEqualTo(new StreamEvent.Chunk<>(2, "b"));
     assertThat(List.of(lines.next(), lines.next(), lines.next()))
