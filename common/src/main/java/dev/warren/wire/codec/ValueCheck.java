@@ -188,7 +188,7 @@ public final class ValueCheck {
         || (declared == null && value instanceof byte[]) // a wrapper would cost copies of all bytes
         || (declared != null
             && !declared.isJavaLangObject()
-            && (value instanceof Long || value instanceof Double
+            && ((value instanceof Long || value instanceof Double)
                 ? declared.isPrimitive() || declared.isFinal()
                 : declared.hasRawClass(value.getClass())
                     && declared.isArrayType()
