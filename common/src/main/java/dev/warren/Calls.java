@@ -202,6 +202,11 @@ public final class Calls<T> {
     return given -> calls.call(task, declared, given, 0);
   }
 
+  /** Returns the types of the arguments that a method of a class takes. */
+  static List<JavaType> argumentTypes(Class<?> owner, Declared declared) {
+    return Objects.requireNonNull(new Calls<>(owner, declared).types.get(declared.method));
+  }
+
   private void addParameters(Method method) {
     List<Parameter> taken =
         Arrays.stream(method.getParameters()).filter(one -> !isContext(one.getType())).toList();

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <R> the result's type
  */
+@SuppressWarnings("overloads") // the form of a MethodRef with a result is the more specific one
 public final class TaskCall<R> implements Callable<R> {
 
   private static final int HIGHEST_PRIORITY = 255;
@@ -105,6 +106,51 @@ public final class TaskCall<R> implements Callable<R> {
     this.kwargs = kwargs;
     this.options = options;
     this.callbacks = callbacks;
+  }
+
+  /**
+   * Returns a call of a method, to which you can add options: {@code TaskCall.of(this::square,
+   * 7L).timeLimit(limit)}.
+   *
+   * @throws IllegalArgumentException if that is no {@link MethodRef reference} to a method
+   */
+  public static <R> TaskCall<R> of(MethodRef.Of0<R> method) {
+    return ReferencedMethod.of(method).call();
+  }
+
+  /** As above, for a void method with no parameter. */
+  public static TaskCall<Void> of(MethodRef.Void0 method) {
+    return ReferencedMethod.of(method).call();
+  }
+
+  /** As above, for a method with one parameter. */
+  public static <A, R> TaskCall<R> of(MethodRef.Of1<A, R> method, A a) {
+    return ReferencedMethod.of(method).call(a);
+  }
+
+  /** As above, for a void method with one parameter. */
+  public static <A> TaskCall<Void> of(MethodRef.Void1<A> method, A a) {
+    return ReferencedMethod.of(method).call(a);
+  }
+
+  /** As above, for a method with two parameters. */
+  public static <A, B, R> TaskCall<R> of(MethodRef.Of2<A, B, R> method, A a, B b) {
+    return ReferencedMethod.of(method).call(a, b);
+  }
+
+  /** As above, for a void method with two parameters. */
+  public static <A, B> TaskCall<Void> of(MethodRef.Void2<A, B> method, A a, B b) {
+    return ReferencedMethod.of(method).call(a, b);
+  }
+
+  /** As above, for a method with three parameters. */
+  public static <A, B, C, R> TaskCall<R> of(MethodRef.Of3<A, B, C, R> method, A a, B b, C c) {
+    return ReferencedMethod.of(method).call(a, b, c);
+  }
+
+  /** As above, for a void method with three parameters. */
+  public static <A, B, C> TaskCall<Void> of(MethodRef.Void3<A, B, C> method, A a, B b, C c) {
+    return ReferencedMethod.of(method).call(a, b, c);
   }
 
   static <R> TaskCall<R> of(TaskRef<R> task, List<? extends @Nullable Object> args) {

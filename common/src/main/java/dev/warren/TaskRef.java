@@ -21,23 +21,30 @@ import tools.jackson.databind.type.TypeFactory;
  *
  * @param <R> the result's type; Jackson binds the reply's JSON to it
  */
+@SuppressWarnings("overloads") // the form of a MethodRef with a result is the more specific one
 public final class TaskRef<R> {
 
   private final String name;
   private final JavaType resultType;
   private final @Nullable List<JavaType> parameterTypes; // null unless it is typed
+  private final @Nullable ReferencedMethod method;
 
   private TaskRef(String name, JavaType resultType) {
-    this(name, resultType, null);
+    this(name, resultType, null, null);
   }
 
-  private TaskRef(String name, JavaType resultType, @Nullable List<JavaType> parameterTypes) {
+  private TaskRef(
+      String name,
+      JavaType resultType,
+      @Nullable List<JavaType> parameterTypes,
+      @Nullable ReferencedMethod method) {
     if (Objects.requireNonNull(name, "name").isBlank()) {
       throw new IllegalArgumentException("a task needs a name");
     }
     this.name = name;
     this.resultType = resultType;
     this.parameterTypes = parameterTypes;
+    this.method = method;
   }
 
   /**
@@ -57,6 +64,51 @@ public final class TaskRef<R> {
    */
   public static <R> TaskRef<R> of(String name, TypeReference<R> resultType) {
     return new TaskRef<>(name, TypeFactory.createDefaultInstance().constructType(resultType));
+  }
+
+  /**
+   * Returns the task of a method, as in {@code TaskRef.of(this::square)}. The compiler does not
+   * check the arguments of its calls.
+   *
+   * @throws IllegalArgumentException if that is no {@link MethodRef reference} to a method
+   */
+  public static <R> TaskRef<R> of(MethodRef.Of0<R> method) {
+    return ReferencedMethod.of(method).task();
+  }
+
+  /** As above, for a void method with no parameter. */
+  public static TaskRef<Void> of(MethodRef.Void0 method) {
+    return ReferencedMethod.of(method).task();
+  }
+
+  /** As above, for a method with one parameter. */
+  public static <A, R> TaskRef<R> of(MethodRef.Of1<A, R> method) {
+    return ReferencedMethod.of(method).task();
+  }
+
+  /** As above, for a void method with one parameter. */
+  public static <A> TaskRef<Void> of(MethodRef.Void1<A> method) {
+    return ReferencedMethod.of(method).task();
+  }
+
+  /** As above, for a method with two parameters. */
+  public static <A, B, R> TaskRef<R> of(MethodRef.Of2<A, B, R> method) {
+    return ReferencedMethod.of(method).task();
+  }
+
+  /** As above, for a void method with two parameters. */
+  public static <A, B> TaskRef<Void> of(MethodRef.Void2<A, B> method) {
+    return ReferencedMethod.of(method).task();
+  }
+
+  /** As above, for a method with three parameters. */
+  public static <A, B, C, R> TaskRef<R> of(MethodRef.Of3<A, B, C, R> method) {
+    return ReferencedMethod.of(method).task();
+  }
+
+  /** As above, for a void method with three parameters. */
+  public static <A, B, C> TaskRef<Void> of(MethodRef.Void3<A, B, C> method) {
+    return ReferencedMethod.of(method).task();
   }
 
   static <R> TaskRef<R> of(String name, JavaType resultType) {
@@ -82,7 +134,16 @@ public final class TaskRef<R> {
 
   /** As above, with the types of its arguments. The last one stands for all further arguments. */
   TaskRef<R> typed(List<JavaType> parameters) {
-    return new TaskRef<>(name, resultType, parameters);
+    return new TaskRef<>(name, resultType, parameters, method);
+  }
+
+  TaskRef<R> referring(ReferencedMethod to) {
+    return new TaskRef<>(name, resultType, parameterTypes, to);
+  }
+
+  /** Returns the method whose reference has made this task; else null. Internal. */
+  public @Nullable ReferencedMethod method() {
+    return method;
   }
 
   /** Returns the type that a worker reads a positional argument as; null if that is not known. */

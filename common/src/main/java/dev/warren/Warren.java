@@ -153,12 +153,11 @@ public interface Warren extends AutoCloseable {
   <T> JoinableQueue<T> joinableQueue(String name, QueueSettings settings, TypeReference<T> type);
 
   /**
-   * Returns a pool with its own worker processes that run the tasks of the demo worker. For tasks
-   * of your own, use {@link #pool(int, Class...)}.
+   * Returns a pool with its own worker processes, like Python's {@code Pool(4)}. They run the
+   * methods that calls {@link MethodRef refer to}: {@code warren.pool(4).map(this::square, items)}.
    *
    * @param processes the maximum number of processes
-   * @throws IllegalArgumentException if {@code processes} is less than 1, or the demo worker's
-   *     classes are not on the class path
+   * @throws IllegalArgumentException if {@code processes} is less than 1
    * @throws WarrenException.ConfigurationException for the same reasons as {@link
    *     #pool(ProcessPoolSettings)}
    */
@@ -167,17 +166,24 @@ public interface Warren extends AutoCloseable {
   }
 
   /**
-   * Returns a pool with its own worker processes, like Python's {@code Pool(4)}.
+   * Like {@link #pool(int)}, for processes that also know the tasks of these classes by name.
    *
    * @param processes the maximum number of processes
    * @param taskClasses see {@link ProcessPoolSettings#taskClasses}
-   * @throws IllegalArgumentException if {@code processes} is less than 1, or no class is given and
-   *     the demo worker's are not on the class path
+   * @throws IllegalArgumentException if {@code processes} is less than 1
    * @throws WarrenException.ConfigurationException for the same reasons as {@link
    *     #pool(ProcessPoolSettings)}
    */
   default WorkerPool pool(int processes, Class<?>... taskClasses) {
     return pool(ProcessPoolSettings.of(processes).running(taskClasses));
+  }
+
+  /**
+   * Like {@link #pool(int, Class...)}, with one process for each processor: Python's {@code
+   * Pool()}.
+   */
+  default WorkerPool processPool(Class<?>... taskClasses) {
+    return pool(ProcessPoolSettings.defaults().running(taskClasses));
   }
 
   /**
@@ -195,15 +201,13 @@ public interface Warren extends AutoCloseable {
    * and logs a warning. If three processes in a row fail to start, the pool is broken: its handles
    * fail with {@link WarrenException.PoolBrokenException}.
    *
-   * <p>A process knows the tasks of {@link ProcessPoolSettings#taskClasses} and loads no other part
-   * of this application. The logger {@code dev.warren.pool.output} logs the output of the
-   * processes.
+   * <p>A process knows the tasks of {@link ProcessPoolSettings#taskClasses} and the methods that
+   * this pool's calls refer to. It loads no other part of this application. The logger {@code
+   * dev.warren.pool.output} logs the output of the processes.
    *
    * <p>Without RabbitMQ, the processes are the children of a worker in this JVM. A task's time
    * limit then kills its process, and the logger is {@code dev.warren.worker.child.output}.
    *
-   * @throws IllegalArgumentException if the settings name no task class and the demo worker's are
-   *     not on the class path
    * @throws WarrenException.ConfigurationException if no process can be started here: the worker
    *     ({@code warren-worker}) is not on the class path, or there is no {@code java}
    */

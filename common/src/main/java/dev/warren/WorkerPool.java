@@ -3,17 +3,20 @@ package dev.warren;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Submits tasks to one queue and returns their results. The equivalent of Python's {@code
  * multiprocessing.Pool}, with worker processes on any machine. Thread-safe.
  *
- * <p>Arguments and results travel as JSON, which Jackson binds on both sides. A pool runs until
- * {@link #close} or {@link #terminate}. After that, every method that submits tasks throws {@link
+ * <p>A call names its task by a {@link MethodCalls method reference} or by a {@link TaskRef}.
+ * Arguments and results travel as JSON, which Jackson binds on both sides. A pool runs until {@link
+ * #close} or {@link #terminate}. After that, every method that submits tasks throws {@link
  * WarrenException.PoolClosedException}.
  *
  * <h2>Maps</h2>
@@ -71,7 +74,7 @@ import org.jspecify.annotations.Nullable;
  *       Spring application is not itself a worker, set {@code warren.worker.enabled=false}.
  * </ul>
  */
-public interface WorkerPool {
+public non-sealed interface WorkerPool extends MethodCalls {
 
   /** Returns the name of the queue that this pool submits to. */
   String queueName();
@@ -306,6 +309,62 @@ public interface WorkerPool {
    * @throws WarrenException.EncodingException if the value is not JSON, or the store fails
    */
   <T> Shared<T> share(T value);
+
+  // --- the items of a stream ---------------------------------------------------------------------
+
+  /** Like {@link #map(TaskRef, Iterable)}, for a stream, which is first read to its end. */
+  default <R> List<@Nullable R> map(
+      TaskRef<R> task, BaseStream<? extends @Nullable Object, ?> items)
+      throws InterruptedException {
+    return map(task, once(items));
+  }
+
+  /** Like {@link #map(TaskRef, BaseStream)}, with a chunk size. */
+  default <R> List<@Nullable R> map(
+      TaskRef<R> task, BaseStream<? extends @Nullable Object, ?> items, int chunkSize)
+      throws InterruptedException {
+    return map(task, once(items), chunkSize);
+  }
+
+  /** Like {@link #mapAsync(TaskRef, Iterable)}, for a stream, which is first read to its end. */
+  default <R> AsyncResult<List<@Nullable R>> mapAsync(
+      TaskRef<R> task, BaseStream<? extends @Nullable Object, ?> items) {
+    return mapAsync(task, once(items));
+  }
+
+  /**
+   * Like {@link #imap(TaskRef, Iterable)}, for a stream, which may be endless. Its owner closes it.
+   */
+  default <R> ResultStream<R> imap(
+      TaskRef<R> task, BaseStream<? extends @Nullable Object, ?> items) {
+    return imap(task, once(items));
+  }
+
+  /** Like {@link #imap(TaskRef, BaseStream)}, with options. */
+  default <R> ResultStream<R> imap(
+      TaskRef<R> task, BaseStream<? extends @Nullable Object, ?> items, StreamOptions options) {
+    return imap(task, once(items), options);
+  }
+
+  /**
+   * Like {@link #imapUnordered(TaskRef, Iterable)}, for a stream, which may be endless. Its owner
+   * closes it.
+   */
+  default <R> ResultStream<R> imapUnordered(
+      TaskRef<R> task, BaseStream<? extends @Nullable Object, ?> items) {
+    return imapUnordered(task, once(items));
+  }
+
+  /** Like {@link #imapUnordered(TaskRef, BaseStream)}, with options. */
+  default <R> ResultStream<R> imapUnordered(
+      TaskRef<R> task, BaseStream<? extends @Nullable Object, ?> items, StreamOptions options) {
+    return imapUnordered(task, once(items), options);
+  }
+
+  private static <T extends @Nullable Object> Iterable<T> once(BaseStream<T, ?> items) {
+    Iterator<T> iterator = items.iterator();
+    return () -> iterator;
+  }
 
   // --- the end -----------------------------------------------------------------------------------
 

@@ -65,7 +65,7 @@ final class PoolMaps {
       Collection<? extends @Nullable Object> items,
       @Nullable Integer chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
-    Objects.requireNonNull(task, "task");
+    tasks.admit(Objects.requireNonNull(task, "task"), null);
     int size = items.size();
 
     MapResult<R> map = newMap(Set.of(tasks.queueName()), size, callbacks);
@@ -120,6 +120,7 @@ final class PoolMaps {
       Iterable<? extends @Nullable Object> items,
       StreamOptions options,
       boolean ordered) {
+    tasks.admit(task, null);
     ItemStream<R> stream = new ItemStream<>(tasks, task, items, options, ordered);
     track(streams, stream, stream.done());
     if (!life.isRunning()) {

@@ -105,6 +105,7 @@ class QueuePool implements WorkerPool {
   @Override
   public <R> AsyncResult<R> applyAsync(TaskCall<R> given) {
     TaskCall<R> call = warren.interceptors().apply(given);
+    tasks.admit(call);
     TaskMessage task = Messages.of(tasks.newId(), call);
     PendingResult<R> handle = tasks.handle(task, call.task().resultType(), call.callbacks());
     tasks.begin(handle); // from here on, a failure must end the handle instead of being thrown
@@ -175,16 +176,20 @@ class QueuePool implements WorkerPool {
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chain<R> chain) {
+    chain.links().forEach(link -> tasks.admit(link.call()));
     return new ChainSender(tasks).start(warren.interceptors().apply(chain));
   }
 
   @Override
   public <R> AsyncResult<List<@Nullable R>> applyAsync(Group<R> group) {
+    group.calls().forEach(tasks::admit);
     return maps.group(warren.interceptors().apply(group).calls());
   }
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chord<R> chord) {
+    chord.group().calls().forEach(tasks::admit);
+    tasks.admit(chord.callback());
     ChordQueues queues = tasks.isLocal() ? null : new ChordQueues((ClientContext) warren, queue);
     return new ChordSender<>(tasks, queues, warren.interceptors().apply(chord)).start();
   }
@@ -284,6 +289,11 @@ class QueuePool implements WorkerPool {
       maps.poolClosed();
       tasks.stopProcessesIfOver();
     }
+  }
+
+  /** As {@link PoolTasks#admit(TaskCall)}. */
+  void admit(TaskCall<?> call) {
+    tasks.admit(call);
   }
 
   boolean isRunning() {

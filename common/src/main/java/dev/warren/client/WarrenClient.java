@@ -7,6 +7,7 @@ import dev.warren.PayloadCodec;
 import dev.warren.ProcessPoolSettings;
 import dev.warren.QueueSettings;
 import dev.warren.QueueStatus;
+import dev.warren.TaskCall;
 import dev.warren.Warren;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.PoolClosedException;
@@ -90,11 +91,9 @@ public abstract class WarrenClient implements Warren, PoolContext {
   }
 
   @Override
-  public WorkerPool pool(ProcessPoolSettings processes) {
+  public WorkerPool pool(ProcessPoolSettings given) {
     requireOpen();
-    if (processes.taskClasses().isEmpty()) {
-      return pool(processes.running(demoTasks()));
-    }
+    ProcessPoolSettings processes = given.taskClasses().isEmpty() ? withDemoTasks(given) : given;
     if (Boolean.getBoolean(ProcessOrders.STARTING)) {
       throw new ConfigurationException(
           "a process of a pool creates a pool while it starts, which would never end; the classes in ProcessPoolSettings.running(...) must only have tasks, and no code that uses them",
@@ -102,6 +101,15 @@ public abstract class WarrenClient implements Warren, PoolContext {
     }
     QueuePool pool =
         ownPool(isOneMachine() ? Topology.newLocalPoolQueue() : Topology.newPoolQueue(), processes);
+    TaskCall<?> initializer = processes.initializer();
+    try {
+      if (initializer != null) {
+        pool.admit(initializer);
+      }
+    } catch (RuntimeException e) {
+      pool.terminate();
+      throw e;
+    }
     if (closed) { // close() may not have seen the pool
       pool.terminate();
       throw closed();
@@ -118,14 +126,15 @@ public abstract class WarrenClient implements Warren, PoolContext {
     return application;
   }
 
-  private static Class<?> demoTasks() {
+  private static ProcessPoolSettings withDemoTasks(ProcessPoolSettings settings) {
     try {
-      return Class.forName(
-          "dev.warren.demo.AllDemoTasks", false, Thread.currentThread().getContextClassLoader());
-    } catch (ClassNotFoundException e) {
-      throw new IllegalArgumentException(
-          "name the classes that have the pool's tasks: warren.pool(4, MyTasks.class); for the demo tasks, put examples/demo-worker/target/classes on the class path",
-          e);
+      return settings.running(
+          Class.forName(
+              "dev.warren.demo.AllDemoTasks",
+              false,
+              Thread.currentThread().getContextClassLoader()));
+    } catch (ClassNotFoundException absent) {
+      return settings;
     }
   }
 

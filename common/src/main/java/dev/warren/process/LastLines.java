@@ -9,13 +9,14 @@ import java.util.function.Consumer;
 
 /**
  * Reads a process's output to its end and keeps the last lines. Memory is bounded, whatever the
- * process writes: long lines are cut, and at most {@value #KEPT} lines are kept. Characters that
- * control a terminal are replaced. Thread-safe.
+ * process writes: a huge line comes in parts, and only the beginnings of {@value #KEPT} lines are
+ * kept. Characters that control a terminal are replaced. Thread-safe.
  */
 public final class LastLines {
 
   static final int KEPT = 20;
   static final int LONGEST = 2_000;
+  static final int MAX_PART = 1 << 20;
 
   private final Deque<String> lines = new ArrayDeque<>(); // guarded by this
 
@@ -31,7 +32,10 @@ public final class LastLines {
       for (int i = 0; i < count; i++) {
         if (buffer[i] == '\n') {
           each.accept(taken(line));
-        } else if (line.length() < LONGEST) {
+        } else {
+          if (line.length() >= MAX_PART && !Character.isLowSurrogate(buffer[i])) {
+            each.accept(taken(line));
+          }
           line.append(buffer[i]);
         }
       }
@@ -52,7 +56,7 @@ public final class LastLines {
     if (lines.size() == KEPT) {
       lines.removeFirst();
     }
-    lines.addLast(line);
+    lines.addLast(line.substring(0, Math.min(line.length(), LONGEST)));
   }
 
   /** The kept lines, the oldest first. */

@@ -97,7 +97,7 @@ final class WorkerProcess {
   }
 
   void kill() {
-    process.destroyForcibly();
+    process.toHandle().destroyForcibly(); // Process.destroyForcibly would drop unread output
   }
 
   /** Kills the process because it was not ready in time. */

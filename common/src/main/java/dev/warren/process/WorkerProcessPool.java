@@ -1,12 +1,14 @@
 package dev.warren.process;
 
 import dev.warren.ProcessPoolSettings;
+import dev.warren.ReferencedMethod;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.PoolBrokenException;
 import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Threads;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -64,6 +66,7 @@ public final class WorkerProcessPool implements OwnProcesses {
   private final IntSupplier unfinished;
   private final Listener listener;
   private final JvmCommand command;
+  private final MethodFile methods = new MethodFile(Path.of(System.getProperty("java.io.tmpdir")));
   private final ScheduledExecutorService supervisor = Threads.scheduler("warren-pool");
   private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
   private final CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -91,7 +94,7 @@ public final class WorkerProcessPool implements OwnProcesses {
       IntSupplier unfinished,
       Listener listener) {
     this.settings = settings;
-    this.orders = orders;
+    this.orders = methods.in(orders);
     this.unfinished = unfinished;
     this.listener = listener;
     this.command = command(settings);
@@ -118,6 +121,11 @@ public final class WorkerProcessPool implements OwnProcesses {
         && asked.compareAndSet(false, true)) {
       onSupervisor(this::startMissing);
     }
+  }
+
+  @Override
+  public void name(String task, ReferencedMethod.Target method) {
+    methods.add(task, method, _ -> methods.deleteOnExit());
   }
 
   @Override
@@ -271,6 +279,7 @@ public final class WorkerProcessPool implements OwnProcesses {
   private void goneIfEmpty() {
     if (processes.isEmpty() && !gone.isDone()) {
       supervisor.shutdown();
+      methods.delete();
       try {
         listener.onGone();
       } finally {

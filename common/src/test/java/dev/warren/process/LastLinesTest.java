@@ -40,10 +40,11 @@ class LastLinesTest {
   }
 
   @Test
-  void aLongLineIsCut() throws IOException {
-    read("x".repeat(1_000_000) + "\nnext\n");
+  void aLongLineIsHeardWholeAndOnlyItsBeginningIsKept() throws IOException {
+    read("x".repeat(LastLines.MAX_PART + 1) + "\nnext\n");
 
-    assertThat(heard).containsExactly("x".repeat(LastLines.LONGEST), "next");
+    assertThat(heard).containsExactly("x".repeat(LastLines.MAX_PART), "x", "next");
+    assertThat(last.toString().lines()).startsWith("x".repeat(LastLines.LONGEST));
   }
 
   private void read(String output) throws IOException {

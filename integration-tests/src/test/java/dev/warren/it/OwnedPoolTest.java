@@ -65,10 +65,13 @@ class OwnedPoolTest {
   @TempDir private Path folder;
 
   @Test
-  void aPoolWithoutTaskClassesIsRefusedWithTheRemedy() {
-    assertThatThrownBy(() -> warren.pool(1))
-        .isInstanceOf(IllegalArgumentException.class)
+  void aPoolWithoutTaskClassesRunsTheMethodsThatItsCallsReferTo() throws Exception {
+    WorkerPool pool = warren.pool(1);
+
+    assertThatThrownBy(() -> pool.apply(TaskRef.of("square", Long.class), 3))
         .hasMessageContaining("warren.pool(4, MyTasks.class)");
+    assertThat(pool.map(Math::sqrt, List.of(4.0, 9.0))).containsExactly(2.0, 3.0);
+    assertThat(pool.apply(String::length, "four")).isEqualTo(4);
   }
 
   @Test

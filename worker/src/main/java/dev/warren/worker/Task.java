@@ -84,6 +84,7 @@ public @interface Task {
   /**
    * The name under which callers run the task. A method of an interface with {@link
    * dev.warren.TaskApi} has its name from there, and needs this annotation only for its rules.
+   * Default: as {@code Mailer.send}
    */
   String value() default "";
 

@@ -1,6 +1,7 @@
 package dev.warren.client.stored;
 
 import dev.warren.PayloadCodec.Owner;
+import dev.warren.ReferencedMethod;
 import dev.warren.ResultStream;
 import dev.warren.Shared;
 import dev.warren.StoredMap;
@@ -56,6 +57,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
 
   <R> StoredMap<R> store(
       TaskCall<R> given, Iterable<? extends @Nullable Object> items, int chunkSize) {
+    ReferencedMethod.requireRegistered(given.task());
     TaskCall<R> call = warren.interceptors().apply(given);
     if (!call.kwargs().isEmpty() || call.id() != null) {
       throw new IllegalArgumentException(

@@ -5,6 +5,7 @@ import dev.warren.BulkResult;
 import dev.warren.Limits;
 import dev.warren.Page;
 import dev.warren.PartlyStoredException;
+import dev.warren.ReferencedMethod;
 import dev.warren.RepairChoice;
 import dev.warren.Schedules;
 import dev.warren.Signal;
@@ -93,6 +94,7 @@ public final class RabbitStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public Entry write(TaskCall<?> call) {
+    ReferencedMethod.requireRegistered(call.task());
     TaskCall<?> sent = warren.interceptors().apply(call);
     Entry entry = entries.write(sent, warren.telemetry().traceParent());
     CallCheck.require(entry.id(), sent, warren.wire().clock().now());

@@ -1,6 +1,9 @@
 package dev.warren.client.submit;
 
 import dev.warren.Callbacks;
+import dev.warren.ReferencedMethod;
+import dev.warren.TaskCall;
+import dev.warren.TaskRef;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.PoolTerminatedException;
@@ -113,6 +116,29 @@ public final class PoolTasks {
   /** The pool's own processes, or null. */
   public @Nullable OwnProcesses processes() {
     return owned;
+  }
+
+  /** Admits the task of a call, and that of its follow-up. */
+  public void admit(TaskCall<?> call) {
+    admit(call.task(), call.queue());
+    TaskCall<?> followUp = call.followUp();
+    if (followUp != null) {
+      admit(followUp.task(), followUp.queue() == null ? call.queue() : followUp.queue());
+    }
+  }
+
+  /**
+   * Names a referenced method to the pool's own processes, if the task goes to them.
+   *
+   * @throws IllegalArgumentException if its workers could not run that method
+   */
+  public void admit(TaskRef<?> task, @Nullable String otherQueue) {
+    ReferencedMethod method = task.method();
+    if (method != null && owned != null && target(otherQueue).equals(queue)) {
+      owned.name(task.name(), method.forChildren());
+    } else {
+      ReferencedMethod.requireRegistered(task);
+    }
   }
 
   // --- the life of a call ------------------------------------------------------------------------

@@ -1,7 +1,6 @@
 package com.example.tutorial;
 
 import dev.warren.Warren;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Python's tutorial of pools and queues, on Warren.
@@ -17,7 +16,7 @@ public final class Tutorial {
   private Tutorial() {}
 
   /** Runs one of the programs. */
-  public static void main(String[] args) throws InterruptedException, TimeoutException {
+  public static void main(String[] args) throws Exception {
     String broker = System.getenv("WARREN_BROKER"); // arguments can be read by every user
     if (args.length != 1 || !args[0].matches("pool|queue|million")) {
       System.err.println("usage: [WARREN_BROKER=URI] Tutorial pool|queue|million");
@@ -25,9 +24,9 @@ public final class Tutorial {
     }
     try (Warren warren = broker == null ? Warren.local() : Warren.connect(broker)) {
       switch (args[0]) {
-        case "pool" -> PoolTutorial.run(warren);
-        case "queue" -> QueueTutorial.run(warren);
-        default -> MillionTutorial.run(warren);
+        case "pool" -> new PoolTutorial().run(warren);
+        case "queue" -> new QueueTutorial(warren).run();
+        default -> new MillionTutorial(warren).run();
       }
     }
   }

@@ -13,6 +13,7 @@ import dev.warren.PoolScope;
 import dev.warren.ResultStream;
 import dev.warren.StreamOptions;
 import dev.warren.TaskCall;
+import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.PoolClosedException;
@@ -134,7 +135,7 @@ class PoolLifeCycleConformanceTest {
   void p8_aCallThatWasRefusedForItsArgumentsIsNotWaitedFor() throws Exception {
     assertThatThrownBy(() -> pool.imap(SQUARE, List.of(1), null))
         .isInstanceOf(NullPointerException.class);
-    assertThatThrownBy(() -> pool.mapAsync(null, List.of(1)))
+    assertThatThrownBy(() -> pool.mapAsync((TaskRef<?>) null, List.of(1)))
         .isInstanceOf(NullPointerException.class);
     assertThatThrownBy(() -> pool.applyAsync((TaskCall<Integer>) null))
         .isInstanceOf(NullPointerException.class);

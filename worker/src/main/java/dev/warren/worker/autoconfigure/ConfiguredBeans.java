@@ -30,9 +30,12 @@ public final class ConfiguredBeans {
               tasks.put(
                   type,
                   DeclaredTask.of(
-                      type,
-                      AnnotatedMethods.of(type, Task.class),
-                      AnnotatedMethods.of(type, Durable.class))));
+                          type,
+                          AnnotatedMethods.of(type, Task.class),
+                          AnnotatedMethods.of(type, Durable.class))
+                      .stream()
+                      .map(task -> task.named(type))
+                      .toList()));
       return tasks;
     }
   }

@@ -127,6 +127,7 @@ final class TaskBeans {
         .forEach(stored ->
             tasks.compute(stored.method(), (method, known) -> stored.task(known, placeholders)));
     DeclaredTask.requireTasks(AnnotatedMethods.of(type, Batch.class).keySet(), tasks.values());
+    tasks.replaceAll((method, task) -> task.named(type));
     return tasks;
   }
 

@@ -27,6 +27,7 @@ import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.process.ChildMain;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.ChildTasks;
+import dev.warren.worker.process.NamedMethods;
 import dev.warren.worker.process.ProcessExecutor;
 import dev.warren.worker.runtime.WorkerRuntime;
 import dev.warren.worker.telemetry.WorkerTelemetry;
@@ -63,9 +64,16 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 public class WorkerAutoConfiguration {
 
   @Bean
-  TaskRegistry warrenTaskRegistry(WireFormat wire, WorkerProperties properties) {
-    return new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results())
-        .retryingByDefault(properties.defaultRetries());
+  TaskRegistry warrenTaskRegistry(
+      WireFormat wire, WorkerProperties properties, ListableBeanFactory beans) {
+    TaskRegistry registry =
+        new TaskRegistry(wire, properties.celery().exceptions(), properties.celery().results())
+            .retryingByDefault(properties.defaultRetries());
+    NamedMethods.follow(
+        registry,
+        type -> beans.getBeanProvider(type).getIfUnique(),
+        () -> beans.getBeanProvider(Warren.class).getIfUnique());
+    return registry;
   }
 
   @Bean

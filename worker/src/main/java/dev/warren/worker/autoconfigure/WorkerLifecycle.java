@@ -66,7 +66,7 @@ final class WorkerLifecycle
   @Override
   public void start() {
     tasks.register();
-    boolean hasTasks = !runtime.registry().names().isEmpty();
+    boolean hasTasks = runtime.registry().expectsTasks();
     if (hasTasks) {
       idle.rethrow();
       // By default a JVM ends with 143 after SIGTERM, which supervisors take for a crash.

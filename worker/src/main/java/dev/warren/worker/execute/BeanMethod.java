@@ -1,8 +1,10 @@
 package dev.warren.worker.execute;
 
+import dev.warren.ReferencedMethod.Receiver;
 import dev.warren.WarrenException.ConfigurationException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A method of a bean, and the way to call it.
@@ -14,6 +16,7 @@ import java.lang.reflect.Type;
  * @param declared the type that the bean is declared with, for type arguments that its class lacks
  * @param isStored whether it has {@code @Stored}, and so need not be public, and may return a
  *     future
+ * @param referenced whose method it is, if a pool has named it; it need not be public then
  */
 public record BeanMethod(
     Object receiver,
@@ -21,7 +24,18 @@ public record BeanMethod(
     Method invocable,
     Class<?> beanClass,
     Type declared,
-    boolean isStored) {
+    boolean isStored,
+    @Nullable Receiver referenced) {
+
+  public BeanMethod(
+      Object receiver,
+      Method written,
+      Method invocable,
+      Class<?> beanClass,
+      Type declared,
+      boolean isStored) {
+    this(receiver, written, invocable, beanClass, declared, isStored, null);
+  }
 
   public BeanMethod(
       Object receiver, Method written, Method invocable, Class<?> beanClass, Type declared) {

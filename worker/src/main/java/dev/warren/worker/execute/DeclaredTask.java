@@ -158,6 +158,14 @@ public record DeclaredTask(
         .toList();
   }
 
+  /** Returns this task with the name of its class and its method, unless it has a name. */
+  public DeclaredTask named(Class<?> type) {
+    return name().isEmpty() && durable == null
+        ? new DeclaredTask(
+            method, List.of(type.getSimpleName() + "." + method.getName()), annotation, api, null)
+        : this;
+  }
+
   public String name() {
     return names.get(0);
   }

@@ -50,7 +50,7 @@ public final class PlainTasks {
     List<DeclaredTask> tasks =
         DeclaredTask.of(type, annotated(type, Task.class), annotated(type, Durable.class));
     DeclaredTask.requireTasks(annotated(type, Batch.class).keySet(), tasks);
-    return tasks;
+    return tasks.stream().map(task -> task.named(type)).toList();
   }
 
   /** Returns the methods of a class and of its superclasses. */

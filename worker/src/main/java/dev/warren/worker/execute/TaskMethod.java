@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.ReferencedMethod.Receiver;
 import dev.warren.Shared;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.SecretPlaces;
@@ -59,6 +60,7 @@ final class TaskMethod implements TaskHandler {
           "kotlinx.coroutines.flow.Flow");
 
   private final Object bean;
+  private final Class<?> beanClass;
   private final Method method;
   private final Method invocable;
   private final @Nullable KotlinFunction kotlin;
@@ -75,6 +77,7 @@ final class TaskMethod implements TaskHandler {
   private final @Nullable Slot otherKeywords;
   private final int[] places; // of each slot, among the parameters
   private final boolean varargs;
+  private final int receiverIndex; // behind the parameters; -1 unless an argument is the receiver
   private final boolean isStored;
   private final SecretPlaces secrets;
 
@@ -94,6 +97,7 @@ final class TaskMethod implements TaskHandler {
   TaskMethod(BeanMethod of, JsonMapper mapper, SharedValues shared) {
     this.shared = shared;
     this.bean = of.receiver();
+    this.beanClass = of.beanClass();
     this.method = of.written();
     this.invocable = of.invocable();
     this.mapper = mapper;
@@ -104,7 +108,7 @@ final class TaskMethod implements TaskHandler {
     if (!isStored && isPromise(resolve(method.getGenericReturnType(), variables).getRawClass())) {
       throw BeanMethod.refused(method, NO_PROMISE);
     }
-    if (!isStored && !Modifier.isPublic(method.getModifiers())) {
+    if (!isStored && of.referenced() == null && !Modifier.isPublic(method.getModifiers())) {
       throw BeanMethod.refused(method, "it must be public");
     }
     this.kotlin = KotlinFunction.of(invocable);
@@ -121,11 +125,20 @@ final class TaskMethod implements TaskHandler {
     this.kwargsIndex = kwargsIndex(parameters);
     this.otherKeywords =
         kwargsIndex < 0 ? null : slot(parameters[kwargsIndex], kwargsIndex, variables);
+    this.receiverIndex = of.referenced() == Receiver.ARGUMENT ? parameters.length : -1;
     this.places =
-        IntStream.range(0, parameters.length)
+        IntStream.concat(
+                IntStream.of(receiverIndex).filter(i -> i >= 0),
+                IntStream.range(0, parameters.length))
             .filter(i -> i != contextIndex && i != kwargsIndex && i != batchIndex)
             .toArray();
-    this.slots = Arrays.stream(places).mapToObj(i -> slot(parameters[i], i, variables)).toList();
+    this.slots =
+        Arrays.stream(places)
+            .mapToObj(i ->
+                i == receiverIndex
+                    ? receiverSlot(of.beanClass())
+                    : slot(parameters[i], i, variables))
+            .toList();
     this.secrets = findSecrets(of.beanClass());
     requireShapeOfBatch();
     if (kotlin != null && !KotlinFunction.isKnownTo(mapper)) {
@@ -185,6 +198,11 @@ final class TaskMethod implements TaskHandler {
     }
   }
 
+  /** Returns whether this is a method of that class. */
+  boolean isOf(Class<?> type) {
+    return beanClass == type;
+  }
+
   boolean isStored() {
     return isStored;
   }
@@ -216,7 +234,7 @@ final class TaskMethod implements TaskHandler {
 
   private SecretPlaces findSecrets(Class<?> beanClass) {
     SecretParameters found = new SecretParameters(mapper, beanClass, method);
-    for (int i = 0; i < slots.size(); i++) {
+    for (int i = 0; i < slots.size() && receiverIndex < 0; i++) {
       if (varargs && i == slots.size() - 1) {
         found.addRest(places[i], slots.get(i).type());
       } else {
@@ -308,6 +326,16 @@ final class TaskMethod implements TaskHandler {
         type,
         optional,
         omitted,
+        mapper.readerFor(type).withAttribute(SharedJson.Source.class, shared));
+  }
+
+  private Slot receiverSlot(Class<?> owner) {
+    JavaType type = mapper.constructType(owner);
+    return new Slot(
+        "this",
+        type,
+        false,
+        null,
         mapper.readerFor(type).withAttribute(SharedJson.Source.class, shared));
   }
 
@@ -414,7 +442,9 @@ final class TaskMethod implements TaskHandler {
 
   private @Nullable Object invoke(@Nullable Object[] values) throws Throwable {
     try {
-      return invocable.invoke(bean, values);
+      return receiverIndex < 0
+          ? invocable.invoke(bean, values)
+          : invocable.invoke(values[receiverIndex], Arrays.copyOf(values, receiverIndex));
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
@@ -430,7 +460,7 @@ final class TaskMethod implements TaskHandler {
       throw new TaskArgumentException(
           "takes %d arguments (%s) but %d were given".formatted(fixed, signature(), args.size()));
     }
-    @Nullable Object[] values = new Object[method.getParameterCount()];
+    @Nullable Object[] values = new Object[Math.max(method.getParameterCount(), receiverIndex + 1)];
     if (otherKeywords == null) {
       requireKnown(kwargs.keySet(), fixed);
     } else {

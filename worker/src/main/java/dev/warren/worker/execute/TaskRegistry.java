@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,8 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * The tasks that a worker knows, by name. A worker runs only registered tasks: it never looks up
  * anything in a message as a class, a bean or an expression. The registry is filled before the
- * worker starts, and then read by all slots. Only the rules change later.
+ * worker starts, and then read by all slots. Later, only the rules change, and a pool adds the
+ * methods that it names to its own processes.
  */
 public final class TaskRegistry {
 
@@ -65,18 +67,21 @@ public final class TaskRegistry {
   private final Map<String, SecretPlaces> secrets = new ConcurrentHashMap<>();
   private final PythonNames pythonNames;
   private final PythonValues pythonValues;
-  private final Map<String, TaskHandler> handlers = new LinkedHashMap<>();
-  private final Map<String, TaskMethod> methods = new LinkedHashMap<>();
+  private final Map<String, TaskHandler> handlers = new ConcurrentHashMap<>();
+  private final Map<String, TaskMethod> methods = new ConcurrentHashMap<>();
   private final Map<String, TaskRules> rules = new ConcurrentHashMap<>();
   private final Map<String, TurnRule> turnRules = new ConcurrentHashMap<>();
   private final Map<String, DurableRules> durable = new TreeMap<>();
   private final Map<String, Supplier<OnceTransactions.OfTask>> transactionsOfSteps =
       new HashMap<>();
   private final Map<String, BatchRules> batches = new HashMap<>();
-  private final Map<String, Integer> slots = new HashMap<>(); // of the tasks that take several
+  private final Map<String, Integer> slots =
+      new ConcurrentHashMap<>(); // of the tasks that take several
   private final BuildId build = new BuildId();
   private final Set<String> onceNames = new HashSet<>();
-  private final Set<String> typed = new HashSet<>();
+  private final Set<String> typed = ConcurrentHashMap.newKeySet();
+  private final List<TaskInterceptor> around = new ArrayList<>(); // the innermost first
+  private volatile @Nullable Consumer<String> whenUnknown;
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
@@ -138,10 +143,50 @@ public final class TaskRegistry {
       throw new ConfigurationException(
           "two tasks are named '%s': %s and %s; rename one".formatted(name, other, task), null);
     }
-    handlers.put(name, task);
+    TaskHandler handler = task;
+    for (TaskInterceptor interceptor : around) {
+      handler = new InterceptedTask(interceptor, handler);
+    }
     rules.put(name, itsRules);
+    handlers.put(name, handler);
     if (!task.secrets().isEmpty()) {
       secrets.put(name, task.secrets());
+    }
+  }
+
+  /** Returns whether a method of this class is registered under a name. */
+  public boolean has(String name, Class<?> owner) {
+    TaskMethod method = methods.get(name);
+    return method != null && method.isOf(owner);
+  }
+
+  /** Sets what may register a task when its name is first met. Only a pool's process has that. */
+  public void whenUnknown(Consumer<String> lookup) {
+    whenUnknown = lookup;
+  }
+
+  /** Returns whether there is a task, or a pool may name one. */
+  public boolean expectsTasks() {
+    return !methods.isEmpty() || whenUnknown != null;
+  }
+
+  /** Lets each call of a name fail, because its method cannot be registered. */
+  public void refuse(String name, RuntimeException why) {
+    handlers.put(
+        name,
+        (args, kwargs, context) -> {
+          throw why;
+        });
+  }
+
+  private void lookUp(String name) {
+    Consumer<String> lookup = whenUnknown;
+    if (lookup != null && !handlers.containsKey(name)) {
+      synchronized (this) {
+        if (!handlers.containsKey(name)) {
+          lookup.accept(name);
+        }
+      }
     }
   }
 
@@ -261,6 +306,7 @@ public final class TaskRegistry {
   public void intercept(List<TaskInterceptor> interceptors) {
     for (int i = interceptors.size() - 1; i >= 0; i--) {
       TaskInterceptor interceptor = interceptors.get(i);
+      around.add(interceptor);
       for (String name : methods.keySet()) {
         handlers.computeIfPresent(name, (task, inner) -> new InterceptedTask(interceptor, inner));
       }
@@ -273,6 +319,7 @@ public final class TaskRegistry {
    */
   TaskRules rules(TaskMessage task) {
     String called = ChunkMessage.called(task);
+    lookUp(called);
     TaskRules its = rules.getOrDefault(called, TaskRules.NONE);
     return called.equals(task.task()) || ChunkMessage.isItemized(task) ? its : its.withoutRetries();
   }
@@ -468,6 +515,7 @@ public final class TaskRegistry {
 
   /** Whether this worker can run a task. */
   public boolean knows(TaskMessage task) {
+    lookUp(ChunkMessage.called(task));
     return handlers.containsKey(task.task());
   }
 
@@ -493,7 +541,13 @@ public final class TaskRegistry {
   }
 
   private String unknown(String name) {
-    return "no worker that saw it knows task '%s'; this one knows %s".formatted(name, names());
+    return "no worker that saw it knows task '%s'; this one knows %s%s"
+        .formatted(
+            name,
+            names(),
+            whenUnknown != null && methods.isEmpty()
+                ? "; name its class: warren.pool(4, MyTasks.class)"
+                : "");
   }
 
   @Nullable Object call(
@@ -508,6 +562,7 @@ public final class TaskRegistry {
    * @throws UnknownTaskException if there is no task of that name
    */
   TaskHandler handler(String name) throws UnknownTaskException {
+    lookUp(name);
     TaskHandler handler = handlers.get(name);
     if (handler == null) {
       throw new UnknownTaskException(unknown(name));

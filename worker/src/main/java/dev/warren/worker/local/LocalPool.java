@@ -1,9 +1,11 @@
 package dev.warren.worker.local;
 
 import dev.warren.ProcessPoolSettings;
+import dev.warren.ReferencedMethod;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolBrokenException;
 import dev.warren.client.WarrenClient;
+import dev.warren.process.MethodFile;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
 import dev.warren.process.WorkerProcessPool;
@@ -17,8 +19,10 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.IsolationRouter;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.process.ChildSettings;
+import dev.warren.worker.process.NamedMethods;
 import dev.warren.worker.process.PlainChild;
 import dev.warren.worker.process.ProcessExecutor;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -41,6 +45,8 @@ final class LocalPool implements OwnProcesses {
   private final WorkerProcessPool.Listener listener;
   private final ProcessExecutor executor;
   private final MemoryWorker worker;
+  private final TaskRegistry registry;
+  private final MethodFile methods;
   private final TaskQueue queue;
   private final AtomicBoolean isEnding = new AtomicBoolean();
   private final CountDownLatch gone = new CountDownLatch(1);
@@ -56,14 +62,15 @@ final class LocalPool implements OwnProcesses {
     this.listener = listener;
     WorkerProperties properties = properties(queueName, settings, given.properties());
     WireFormat wire = source.client().wire();
-    TaskRegistry registry =
+    this.registry =
         new TaskRegistry(wire, Map.of(), properties.celery().results())
             .retryingByDefault(properties.defaultRetries());
     PoolClasses classes = new PoolClasses(settings.taskClasses(), source.client().isInSpring());
     classes.register(registry);
+    this.methods = new MethodFile(Path.of(source.childSocket()).resolveSibling(""));
     ProcessOrders orders =
-        classes
-            .orders(given, properties, wire.maxMessageBytes())
+        methods
+            .in(classes.orders(given, properties, wire.maxMessageBytes()))
             .withSystemProperty(WarrenClient.PARENT, source.childSocket());
     ChildSettings children =
         ChildSettings.of(properties, PlainChild.inheritedVariables(), wire.maxMessageBytes());
@@ -100,6 +107,11 @@ final class LocalPool implements OwnProcesses {
   /** A slot starts its child when it has a task. */
   @Override
   public void need(int tasks) {}
+
+  @Override
+  public void name(String task, ReferencedMethod.Target method) {
+    methods.add(task, method, target -> NamedMethods.register(target, registry, type -> type));
+  }
 
   @Override
   public @Nullable WarrenException broken() {
@@ -142,6 +154,7 @@ final class LocalPool implements OwnProcesses {
               before.run();
               worker.stop(Duration.ZERO);
               source.queues().delete(queue).forEach(this::drop);
+              methods.delete();
               listener.onGone();
             } finally {
               gone.countDown();

@@ -39,6 +39,9 @@ final class PoolClasses {
    */
   void register(TaskRegistry registry) {
     Map<Class<?>, List<DeclaredTask>> found = new LinkedHashMap<>();
+    if (classes.isEmpty()) {
+      return;
+    }
     if (usesSpring) {
       found.putAll(ConfiguredBeans.tasksOf(classes));
     } else {
@@ -48,7 +51,7 @@ final class PoolClasses {
         tasks.forEach(task -> task.register(registry, BeanMethod.inChild(type, task.method()))));
     if (registry.names().isEmpty()) {
       throw new ConfigurationException(
-          "the pool's classes %s have no task: annotate a public method with @Task, or implement an interface with @TaskApi"
+          "the pool's classes %s have no task: annotate a public method with @Task, or implement an interface with @TaskApi. A pool for method references needs no class: warren.pool(4)"
               .formatted(classes.stream().map(Class::getName).toList()),
           null);
     }

@@ -4,6 +4,7 @@ import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.process.ProcessOrders;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.process.NamedMethods;
 import dev.warren.worker.process.PlainChild;
 import dev.warren.worker.process.Signals;
 import java.net.URLEncoder;
@@ -32,6 +33,9 @@ public record PlainPoolWorker(ProcessOrders orders) {
         classes.stream().map(type -> PlainChild.create(type.getName(), warren)).toList();
     objects.stream().filter(PlainChild::hasTasks).forEach(builder::register);
     objects.forEach(PlainChild::initialize);
+    builder.prepare(registry ->
+        NamedMethods.follow(
+            registry, objects, () -> warren == null ? Warren.connect(uri(), settings) : warren));
     Worker worker = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(worker::close, "warren-worker-close"));
     Runnable exit = () -> new Thread(() -> System.exit(0), "warren-end").start();

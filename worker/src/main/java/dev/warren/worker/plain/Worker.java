@@ -46,6 +46,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +137,7 @@ public final class Worker implements AutoCloseable {
     private WorkerProperties properties = WorkerProperties.defaults();
     private @Nullable String application;
     private @Nullable String version;
+    private Consumer<TaskRegistry> preparation = registry -> {};
 
     private Builder(String uri, @Nullable LocalWarren owner) {
       this.uri = uri;
@@ -186,6 +188,12 @@ public final class Worker implements AutoCloseable {
     /** Sets the worker's own settings, such as its concurrency. */
     public Builder properties(WorkerProperties own) {
       properties = own;
+      return this;
+    }
+
+    /** Sets what completes the registry of a pool's process. */
+    Builder prepare(Consumer<TaskRegistry> step) {
+      preparation = step;
       return this;
     }
 
@@ -259,6 +267,10 @@ public final class Worker implements AutoCloseable {
           objects.stream()
               .flatMap(object -> PlainTasks.register(object, registry).stream())
               .toList();
+      preparation.accept(registry);
+      if (!registry.expectsTasks()) {
+        throw new ConfigurationException("this worker knows no task: register an object", null);
+      }
       requireNoSpring(tasks);
       PlainChild child = child();
       registry.build().of(application, version);
@@ -303,9 +315,6 @@ public final class Worker implements AutoCloseable {
     }
 
     private void requireNoSpring(List<DeclaredTask> tasks) {
-      if (tasks.isEmpty()) {
-        throw new ConfigurationException("this worker knows no task: register an object", null);
-      }
       if (properties.readyFile() != null) {
         throw new ConfigurationException(
             "a ready file needs a worker with Spring; remove that setting", null);

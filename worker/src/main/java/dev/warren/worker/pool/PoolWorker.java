@@ -2,10 +2,12 @@ package dev.warren.worker.pool;
 
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.logging.DefaultLogging;
+import dev.warren.process.MethodFile;
 import dev.warren.process.ProcessOrders;
 import dev.warren.worker.plain.PlainPoolWorker;
 import dev.warren.worker.process.SpringNeed;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -69,6 +71,7 @@ public final class PoolWorker {
                 }
               } catch (IOException e) { // counts as the end of the input
               }
+              new File(System.getProperty(MethodFile.PROPERTY, "")).delete(); // the pool cannot
               Runtime.getRuntime().halt(ORPHANED);
             },
             "warren-pool-watch");

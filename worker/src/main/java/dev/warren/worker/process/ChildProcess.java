@@ -97,7 +97,7 @@ final class ChildProcess {
       killedBecause = because;
     }
     List<ProcessHandle> started = process.descendants().toList();
-    process.destroyForcibly();
+    process.toHandle().destroyForcibly(); // Process.destroyForcibly would drop unread output
     dismissGuardian();
     started.forEach(ProcessHandle::destroyForcibly);
     ended(null); // also if the kernel cannot end the process

@@ -2,6 +2,7 @@ package dev.warren.worker.process;
 
 import dev.warren.WarrenException.ConfigurationException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.DirectoryStream;
@@ -22,13 +23,15 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The folder for the folders of one worker's children, below {@code java.io.tmpdir}. Only this user
- * can open it. The worker deletes the folder when it stops. The next worker of the same user
- * deletes the folders of killed workers: a lock shows whether the owner still lives.
+ * can open it. The worker deletes the folder when it stops, or else when its JVM ends. The next
+ * worker of the same user deletes the folders of killed workers: a lock shows whether the owner
+ * still lives.
  */
 final class ChildRunDirectory implements AutoCloseable {
 
@@ -53,6 +56,21 @@ final class ChildRunDirectory implements AutoCloseable {
 
   /** A younger folder may not be locked yet. */
   private static final Duration YOUNG = Duration.ofMinutes(1);
+
+  static {
+    try {
+      Runtime.getRuntime()
+          .addShutdownHook(
+              new Thread(
+                  () -> {
+                    ChildOutput.drainAll();
+                    OURS.forEach(ChildRunDirectory::deleteAfterHooks);
+                  },
+                  "warren-children-exit"));
+    } catch (IllegalStateException ending) {
+      log.debug("The first child starts while this JVM ends", ending);
+    }
+  }
 
   private final Path path;
   private final FileChannel lock;
@@ -83,6 +101,15 @@ final class ChildRunDirectory implements AutoCloseable {
           null);
     }
     removeOrphans(Objects.requireNonNull(path.getParent()));
+  }
+
+  /** Another shutdown hook may still drain a worker, which needs its folder until then. */
+  private static void deleteAfterHooks(Path folder) {
+    try (Stream<Path> all = Files.walk(folder)) {
+      all.forEach(one -> one.toFile().deleteOnExit());
+    } catch (IOException | UncheckedIOException e) {
+      log.debug("{} is being deleted already", folder, e);
+    }
   }
 
   Path path() {

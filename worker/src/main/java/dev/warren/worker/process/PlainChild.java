@@ -153,6 +153,7 @@ public record PlainChild(
     registry.intercept(
         create(orders, CARRIERS, ContextCarrier.class, creation),
         create(orders, INTERCEPTORS, TaskInterceptor.class, creation));
+    NamedMethods.follow(registry, objects, () -> warren);
     String task = text(orders, INITIALIZER);
     Initializer initializer =
         new Initializer(

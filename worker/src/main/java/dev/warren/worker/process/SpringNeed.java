@@ -51,9 +51,13 @@ public final class SpringNeed {
         || PlainTasks.of(type).stream().anyMatch(DeclaredTask::isOnce)
         || Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
             .flatMap(SpringNeed::withMembers)
-            .flatMap(element -> Arrays.stream(element.getAnnotations()))
-            .anyMatch(
-                annotation -> SPRINGS.matcher(annotation.annotationType().getName()).matches());
+            .anyMatch(SpringNeed::isAnnotated);
+  }
+
+  /** Returns whether something has an annotation that only Spring gives an effect. */
+  static boolean isAnnotated(AnnotatedElement element) {
+    return Arrays.stream(element.getAnnotations())
+        .anyMatch(annotation -> SPRINGS.matcher(annotation.annotationType().getName()).matches());
   }
 
   private static Stream<AnnotatedElement> withMembers(Class<?> type) {

@@ -1,0 +1,187 @@
+package dev.warren.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.warren.TaskCall;
+import dev.warren.TaskRef;
+import dev.warren.Warren;
+import dev.warren.WarrenException;
+import dev.warren.WorkerPool;
+import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.Deadline;
+import dev.warren.process.JvmCommand;
+import dev.warren.worker.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pools whose calls name their tasks by method references. */
+@Tag(Ci.IN_PROCESS)
+class MethodReferenceTest {
+
+  @AutoClose private final Warren warren = Warren.local(new Registered());
+
+  record Point(int x, int y) {
+    Point mirrored() {
+      return new Point(y, x);
+    }
+  }
+
+  static class Plain {
+    private static int attempts;
+
+    long square(long x) {
+      return x * x;
+    }
+
+    static String repeat(String text, int times) {
+      return text.repeat(times);
+    }
+
+    private static long add(long a, long b) {
+      return a + b;
+    }
+
+    @Task(maxRetries = 1, backoff = "1ms")
+    int secondAttempt() {
+      if (++attempts == 1) {
+        throw new IllegalStateException("first");
+      }
+      return attempts;
+    }
+
+    void hang() throws InterruptedException {
+      Thread.currentThread().join();
+    }
+  }
+
+  /** Its tasks run in the threads of this JVM. */
+  public static class Registered {
+    @Task
+    public long twice(long x) {
+      return 2 * x;
+    }
+
+    public long unmarked(long x) {
+      return x;
+    }
+  }
+
+  static class Scaler {
+    long factor = 1;
+
+    long scale(long x) {
+      return factor * x;
+    }
+  }
+
+  @Test
+  void childrenRunTheMethodsThatTheirParentNames() throws Exception {
+    WorkerPool pool = warren.pool(1);
+    Plain plain = new Plain();
+
+    assertThat(pool.map(plain::square, LongStream.of(1, 2, 3))).containsExactly(1L, 4L, 9L);
+    assertThat(pool.apply(Plain::repeat, "ab", 2)).isEqualTo("abab");
+    assertThat(pool.starmap(Plain::add, List.of(List.of(1L, 2L)))).containsExactly(3L);
+    assertThat(pool.starmap(Plain::repeat, List.of(Map.entry("a", 3)))).containsExactly("aaa");
+    assertThat(pool.map(Math::abs, List.of(-1, 2))).containsExactly(1, 2);
+    assertThat(pool.map(Point::mirrored, List.of(new Point(1, 2))))
+        .containsExactly(new Point(2, 1));
+    assertThat(pool.apply(plain::secondAttempt)).isEqualTo(2);
+    try (Stream<Long> endless = pool.imap(plain::square, Stream.iterate(1L, x -> x + 1)).stream()) {
+      assertThat(endless.limit(3).toList()).containsExactly(1L, 4L, 9L);
+    }
+    assertThatThrownBy(() -> pool.apply(TaskCall.of(plain::hang).timeLimit(Duration.ofMillis(50))))
+        .hasMessageContaining("time limit");
+    assertThat(pool.apply(plain::square, 5L)).as("in the next child").isEqualTo(25);
+  }
+
+  @Test
+  void codeAndStateAreRefusedWithTheRightForm() {
+    WorkerPool pool = warren.processPool();
+    LongUnaryOperator hidden = x -> x;
+
+    assertThatThrownBy(() -> pool.map(x -> x * x, List.of(1L)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("lambda", "pool.map(this::square, items)");
+    assertThatThrownBy(() -> pool.apply(hidden::applyAsLong, 1L)).hasMessageContaining("lambda");
+    assertThatThrownBy(() -> pool.apply(new Scaler()::scale, 1L))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("[factor]", "static");
+  }
+
+  @Test
+  void anyOtherWorkerRunsOnlyWhatItHasRegistered() throws Exception {
+    Registered tasks = new Registered();
+
+    assertThat(warren.pool().map(tasks::twice, List.of(1L, 2L))).containsExactly(2L, 4L);
+    assertThatThrownBy(() -> warren.pool().apply(tasks::unmarked, 1L))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("@Task");
+  }
+
+  @Test
+  void aMessageWithTheNameOfAMethodChoosesNoCode() {
+    TaskRef<Long> byName = TaskRef.of(TaskRef.of(new Plain()::square).name(), Long.class);
+
+    assertThatThrownBy(() -> warren.pool(1).apply(byName, 3))
+        .isInstanceOf(WarrenException.class)
+        .hasMessageContaining("knows task");
+  }
+
+  @Test
+  @Tag(Ci.SLOW)
+  void aSourceFileThatNeverClosesItsPoolLeavesNoFolderAndLosesNoOutput(@TempDir Path folder)
+      throws Exception {
+    Path temporary = Files.createDirectory(folder.resolve("t"));
+    Path output = folder.resolve("output");
+    Path source =
+        Files.writeString(
+            folder.resolve("Talk.java"),
+            """
+            import dev.warren.*;
+
+            final String prefix = "line ";
+
+            void talk(int lines) {
+              IntStream.range(0, lines).forEach(i -> IO.println(prefix + i));
+            }
+
+            void main() throws Exception {
+              var pool = Warren.local().pool(1);
+              pool.apply(this::talk, 1000);
+            }
+            """);
+    Process program =
+        new ProcessBuilder(
+                JvmCommand.java(),
+                "-Djava.io.tmpdir=" + temporary,
+                "-cp",
+                System.getProperty("java.class.path"),
+                source.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      assertThat(program.waitFor(Deadline.HEALED.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    } finally {
+      program.destroyForcibly();
+    }
+
+    assertThat(Files.readString(output))
+        .containsSubsequence(IntStream.range(0, 1000).mapToObj(i -> "line " + i + "\n").toList());
+    assertThat(temporary).isEmptyDirectory();
+  }
+}
