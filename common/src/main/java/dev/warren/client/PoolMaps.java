@@ -68,7 +68,8 @@ final class PoolMaps {
     tasks.admit(Objects.requireNonNull(task, "task"), null);
     int size = items.size();
 
-    MapResult<R> map = newMap(Set.of(tasks.queueName()), size, callbacks);
+    MapResult<R> map =
+        newMap(Set.of(tasks.queueName()), size, task.resultType().getRawClass(), callbacks);
     ChunkSender sender = ChunkSender.ofMap(tasks, task, star, chunkSize, map);
     if (begin(map, sender)) {
       sender.send(items, size);
@@ -80,7 +81,7 @@ final class PoolMaps {
   <R> MapResult<R> group(List<TaskCall<R>> calls) {
     Set<String> queues =
         calls.stream().map(call -> tasks.target(call.queue())).collect(Collectors.toSet());
-    MapResult<R> map = newMap(queues, calls.size(), Callbacks.none());
+    MapResult<R> map = newMap(queues, calls.size(), Object.class, Callbacks.none());
     GroupSender<R> sender = new GroupSender<>(tasks, map);
     if (begin(map, sender)) {
       warren.feeders().feed(() -> sender.send(calls), map::fail);
@@ -89,10 +90,11 @@ final class PoolMaps {
   }
 
   private <R> MapResult<R> newMap(
-      Set<String> queues, int size, Callbacks<? super List<@Nullable R>> callbacks) {
+      Set<String> queues, int size, Class<?> type, Callbacks<? super List<@Nullable R>> callbacks) {
     return new MapResult<>(
         queues,
         size,
+        type,
         size == 0 ? Callbacks.none() : callbacks, // as in Python
         warren.callbacks());
   }

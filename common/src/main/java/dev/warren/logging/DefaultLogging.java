@@ -4,8 +4,8 @@ import java.util.ServiceLoader;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
 import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.BasicMDCAdapter;
 import org.slf4j.helpers.BasicMarkerFactory;
+import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.helpers.Reporter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
@@ -18,7 +18,8 @@ import org.slf4j.spi.SLF4JServiceProvider;
 public final class DefaultLogging implements SLF4JServiceProvider {
 
   private final IMarkerFactory markers = new BasicMarkerFactory();
-  private final MDCAdapter mdc = new BasicMDCAdapter();
+  private final MDCAdapter mdc =
+      new NOPMDCAdapter(); // no line shows it, and each item would copy it
 
   /** Chooses this provider unless there is another. Has no effect after SLF4J's first use. */
   public static void installIfAbsent() {

@@ -70,6 +70,9 @@ final class Inheritance {
   static List<String> jvmOptions() {
     List<String> all = ofManifest();
     all.addAll(jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+    if (System.getProperty(SourceProgram.FILE) != null) {
+      all.remove("--add-modules=ALL-DEFAULT"); // the launcher's; a class path has those anyway
+    }
     return all;
   }
 

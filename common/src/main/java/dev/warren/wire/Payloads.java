@@ -13,6 +13,7 @@ import dev.warren.wire.codec.ComparedValue;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
+import dev.warren.wire.codec.NumberArrayNode;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.Secrets;
 import java.io.IOException;
@@ -203,7 +204,7 @@ public final class Payloads {
    * @param secrets receives each secret
    */
   public JsonNode decode(JsonNode value, Consumer<JsonNode> secrets) {
-    if (!value.isContainer()) {
+    if (!value.isContainer() || value instanceof NumberArrayNode) {
       return value;
     }
     JsonNode own = HintedJson.uncompared(value);

@@ -17,11 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,18 @@ class MethodReferenceTest {
 
     static String repeat(String text, int times) {
       return text.repeat(times);
+    }
+
+    static double[] same(double[] numbers) {
+      return numbers;
+    }
+
+    static String describe(Object value) {
+      return value.getClass().getSimpleName();
+    }
+
+    static @Nullable Long odd(long x) {
+      return x % 2 == 0 ? null : x;
     }
 
     private static long add(long a, long b) {
@@ -106,6 +121,26 @@ class MethodReferenceTest {
     assertThatThrownBy(() -> pool.apply(TaskCall.of(plain::hang).timeLimit(Duration.ofMillis(50))))
         .hasMessageContaining("time limit");
     assertThat(pool.apply(plain::square, 5L)).as("in the next child").isEqualTo(25);
+  }
+
+  @Test
+  void numbersAndTheirArraysArriveAsTheyWereSent() throws Exception {
+    WorkerPool pool = warren.pool(1);
+    double[] reals = new Random(1).doubles(20_000).toArray();
+    reals[0] = Double.NaN;
+    reals[1] = -0.0;
+    TaskRef<String> untyped = TaskRef.of(TaskRef.of(Plain::describe).name(), String.class);
+
+    assertThat(pool.map(Plain::same, List.of(reals, new double[0])))
+        .containsExactly(reals, new double[0]);
+    assertThat(pool.apply(Plain::describe, new long[] {1})).isEqualTo("long[]");
+    assertThat(pool.apply(untyped, new float[] {0.1f})).isEqualTo("float[]");
+    assertThat(pool.apply(TaskRef.of(TaskRef.of(Plain::same).name(), List.class), new int[] {1}))
+        .isEqualTo(List.of(1.0));
+    assertThat(pool.map(Math::sqrt, DoubleStream.of(reals)))
+        .isEqualTo(DoubleStream.of(reals).map(Math::sqrt).boxed().toList());
+    assertThat(pool.map(Plain::odd, LongStream.range(0, 2000)))
+        .isEqualTo(LongStream.range(0, 2000).mapToObj(Plain::odd).toList());
   }
 
   @Test

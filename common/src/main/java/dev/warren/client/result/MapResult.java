@@ -5,7 +5,6 @@ import dev.warren.Progress;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.wire.TaskIds;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,7 +30,7 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
   private final Set<String> queues;
 
   /** The values, each at the index of its item. */
-  private final @Nullable Object[] values;
+  private final List<@Nullable Object> values;
 
   private final AtomicLong succeeded = new AtomicLong();
   private final AtomicLong unfinished;
@@ -47,9 +46,19 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
       int size,
       Callbacks<? super List<@Nullable R>> callbacks,
       CallbackRunner runner) {
+    this(queues, size, Object.class, callbacks, runner);
+  }
+
+  /** As above, for results that are all of one class. */
+  public MapResult(
+      Set<String> queues,
+      int size,
+      Class<?> type,
+      Callbacks<? super List<@Nullable R>> callbacks,
+      CallbackRunner runner) {
     super(TaskIds.nextLocal(), callbacks, runner);
     this.queues = queues;
-    this.values = new Object[size];
+    this.values = NumberList.orPlain(type, size);
     this.unfinished = new AtomicLong(size);
   }
 
@@ -70,7 +79,9 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
 
   @Override
   public void succeeded(long index, @Nullable Object[] some) {
-    System.arraycopy(some, 0, values, (int) index, some.length);
+    for (int i = 0; i < some.length; i++) {
+      values.set((int) index + i, some[i]);
+    }
     succeeded.addAndGet(some.length);
     ended(some.length);
   }
@@ -91,14 +102,14 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
     return unfinished.get();
   }
 
-  @SuppressWarnings("unchecked") // only values that were bound to R are in the array
+  @SuppressWarnings("unchecked") // only values that were bound to R are in the list
   private void ended(long items) {
     if (unfinished.addAndGet(-items) > 0) {
       return;
     }
     WarrenException failure = firstFailure.get();
     if (failure == null) {
-      succeed((List<@Nullable R>) Arrays.asList(values));
+      succeed((List<@Nullable R>) values);
     } else {
       fail(failure);
     }
@@ -106,7 +117,7 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
 
   @Override
   public Progress progress() {
-    return new Progress(succeeded.get(), values.length);
+    return new Progress(succeeded.get(), values.size());
   }
 
   @Override
@@ -132,6 +143,6 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
   @Override
   protected String whereabouts() {
     return "map or group %s has done %d of %d items"
-        .formatted(id(), values.length - unfinished(), values.length);
+        .formatted(id(), values.size() - unfinished(), values.size());
   }
 }

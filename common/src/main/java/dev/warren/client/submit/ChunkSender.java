@@ -13,6 +13,7 @@ import dev.warren.wire.ChunkReport;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.codec.NumberArrayNode;
 import dev.warren.wire.codec.PackedValues;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -404,7 +405,9 @@ public final class ChunkSender implements MapResult.Sender {
                   ? value.stringValue().length()
                   : value.isBinary()
                       ? value.binaryValue().length
-                      : value.isContainer() ? weight(value.values()) : 0);
+                      : value instanceof NumberArrayNode numbers
+                          ? numbers.bytes()
+                          : value.isContainer() ? weight(value.values()) : 0);
     }
     return bytes;
   }

@@ -55,6 +55,11 @@ final class NumberReading extends ValueDeserializerModifier {
     return type.getContentType().getRawClass() == float.class ? new Floats(reader) : reader;
   }
 
+  /** Returns the reader that this class has wrapped, or else the given one. */
+  static ValueDeserializer<?> unchecked(ValueDeserializer<?> reader) {
+    return reader instanceof One || reader instanceof Floats ? reader.getDelegatee() : reader;
+  }
+
   private static final class One extends DelegatingDeserializer {
 
     One(ValueDeserializer<?> reader) {

@@ -3,6 +3,7 @@ package dev.warren.wire.codec;
 import dev.warren.WarrenException.EncodingException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -24,9 +25,9 @@ import tools.jackson.databind.node.StringNode;
 import tools.jackson.databind.util.RawValue;
 
 /**
- * Values in a row, as they travel within a process and between it and its children. Integers,
- * strings and byte arrays stand as they are, and all else as its JSON. So each value arrives as it
- * would in a message.
+ * Values in a row, as they travel within a process and between it and its children. Numbers, their
+ * arrays, strings and byte arrays stand as they are, and all else as its JSON. So each value
+ * arrives as it would in a message.
  *
  * <p>One thread appends. Any thread may read once it has been given the finished list.
  */
@@ -42,6 +43,12 @@ public final class PackedValues extends AbstractList<JsonNode> {
   private static final byte JSON = 5;
   private static final byte HINTED_LONG = 6;
   private static final byte HINTED_DOUBLE = 7;
+  private static final byte DOUBLE = 8;
+
+  /** The content of these is the kind of a {@link NumberArrayNode}, and its numbers. */
+  private static final byte ARRAY = 9;
+
+  private static final byte HINTED_ARRAY = 10;
   private static final TypeHints LONG_HINT = TypeHints.ofType("long", null);
   private static final TypeHints DOUBLE_HINT = TypeHints.ofType("double", null);
   private static final int MAX_INTEGER_TEXT = 20;
@@ -83,7 +90,16 @@ public final class PackedValues extends AbstractList<JsonNode> {
       appendInteger(number);
     } else if (isPlain && value instanceof Integer number) {
       appendInteger(number);
-    } else if (isPlain && value instanceof CheckedValue(Long number, _, _)) {
+    } else if (isPlain && value instanceof Double number && Double.isFinite(number)) {
+      appendBits(DOUBLE, Double.doubleToRawLongBits(number));
+    } else {
+      appendOther(what, value);
+    }
+  }
+
+  /** Stands apart, so that the compiler inlines the cases above. */
+  private void appendOther(String what, @Nullable Object value) {
+    if (isPlain && value instanceof CheckedValue(Long number, _, _)) {
       appendBits(HINTED_LONG, number);
     } else if (isPlain
         && value instanceof CheckedValue(Double number, _, _)
@@ -97,9 +113,35 @@ public final class PackedValues extends AbstractList<JsonNode> {
       append(what, STRING, text.getBytes(StandardCharsets.UTF_8));
     } else if (isPlain && value instanceof byte[] bytes) {
       append(what, BYTES, bytes);
-    } else {
+    } else if (!(isPlain && appendArray(value))) {
       append(what, JSON, json.write(what, out -> out.writePOJO(value)));
     }
+  }
+
+  /** Appends an array of numbers. Returns false for any other value. */
+  @SuppressWarnings("EnumOrdinal") // both sides run the same code
+  private boolean appendArray(Object value) {
+    Object array =
+        value instanceof CheckedValue(Object inner, var declared, _) && declared == null
+            ? inner
+            : value;
+    NumberArrayNode.Kind kind = NumberArrayNode.Kind.of(array);
+    if (kind == null) {
+      return false;
+    }
+    long bytes = (long) kind.width * Array.getLength(array);
+    if (bytes > json.maxBytes()) {
+      return false; // its JSON may be smaller
+    }
+    int length = 1 + (int) bytes;
+    reserve(HEAD + length);
+    data[end] = value instanceof CheckedValue ? HINTED_ARRAY : ARRAY;
+    INTS.set(data, end + 1, length);
+    data[end + HEAD] = (byte) kind.ordinal();
+    kind.write(array, ByteBuffer.wrap(data, end + HEAD + 1, length - 1));
+    end += HEAD + length;
+    count++;
+    return true;
   }
 
   /** As {@link #append}, for a value that goes on in a message. Returns the size of its JSON. */
@@ -247,7 +289,7 @@ public final class PackedValues extends AbstractList<JsonNode> {
     return switch (data[at]) {
       case NULL -> 1;
       case INT -> HEAD;
-      case LONG, HINTED_LONG, HINTED_DOUBLE -> OVERHEAD;
+      case LONG, DOUBLE, HINTED_LONG, HINTED_DOUBLE -> OVERHEAD;
       default -> HEAD + length(at);
     };
   }
@@ -264,8 +306,19 @@ public final class PackedValues extends AbstractList<JsonNode> {
     return switch (data[at]) {
       case INT -> new IntNode((int) INTS.get(data, at + 1));
       case LONG -> new LongNode((long) LONGS.get(data, at + 1));
+      case DOUBLE -> new DoubleNode(Double.longBitsToDouble((long) LONGS.get(data, at + 1)));
       default -> otherNode(at);
     };
+  }
+
+  private NumberArrayNode array(int at) {
+    NumberArrayNode.Kind kind = NumberArrayNode.Kind.ALL.get(data[at + HEAD]);
+    return new NumberArrayNode(json, kind, ByteBuffer.wrap(data, at + HEAD + 1, length(at) - 1));
+  }
+
+  private static JsonNode hinted(NumberArrayNode array) {
+    TypeHints hints = PlainTypes.hintOf(Array.newInstance(array.type().componentType(), 0));
+    return hints == null ? array : HintedJson.wrap(array, hints);
   }
 
   private JsonNode otherNode(int at) {
@@ -275,6 +328,8 @@ public final class PackedValues extends AbstractList<JsonNode> {
       case HINTED_DOUBLE ->
           HintedJson.wrap(
               new DoubleNode(Double.longBitsToDouble((long) LONGS.get(data, at + 1))), DOUBLE_HINT);
+      case ARRAY -> array(at);
+      case HINTED_ARRAY -> hinted(array(at));
       case STRING -> new StringNode(text(at));
       case BYTES -> new BinaryNode(Arrays.copyOfRange(data, at + HEAD, at + width(at)));
       default -> json.mapper().readTree(data, at + HEAD, length(at));

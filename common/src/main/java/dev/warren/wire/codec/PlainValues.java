@@ -3,17 +3,21 @@ package dev.warren.wire.codec;
 import dev.warren.wire.WireFormat;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.BinaryNode;
+import tools.jackson.databind.node.NumericNode;
 import tools.jackson.databind.util.ClassUtil;
 
 /**
- * Reads integers, strings and lists of them, which are the results of most maps, without the cost
- * of a general mapper. The result is the same as the mapper's.
+ * Reads numbers, strings and lists of them, which are the results of most maps, without the cost of
+ * a general mapper. The result is the same as the mapper's.
  *
  * <p>An application's module may read such values differently. Then this class leaves all values to
  * the mapper. Immutable and thread-safe.
@@ -21,9 +25,18 @@ import tools.jackson.databind.util.ClassUtil;
 public final class PlainValues {
 
   private static final List<Class<?>> SCALARS =
-      List.of(int.class, Integer.class, long.class, Long.class, String.class);
+      List.of(
+          int.class,
+          Integer.class,
+          long.class,
+          Long.class,
+          double.class,
+          Double.class,
+          String.class);
 
+  private final JsonMapper mapper;
   private final boolean usable;
+  private final Map<JavaType, Boolean> standardArrays = new ConcurrentHashMap<>();
 
   /**
    * Creates a reader with the results of a mapper.
@@ -31,6 +44,7 @@ public final class PlainValues {
    * @param mapper like {@link WireFormat#mapper()}, with Jackson's defaults for such values
    */
   public PlainValues(JsonMapper mapper) {
+    this.mapper = mapper;
     this.usable =
         SCALARS.stream().map(mapper::constructType).allMatch(type -> isStandard(mapper, type))
             && Stream.of(Integer.class, Long.class, String.class)
@@ -39,8 +53,8 @@ public final class PlainValues {
   }
 
   private static boolean isStandard(JsonMapper mapper, JavaType type) {
-    return ClassUtil.isJacksonStdImpl(
-        mapper._deserializationContext().findRootValueDeserializer(type));
+    ValueDeserializer<?> reader = mapper._deserializationContext().findRootValueDeserializer(type);
+    return ClassUtil.isJacksonStdImpl(NumberReading.unchecked(reader));
   }
 
   /**
@@ -51,6 +65,15 @@ public final class PlainValues {
   public @Nullable Object read(JsonNode node, JavaType type) {
     if (!usable) {
       return null;
+    }
+    return node instanceof NumericNode ? scalar(node, type.getRawClass()) : other(node, type);
+  }
+
+  private @Nullable Object other(JsonNode node, JavaType type) {
+    if (node instanceof NumberArrayNode numbers && type.hasRawClass(numbers.type())) {
+      return standardArrays.computeIfAbsent(type, its -> isStandard(mapper, its))
+          ? numbers.array()
+          : null;
     }
     if (HintedJson.isWrapper(node)) { // these types need no hints
       return type.isJavaLangObject() ? null : read(node.get(HintedJson.MARK), type);
@@ -87,6 +110,11 @@ public final class PlainValues {
     }
     if (node.isLong()) {
       return raw == long.class || raw == Long.class ? (Object) node.longValue() : null;
+    }
+    if (node.isDouble()) {
+      return (raw == double.class || raw == Double.class) && Double.isFinite(node.doubleValue())
+          ? (Object) node.doubleValue()
+          : null;
     }
     return node.isString() && raw == String.class ? node.stringValue() : null;
   }

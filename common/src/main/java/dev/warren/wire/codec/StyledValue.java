@@ -40,6 +40,9 @@ public record StyledValue(Object value, Set<Style> styles) {
         || value instanceof String
         || (value instanceof Number number && Double.isFinite(number.doubleValue()))
         || value instanceof Boolean
+        || (style == Style.ZONES
+            && value.getClass().isArray()
+            && value.getClass().componentType().isPrimitive())
         || value instanceof JsonNode) {
       return value;
     }

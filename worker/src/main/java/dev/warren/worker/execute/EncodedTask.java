@@ -34,6 +34,21 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, Re
   @Override
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
+    if (inner instanceof TaskMethod method
+        && args.size() == 1
+        && kwargs.isEmpty()
+        && places.isEmpty()
+        && !payloads.hasCodecs()) {
+      Object number = method.callWithNumber(args.getFirst());
+      if (number != null) {
+        return number;
+      }
+    }
+    return callInFull(args, kwargs, context);
+  }
+
+  private @Nullable Object callInFull(
+      List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
     try {
       Object value =
           places.isEmpty() && kwargs.isEmpty() && areScalars(args)

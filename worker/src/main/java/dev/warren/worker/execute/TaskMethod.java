@@ -59,6 +59,8 @@ final class TaskMethod implements TaskHandler {
           "kotlinx.coroutines.Job",
           "kotlinx.coroutines.flow.Flow");
 
+  private static final Set<Class<?>> NUMBERS = Set.of(int.class, long.class, double.class);
+
   private final Object bean;
   private final Class<?> beanClass;
   private final Method method;
@@ -79,6 +81,7 @@ final class TaskMethod implements TaskHandler {
   private final boolean varargs;
   private final int receiverIndex; // behind the parameters; -1 unless an argument is the receiver
   private final boolean isStored;
+  private final boolean isNumeric;
   private final SecretPlaces secrets;
 
   /**
@@ -140,6 +143,12 @@ final class TaskMethod implements TaskHandler {
                     : slot(parameters[i], i, variables))
             .toList();
     this.secrets = findSecrets(of.beanClass());
+    this.isNumeric =
+        parameters.length == 1
+            && receiverIndex < 0
+            && kotlin == null
+            && NUMBERS.contains(parameters[0].getType())
+            && NUMBERS.contains(method.getReturnType());
     requireShapeOfBatch();
     if (kotlin != null && !KotlinFunction.isKnownTo(mapper)) {
       warnOfMissingKotlinModule();
@@ -350,6 +359,17 @@ final class TaskMethod implements TaskHandler {
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
     return checked(call(bind(args, kwargs, context), context), context);
+  }
+
+  /**
+   * Calls a method from a number to a number, which needs no check and no hint. The general way
+   * costs many times more than such a method does.
+   *
+   * @return null if the method or the argument is of another kind; nothing is called then
+   */
+  @Nullable Object callWithNumber(JsonNode argument) throws Throwable {
+    Object number = isNumeric ? plain.read(argument, slots.getFirst().type()) : null;
+    return number == null ? null : invoke(new Object[] {number});
   }
 
   /**

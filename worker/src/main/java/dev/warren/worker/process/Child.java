@@ -5,6 +5,7 @@ import dev.warren.worker.execute.ChunkLog;
 import dev.warren.worker.process.Frame.Type;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -68,8 +69,13 @@ final class Child {
    * it.
    */
   void attend(Frame orders) {
+    attend(orders, null);
+  }
+
+  /** As above, with the memory through which large arguments reach the child. */
+  void attend(Frame orders, @Nullable ByteBuffer inbox) {
     process.readOutput();
-    process.daemon("warren-child-", () -> start(orders));
+    process.daemon("warren-child-", () -> start(orders, inbox));
     process.onExit(() -> {
       close(listener, "listening socket"); // the child may end before it has connected
       process.ended(null);
@@ -296,9 +302,9 @@ final class Child {
 
   // --- its messages ------------------------------------------------------------------------------
 
-  private void start(Frame orders) {
+  private void start(Frame orders, @Nullable ByteBuffer inbox) {
     try {
-      Frames socket = new Frames(listener.accept(), mostBytes);
+      Frames socket = new Frames(listener.accept(), mostBytes).writesTo(inbox);
       frames = socket;
       close(listener, "listening socket"); // nobody else may connect
       socket.write(orders);

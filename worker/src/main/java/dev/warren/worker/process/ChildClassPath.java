@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
  * unpacked once, because a JVM cannot share classes from nested jars. The classes of a child are
  * then kept in an archive: an AOT cache (JEP 514).
  *
- * <p>Both are in a folder that outlives the worker, named after the jar and the JVM. Without such a
- * folder, children start from the same class path as the worker.
+ * <p>Both are in a folder that outlives the worker, named after the jar and the JVM. For a plain
+ * class path, see {@link LibraryArchive}. Without such a folder, children start from the same class
+ * path as the worker.
  *
  * @param classPath the class path
  * @param archive the path of the class archive, which may not exist yet; null if there cannot be an

@@ -69,6 +69,7 @@ final class ChildLauncher implements AutoCloseable {
   private final ChildSettings settings;
   private final Supplier<ProcessOrders> orders;
   private final ChildClassPath code;
+  private final @Nullable LibraryArchive library;
   private final JvmCommand java;
   private final List<String> prefix = new ArrayList<>();
   private final boolean ownGroup;
@@ -89,6 +90,14 @@ final class ChildLauncher implements AutoCloseable {
    * @throws ConfigurationException if no child can be started here
    */
   ChildLauncher(ChildSettings settings, Supplier<ProcessOrders> orders) {
+    this(settings, orders, null);
+  }
+
+  /**
+   * @param given the code of the children; null for that of this JVM
+   */
+  ChildLauncher(
+      ChildSettings settings, Supplier<ProcessOrders> orders, @Nullable ChildClassPath given) {
     this.settings = settings;
     this.orders = orders;
     Path setsid = program("setsid");
@@ -100,12 +109,15 @@ final class ChildLauncher implements AutoCloseable {
     if (setpriv != null) {
       prefix.addAll(List.of(setpriv.toString(), "--pdeathsig", "KILL"));
     }
-    this.code = ChildClassPath.of(settings.child().cache());
+    ChildClassPath own = given == null ? ChildClassPath.of(settings.child().cache()) : given;
+    this.library =
+        own.archive() == null ? LibraryArchive.of(settings.child(), own.classPath()) : null;
+    this.code = library == null ? own : library.code();
     this.java = JvmCommand.of(MAIN, jvmArgs(settings), code.classPath());
     this.folder = new ChildRunDirectory();
   }
 
-  private static @Nullable Path program(String name) {
+  static @Nullable Path program(String name) {
     return PROGRAMS.stream()
         .map(place -> place.resolve(name))
         .filter(Files::isExecutable)
@@ -160,6 +172,10 @@ final class ChildLauncher implements AutoCloseable {
    * child starts, becomes ready, and ends. Blocks meanwhile. A failure has no other effect.
    */
   void makeArchive() {
+    if (library != null) {
+      orderLibraryArchive();
+      return;
+    }
     Path archive = code.archive();
     if (archive == null || Files.isRegularFile(archive)) {
       return;
@@ -186,6 +202,12 @@ final class ChildLauncher implements AutoCloseable {
     }
   }
 
+  private void orderLibraryArchive() {
+    if (library != null && number.get() > 0) {
+      library.order();
+    }
+  }
+
   private Child launch(List<String> sharing) throws IOException {
     try {
       return starter.submit(() -> start(sharing)).get();
@@ -208,6 +230,7 @@ final class ChildLauncher implements AutoCloseable {
       ByteBuffer shared =
           SharedMemory.create(
               own.resolve(ChildMain.CHUNK_LOG), ChunkLog.sharedBytes(settings.maxMessageBytes()));
+      ByteBuffer inbox = SharedMemory.create(own.resolve(ChildMain.INBOX), ChildMain.INBOX_BYTES);
       Process process = process(own, socket, sharing);
       if (!ownGroup) {
         process.getOutputStream().close();
@@ -219,7 +242,7 @@ final class ChildLauncher implements AutoCloseable {
       if (ordersFrame == null) {
         ordersFrame = OrderFrames.frame(java.inherit(orders.get()));
       }
-      child.attend(ordersFrame);
+      child.attend(ordersFrame, inbox);
       return child;
     } catch (IOException | RuntimeException e) {
       door.close();
@@ -249,5 +272,6 @@ final class ChildLauncher implements AutoCloseable {
   public void close() {
     starter.shutdown();
     folder.close();
+    orderLibraryArchive();
   }
 }

@@ -1,12 +1,14 @@
 package dev.warren.worker.process;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.logging.DefaultLogging;
 import dev.warren.process.ProcessOrders;
 import dev.warren.wire.codec.Causes;
 import dev.warren.worker.execute.ChunkLog;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +36,11 @@ public final class ChildMain {
   /** The file beside the socket through which a child shares its {@link ChunkLog}. */
   static final String CHUNK_LOG = "chunk-log";
 
+  /** The file beside the socket through which a child gets large arguments. */
+  static final String INBOX = "inbox";
+
+  static final int INBOX_BYTES = 16 << 20;
+
   private ChildMain() {}
 
   /** Runs the child. Only the worker starts it, with the path of the socket. */
@@ -41,12 +48,15 @@ public final class ChildMain {
     if (args.length != 1) {
       throw new ConfigurationException("this process is started by a Warren worker", null);
     }
+    DefaultLogging.installIfAbsent(); // before the first class with a logger
     // Only the worker ends this process. A signal to the whole process group must not stop its
     // tasks.
     List.of("HUP", "INT", "TERM").forEach(name -> Signals.on(name, () -> {}));
     SocketChannel socket = SocketChannel.open(StandardProtocolFamily.UNIX);
     socket.connect(UnixDomainSocketAddress.of(args[0]));
-    ParentConnection line = new ParentConnection(new Frames(socket, Integer.MAX_VALUE));
+    ByteBuffer inbox = SharedMemory.open(Path.of(args[0]).resolveSibling(INBOX));
+    ParentConnection line =
+        new ParentConnection(new Frames(socket, Integer.MAX_VALUE).readsFrom(inbox));
     ChunkLog chunks = ChunkLog.in(SharedMemory.open(Path.of(args[0]).resolveSibling(CHUNK_LOG)));
     ProcessOrders orders = line.orders();
     orders.setSystemProperties();

@@ -32,6 +32,9 @@ final class Frames implements Closeable {
    */
   private static final int WRITE_BYTES = 64 * 1024;
 
+  /** The size from which shared memory is faster than the socket. */
+  private static final int MIN_SHARED_BYTES = 32 * 1024;
+
   private final SocketChannel socket;
   private final int mostBytes;
   private final Selector readable;
@@ -42,6 +45,8 @@ final class Frames implements Closeable {
   private final ByteBuffer in = ByteBuffer.allocateDirect(READ_BYTES).flip(); // used by the reader
   private @Nullable ByteBuffer content; // used by the reader: of an incomplete frame
   private Type type = Type.PONG; // used by the reader: the type of that frame
+  private @Nullable ByteBuffer outbox; // set before the first frame, as is the next
+  private @Nullable ByteBuffer inbox;
 
   /**
    * @param mostBytes the maximum size of a frame's content; a larger frame is an error of the other
@@ -55,6 +60,21 @@ final class Frames implements Closeable {
     this.writable = Selector.open();
     socket.register(readable, SelectionKey.OP_READ);
     socket.register(writable, SelectionKey.OP_WRITE);
+  }
+
+  /**
+   * Passes the content of large ITEMS through memory that the other side {@link #readsFrom}. One
+   * place is enough, because a child gets its next task only after it has answered the last.
+   */
+  Frames writesTo(@Nullable ByteBuffer shared) {
+    outbox = shared;
+    return this;
+  }
+
+  /** As {@link #writesTo}, for the child. A negative length says that the content is there. */
+  Frames readsFrom(ByteBuffer shared) {
+    inbox = shared;
+    return this;
   }
 
   // --- write -------------------------------------------------------------------------------------
@@ -114,11 +134,21 @@ final class Frames implements Closeable {
     }
   }
 
-  private static ByteBuffer[] bytes(Frame frame) {
+  private ByteBuffer[] bytes(Frame frame) {
     byte[] content = frame.content();
     ByteBuffer tail = frame.tail() == null ? ByteBuffer.allocate(0) : frame.tail().asBuffer();
     ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
-    head.putInt(content.length + tail.remaining()).put((byte) frame.type().ordinal()).flip();
+    int length = content.length + tail.remaining();
+    ByteBuffer shared = outbox;
+    if (shared != null
+        && frame.type() == Type.ITEMS
+        && length >= MIN_SHARED_BYTES
+        && length <= shared.capacity()) {
+      shared.clear().put(content).put(tail);
+      content = new byte[0];
+      length = -length;
+    }
+    head.putInt(length).put((byte) frame.type().ordinal()).flip();
     return new ByteBuffer[] {head, ByteBuffer.wrap(content), tail};
   }
 
@@ -197,6 +227,11 @@ final class Frames implements Closeable {
   private ByteBuffer begin() throws IOException {
     int length = in.getInt();
     int ordinal = in.get();
+    ByteBuffer shared = inbox;
+    if (length < 0 && shared != null) {
+      type = Type.ITEMS;
+      return ByteBuffer.allocate(-length).put(shared.slice(0, -length));
+    }
     if (length < 0 || length > mostBytes || ordinal < 0 || ordinal >= TYPES.length) {
       throw new IOException("not a frame: length " + length + ", type " + ordinal);
     }
