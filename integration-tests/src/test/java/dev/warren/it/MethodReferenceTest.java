@@ -135,8 +135,8 @@ class MethodReferenceTest {
         .containsExactly(reals, new double[0]);
     assertThat(pool.apply(Plain::describe, new long[] {1})).isEqualTo("long[]");
     assertThat(pool.apply(untyped, new float[] {0.1f})).isEqualTo("float[]");
-    assertThat(pool.apply(TaskRef.of(TaskRef.of(Plain::same).name(), List.class), new int[] {1}))
-        .isEqualTo(List.of(1.0));
+    assertThat(pool.apply(TaskRef.of(TaskRef.of(Plain::same).name(), Object.class), new int[] {1}))
+        .hasToString("[1.0]");
     assertThat(pool.map(Math::sqrt, DoubleStream.of(reals)))
         .isEqualTo(DoubleStream.of(reals).map(Math::sqrt).boxed().toList());
     assertThat(pool.map(Plain::odd, LongStream.range(0, 2000)))

@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,13 +9,14 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Kills the processes that a task has started and left behind, which would otherwise continue
  * beside later tasks. Checks for them at most twice a second, and only after a task has ended.
- * Listing all processes of the machine costs more than a small task. Thread-safe.
+ * Looking costs more than a small task. Thread-safe.
  *
  * <p>While the next task runs, only processes that are certainly older than that task are killed.
  * Linux gives the start of each process in kernel ticks since the boot; the times of day are
@@ -36,11 +38,7 @@ final class OrphanReaper {
 
   /** Starts the checks. Processes that this process has started so far belong to no task. */
   void watch(ScheduledExecutorService timer) {
-    own =
-        ProcessHandle.current()
-            .descendants()
-            .map(ProcessHandle::pid)
-            .collect(Collectors.toUnmodifiableSet());
+    own = descendants().map(ProcessHandle::pid).collect(Collectors.toUnmodifiableSet());
     timer.scheduleWithFixedDelay(
         this::killLeftOnes, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -61,13 +59,37 @@ final class OrphanReaper {
     }
     look = false;
     try {
-      ProcessHandle.current()
-          .descendants()
+      descendants()
           .filter(process -> !own.contains(process.pid()))
           .filter(this::isLeft)
           .forEach(this::kill);
     } catch (RuntimeException e) {
       log.debug("Failed to list orphaned processes", e);
+    }
+  }
+
+  /** The JDK reads every process of the machine for this. Linux lists those of each thread. */
+  private static Stream<ProcessHandle> descendants() {
+    long self = ProcessHandle.current().pid();
+    return Files.exists(Path.of("/proc/self/task", String.valueOf(self), "children"))
+        ? descendants(self).toList().stream().flatMap(pid -> ProcessHandle.of(pid).stream())
+        : ProcessHandle.current().descendants();
+  }
+
+  private static Stream<Long> descendants(long pid) {
+    File[] threads = new File("/proc/" + pid + "/task").listFiles();
+    return Stream.of(threads == null ? new File[0] : threads)
+        .flatMap(OrphanReaper::children)
+        .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+  }
+
+  private static Stream<Long> children(File thread) {
+    try {
+      return Stream.of(Files.readString(thread.toPath().resolve("children")).split(" "))
+          .filter(pid -> !pid.isBlank())
+          .map(Long::valueOf);
+    } catch (IOException ended) {
+      return Stream.empty();
     }
   }
 
