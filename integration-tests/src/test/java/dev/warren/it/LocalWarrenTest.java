@@ -287,6 +287,7 @@ class LocalWarrenTest {
       assertThat(pool.applyAsync(STATE).get(Deadline.APP_START))
           .isEqualTo("new, prepared, in Spring");
       assertThat(pool.applyAsync(APART).get(Deadline.TASK)).isNotEqualTo(OWN_PID);
+      assertThat(pool.applyAsync(Math::sqrt, 4.0).get(Deadline.TASK)).isEqualTo(2.0);
       assertThat(output).contains("this application has no worker");
     }
   }

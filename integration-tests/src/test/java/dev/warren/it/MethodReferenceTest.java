@@ -94,6 +94,18 @@ class MethodReferenceTest {
     }
   }
 
+  static class Overloaded {
+    @Task
+    static int size(String text) {
+      return text.length();
+    }
+
+    @Task
+    static int size(String text, int more) {
+      return text.length() + more;
+    }
+  }
+
   static class Scaler {
     long factor = 1;
 
@@ -155,6 +167,12 @@ class MethodReferenceTest {
     assertThatThrownBy(() -> pool.apply(new Scaler()::scale, 1L))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("[factor]", "static");
+  }
+
+  @Test
+  void twoMethodsWithOneTaskNameAreRefused() {
+    assertThatThrownBy(() -> TaskCall.of(Overloaded::size, "a", 1))
+        .hasMessageContaining("two tasks are named 'Overloaded.size'");
   }
 
   @Test

@@ -67,12 +67,21 @@ public final class NamedMethods {
     if (target.receiver() == Receiver.ARGUMENT) {
       return null;
     }
-    return PlainTasks.of(target.owner()).stream()
-        .filter(task ->
-            isSame(task.method(), target.method())
-                || (task.api() != null && isSame(task.api().method(), target.method())))
-        .findFirst()
-        .orElse(null);
+    List<DeclaredTask> tasks = PlainTasks.of(target.owner());
+    DeclaredTask found =
+        tasks.stream()
+            .filter(task ->
+                isSame(task.method(), target.method())
+                    || (task.api() != null && isSame(task.api().method(), target.method())))
+            .findFirst()
+            .orElse(null);
+    if (found != null
+        && tasks.stream().filter(task -> task.name().equals(found.name())).count() > 1) {
+      throw BeanMethod.refused(
+          found.method(),
+          "two tasks are named '%s'; give one another name in its @Task".formatted(found.name()));
+    }
+    return found;
   }
 
   private static boolean isSame(Method one, Method other) {
