@@ -197,9 +197,9 @@ public interface Warren extends AutoCloseable {
    * WorkerPool#join}, after {@link WorkerPool#terminate}, and when this {@code Warren} is closed.
    * They are also removed when this JVM ends, even if it crashes.
    *
-   * <p>Close the pool. If the garbage collector finds a pool that is still open, Warren closes it
-   * and logs a warning. If three processes in a row fail to start, the pool is broken: its handles
-   * fail with {@link WarrenException.PoolBrokenException}.
+   * <p>If the garbage collector finds a pool that is still open, Warren closes it, and its tasks
+   * finish. If three processes in a row fail to start, the pool is broken: its handles fail with
+   * {@link WarrenException.PoolBrokenException}.
    *
    * <p>A process knows the tasks of {@link ProcessPoolSettings#taskClasses} and the methods that
    * this pool's calls refer to. It loads no other part of this application. The logger {@code

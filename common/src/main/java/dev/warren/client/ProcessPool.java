@@ -30,13 +30,13 @@ final class ProcessPool extends QueuePool {
 
   /**
    * Closes a pool that became unreachable. Submitted tasks still finish, because their handles may
-   * still be in use.
+   * still be in use. That is no mistake: {@code warren.pool(4).map(…)} keeps no reference.
    */
   private record Forgotten(QueuePool pool) implements Runnable {
     @Override
     public void run() {
       if (pool.isRunning()) {
-        log.warn(
+        log.debug(
             "the pool on '{}' was garbage-collected without close() or terminate(); it is closed,"
                 + " and its worker processes end",
             pool.queueName());

@@ -30,6 +30,7 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskMessage;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -121,6 +122,12 @@ class QueuePool implements WorkerPool {
     } catch (RuntimeException | Error e) {
       handle.fail(new WarrenException("the task could not be submitted: " + ErrorText.of(e), e));
     }
+    return begun(handle);
+  }
+
+  /** Keeps a {@link ProcessPool} that nobody holds from being closed before its call has begun. */
+  private <T> T begun(T handle) {
+    Reference.reachabilityFence(this);
     return handle;
   }
 
@@ -129,7 +136,7 @@ class QueuePool implements WorkerPool {
   @Override
   public <R> AsyncResult<List<@Nullable R>> mapAsync(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items) {
-    return maps.map(task, false, listed(items), null, Callbacks.none());
+    return begun(maps.map(task, false, listed(items), null, Callbacks.none()));
   }
 
   @Override
@@ -138,13 +145,13 @@ class QueuePool implements WorkerPool {
       Iterable<? extends @Nullable Object> items,
       int chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
-    return maps.map(task, false, listed(items), positive(chunkSize), callbacks);
+    return begun(maps.map(task, false, listed(items), positive(chunkSize), callbacks));
   }
 
   @Override
   public <R> AsyncResult<List<@Nullable R>> starmapAsync(
       TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items) {
-    return maps.map(task, true, listed(items), null, Callbacks.none());
+    return begun(maps.map(task, true, listed(items), null, Callbacks.none()));
   }
 
   @Override
@@ -153,7 +160,7 @@ class QueuePool implements WorkerPool {
       Iterable<? extends List<? extends @Nullable Object>> items,
       int chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
-    return maps.map(task, true, listed(items), positive(chunkSize), callbacks);
+    return begun(maps.map(task, true, listed(items), positive(chunkSize), callbacks));
   }
 
   private static <T> Collection<T> listed(Iterable<T> items) {
@@ -177,13 +184,13 @@ class QueuePool implements WorkerPool {
   @Override
   public <R> AsyncResult<R> applyAsync(Chain<R> chain) {
     chain.links().forEach(link -> tasks.admit(link.call()));
-    return new ChainSender(tasks).start(warren.interceptors().apply(chain));
+    return begun(new ChainSender(tasks).start(warren.interceptors().apply(chain)));
   }
 
   @Override
   public <R> AsyncResult<List<@Nullable R>> applyAsync(Group<R> group) {
     group.calls().forEach(tasks::admit);
-    return maps.group(warren.interceptors().apply(group).calls());
+    return begun(maps.group(warren.interceptors().apply(group).calls()));
   }
 
   @Override
@@ -191,7 +198,7 @@ class QueuePool implements WorkerPool {
     chord.group().calls().forEach(tasks::admit);
     tasks.admit(chord.callback());
     ChordQueues queues = tasks.isLocal() ? null : new ChordQueues((ClientContext) warren, queue);
-    return new ChordSender<>(tasks, queues, warren.interceptors().apply(chord)).start();
+    return begun(new ChordSender<>(tasks, queues, warren.interceptors().apply(chord)).start());
   }
 
   // --- calls that wait, for up to warren.call-timeout --------------------------------------------

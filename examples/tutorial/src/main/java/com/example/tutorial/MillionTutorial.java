@@ -34,6 +34,5 @@ record MillionTutorial(Warren warren) {
     }
     counting.get();
     IO.println("10000 items from a child; their sum is " + sum);
-    pool.close();
   }
 }
