@@ -30,6 +30,7 @@ import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskMessage;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -105,6 +106,7 @@ class QueuePool implements WorkerPool {
   @Override
   public <R> AsyncResult<R> applyAsync(TaskCall<R> given) {
     TaskCall<R> call = warren.interceptors().apply(given);
+    tasks.admit(call);
     TaskMessage task = Messages.of(tasks.newId(), call);
     PendingResult<R> handle = tasks.handle(task, call.task().resultType(), call.callbacks());
     tasks.begin(handle); // from here on, a failure must end the handle instead of being thrown
@@ -120,6 +122,12 @@ class QueuePool implements WorkerPool {
     } catch (RuntimeException | Error e) {
       handle.fail(new WarrenException("the task could not be submitted: " + ErrorText.of(e), e));
     }
+    return begun(handle);
+  }
+
+  /** Keeps a {@link ProcessPool} that nobody holds from being closed before its call has begun. */
+  private <T> T begun(T handle) {
+    Reference.reachabilityFence(this);
     return handle;
   }
 
@@ -128,7 +136,7 @@ class QueuePool implements WorkerPool {
   @Override
   public <R> AsyncResult<List<@Nullable R>> mapAsync(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items) {
-    return maps.map(task, false, listed(items), null, Callbacks.none());
+    return begun(maps.map(task, false, listed(items), null, Callbacks.none()));
   }
 
   @Override
@@ -137,13 +145,13 @@ class QueuePool implements WorkerPool {
       Iterable<? extends @Nullable Object> items,
       int chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
-    return maps.map(task, false, listed(items), positive(chunkSize), callbacks);
+    return begun(maps.map(task, false, listed(items), positive(chunkSize), callbacks));
   }
 
   @Override
   public <R> AsyncResult<List<@Nullable R>> starmapAsync(
       TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items) {
-    return maps.map(task, true, listed(items), null, Callbacks.none());
+    return begun(maps.map(task, true, listed(items), null, Callbacks.none()));
   }
 
   @Override
@@ -152,7 +160,7 @@ class QueuePool implements WorkerPool {
       Iterable<? extends List<? extends @Nullable Object>> items,
       int chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
-    return maps.map(task, true, listed(items), positive(chunkSize), callbacks);
+    return begun(maps.map(task, true, listed(items), positive(chunkSize), callbacks));
   }
 
   private static <T> Collection<T> listed(Iterable<T> items) {
@@ -175,18 +183,22 @@ class QueuePool implements WorkerPool {
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chain<R> chain) {
-    return new ChainSender(tasks).start(warren.interceptors().apply(chain));
+    chain.links().forEach(link -> tasks.admit(link.call()));
+    return begun(new ChainSender(tasks).start(warren.interceptors().apply(chain)));
   }
 
   @Override
   public <R> AsyncResult<List<@Nullable R>> applyAsync(Group<R> group) {
-    return maps.group(warren.interceptors().apply(group).calls());
+    group.calls().forEach(tasks::admit);
+    return begun(maps.group(warren.interceptors().apply(group).calls()));
   }
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chord<R> chord) {
+    chord.group().calls().forEach(tasks::admit);
+    tasks.admit(chord.callback());
     ChordQueues queues = tasks.isLocal() ? null : new ChordQueues((ClientContext) warren, queue);
-    return new ChordSender<>(tasks, queues, warren.interceptors().apply(chord)).start();
+    return begun(new ChordSender<>(tasks, queues, warren.interceptors().apply(chord)).start());
   }
 
   // --- calls that wait, for up to warren.call-timeout --------------------------------------------
@@ -284,6 +296,11 @@ class QueuePool implements WorkerPool {
       maps.poolClosed();
       tasks.stopProcessesIfOver();
     }
+  }
+
+  /** As {@link PoolTasks#admit(TaskCall)}. */
+  void admit(TaskCall<?> call) {
+    tasks.admit(call);
   }
 
   boolean isRunning() {
