@@ -24,6 +24,7 @@
     <dependency>
       <groupId>dev.warren</groupId>
       <artifactId>warren-worker</artifactId>
+      <scope>runtime</scope>
     </dependency>
   </dependencies>
 
