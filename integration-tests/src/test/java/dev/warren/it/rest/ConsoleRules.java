@@ -257,7 +257,11 @@ abstract class ConsoleRules extends ConsolePages {
     List<String> errors = new ArrayList<>();
     String last = "";
     for (int i = 0; i < 51; i++) {
-      last = post("tasks?wait=30s", Map.of("task", "demo.fail", "args", List.of(word())));
+      Map<String, ?> options = Map.of("labels", Map.of("rule", "paging"));
+      last =
+          post(
+              "tasks?wait=30s",
+              Map.of("task", "demo.fail", "args", List.of(word()), "options", options));
       errors.add(get("errors?of=" + last).at("/errors/0/fingerprint").asString());
     }
     String repaired = "tr:has(a[href$='%s'])".formatted(errors.getLast());
@@ -280,6 +284,8 @@ abstract class ConsoleRules extends ConsolePages {
             return !browser.text(repaired).contains("Run all again");
           });
     } finally {
+      // Or they would push the tasks of other tests off the first page.
+      deleteTasks("state:failed label.rule:paging");
       errors.forEach(error -> post("errors/" + error + "/ignore", Map.of()));
     }
 
@@ -351,6 +357,14 @@ abstract class ConsoleRules extends ConsolePages {
       browser.awaitText("There is no such page");
     }
     assertThat(browser.errors()).isEmpty();
+  }
+
+  private static void deleteTasks(String filter) {
+    Map<String, Object> bulk = new LinkedHashMap<>(Map.of("action", "delete", "filter", filter));
+    bulk.put("dryRun", true);
+    bulk.put("token", rest.post("bulk", bulk).json().path("token").asString());
+    bulk.remove("dryRun");
+    post("bulk", bulk);
   }
 
   private static void assertRefusal(
