@@ -132,7 +132,7 @@ public final class ReferencedMethod {
     try {
       if (!(site.writeReplace.invoke(reference) instanceof SerializedLambda lambda)
           || lambda.getImplMethodName().contains("lambda$")) {
-        throw refused("a lambda cannot be a task, because code and state do not travel");
+        throw lambda();
       }
       Class<?> receiver =
           lambda.getCapturedArgCount() == 0 ? Void.class : lambda.getCapturedArg(0).getClass();
@@ -156,10 +156,12 @@ public final class ReferencedMethod {
     Class<?> declaring = Class.forName(lambda.getImplClass().replace('/', '.'), false, loader);
     Method method = find(declaring, lambda.getImplMethodName(), lambda.getImplMethodSignature());
     if (method.isSynthetic() || receiver.isHidden()) {
-      throw refused("a lambda cannot be a task, because code and state do not travel");
+      throw lambda();
     }
     if (method.getTypeParameters().length > 0) {
-      throw refused("a worker cannot know the types of the generic method " + method.getName());
+      throw new IllegalArgumentException(
+          "a worker cannot know the types of the generic method %s; call it from a method with fixed types, and refer to that one"
+              .formatted(method.getName()));
     }
     if (Modifier.isStatic(method.getModifiers())) {
       return new Target(declaring, method, Receiver.NONE);
@@ -213,6 +215,14 @@ public final class ReferencedMethod {
               .formatted(target),
           e);
     }
+  }
+
+  /** The compiler turns some references into lambdas, which cannot be told from written ones. */
+  private static IllegalArgumentException lambda() {
+    return new IllegalArgumentException(
+        "a lambda cannot be a task, because code and state do not travel; "
+            + RIGHT_FORM
+            + ". Java also makes a lambda of a reference with super:: or varargs, and of one whose values have mixed classes; name their type, as in List.<Shape>of(circle, square)");
   }
 
   private static IllegalArgumentException refused(String why) {

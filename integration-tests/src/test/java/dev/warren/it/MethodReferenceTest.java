@@ -164,6 +164,8 @@ class MethodReferenceTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("lambda", "pool.map(this::square, items)");
     assertThatThrownBy(() -> pool.apply(hidden::applyAsLong, 1L)).hasMessageContaining("lambda");
+    assertThatThrownBy(() -> pool.map(Number::intValue, List.of(1, 2.5)))
+        .hasMessageContaining("mixed classes; name their type");
     assertThatThrownBy(() -> pool.apply(new Scaler()::scale, 1L))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("[factor]", "static");

@@ -147,7 +147,7 @@ public final class Messages {
   private static void requireDirect(TaskCall<?> call) {
     if (!call.storedOptions().isEmpty() || call.id() != null || call.idempotencyKey() != null) {
       throw new IllegalArgumentException(
-          "the call of %s has %s, which only a stored task can have; use StoredTasks.enqueue"
+          "the call of %s has %s, which only a stored task can have; use StoredTasks.enqueue. A pool takes its retries from @Task(maxRetries = …)"
               .formatted(
                   call.task(),
                   call.storedOptions().isEmpty()
