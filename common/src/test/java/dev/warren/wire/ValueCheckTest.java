@@ -363,6 +363,14 @@ class ValueCheckTest {
         .contains("cannot be read back");
   }
 
+  record Card(String number) {}
+
+  @Test
+  void aKeyThatWouldChangeIsRefusedAlsoWhereTheSenderKnowsNoType() {
+    assertThat(check.loss(Map.of(new Card("1"), "x"), null)).contains("as the key of a map");
+    assertThat(check.loss(Map.of(LocalDate.of(2030, 3, 1), "x", 7L, "y"), null)).isNull();
+  }
+
   static final class Sku {
     public String code = "A-1";
     transient String label = "";

@@ -228,10 +228,11 @@ public final class ValueCheck {
         && TypedJson.changes(mapper.valueToTree(map))) {
       return TYPED;
     }
-    if (value instanceof Map<?, ?> map && type == null && !mode.withZones) {
+    if (value instanceof Map<?, ?> map && type == null) {
       for (Object key : map.keySet()) {
-        if (key != null && !(key instanceof String) && PlainTypes.detail(key) != null) {
-          return "the key of a map would lose its zone or its nanoseconds; use an Instant as the key";
+        String loss = key == null || key instanceof String ? null : ofKey(key, mode);
+        if (loss != null) {
+          return loss;
         }
       }
     }
@@ -243,6 +244,21 @@ public final class ValueCheck {
         ? "a %s would arrive without its comparator; pass a List, a LinkedHashSet or a LinkedHashMap, which keep their order"
             .formatted(value.getClass().getName())
         : Lookups.loss(value);
+  }
+
+  /** Returns what the key of a map would lose, whose declared type the sender does not know. */
+  private @Nullable String ofKey(Object key, Mode mode) {
+    if (PlainTypes.hintOf(key) != null || key instanceof Enum<?>) {
+      return mode.withZones || PlainTypes.detail(key) == null
+          ? null
+          : "the key of a map would lose its zone or its nanoseconds; use an Instant as the key";
+    }
+    JavaType type =
+        mapper.getTypeFactory().constructMapType(Map.class, key.getClass(), Integer.class);
+    return roundTrip(Map.of(key, 0), type, true, mode) == null
+        ? null
+        : "a %s would change as the key of a map; use a text, a number or an id as the key, or pass a list of records"
+            .formatted(key.getClass().getName());
   }
 
   /** Returns the type of a container's parts; null if the sender does not know it. */
