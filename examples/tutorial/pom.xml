@@ -20,6 +20,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.warren</groupId>
+      <artifactId>warren-common</artifactId>
+    </dependency>
     <!-- The worker as well: the pool's processes run on this application's class path. -->
     <dependency>
       <groupId>dev.warren</groupId>
