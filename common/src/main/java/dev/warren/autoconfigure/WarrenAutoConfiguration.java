@@ -27,6 +27,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -75,6 +76,15 @@ public class WarrenAutoConfiguration {
               + " transaction, start a child of a durable task, run this task in a thread, or use RabbitMQ");
     }
     return broker;
+  }
+
+  @Bean
+  @ConditionalOnMissingClass({
+    "org.springframework.boot.amqp.autoconfigure.RabbitAnnotationDrivenConfiguration",
+    "org.springframework.boot.rabbitmq.autoconfigure.RabbitAnnotationDrivenConfiguration"
+  })
+  ListenerCheck warrenListenerCheck(ConfigurableApplicationContext context) {
+    return new ListenerCheck(context.getBeanFactory());
   }
 
   /** Another thread must not create beans while the application starts; it waits for the engine. */
