@@ -70,6 +70,7 @@ public final class Broker implements AutoCloseable {
   private final BrokerClock clock;
   private final DeclaredQueues queues;
   private final KnownQueues known;
+  private final HeldLetters heldLetters = new HeldLetters();
   private final AtomicInteger commands = new AtomicInteger();
   private final @Nullable InProcessBroker inProcess;
   private final OwnEngine ownEngine;
@@ -322,10 +323,12 @@ public final class Broker implements AutoCloseable {
    * @throws WarrenException.NoSuchQueueException if there is no such queue
    */
   public QueueStatus queueStatus(String queue) {
-    QueueStatus messages =
+    int held = heldLetters.of(queue);
+    QueueStatus ready =
         QueueInspection.sizeOf(
             queue,
             () -> QueueInspection.status(consuming.connection(), queue, settingsInEffect(queue)));
+    QueueStatus messages = heldLetters.includedIn(ready, held);
     Claimers store = claimers();
     return store == null ? messages : store.withStored(messages);
   }
@@ -396,6 +399,11 @@ public final class Broker implements AutoCloseable {
   public QueueState queueState(String queue) {
     return QueueInspection.sizeOf(
         queue, () -> QueueInspection.state(consuming.connection(), queue));
+  }
+
+  /** Returns the dead letters that scans of this process hold. */
+  public HeldLetters heldLetters() {
+    return heldLetters;
   }
 
   /** Closes both connections for good. A second call does nothing. */

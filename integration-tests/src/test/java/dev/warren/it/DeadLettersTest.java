@@ -65,6 +65,19 @@ class DeadLettersTest {
   }
 
   @Test
+  void lettersCountWhileAScanHoldsThem() throws Exception {
+    DeadLetters deadLetters = deadLetters(QueueType.CLASSIC);
+    IntStream.range(0, 3).forEach(i -> kill("body " + i));
+    Deadline.await("all are there", Deadline.TASK, () -> amqp.count(dead) == 3);
+    List<Long> counts = new ArrayList<>();
+
+    deadLetters.list(
+        queue, 3, WHOLE, _ -> counts.add(brokers.getFirst().queueStatus(queue).dead()));
+
+    assertThat(counts).containsExactly(3L, 3L, 3L);
+  }
+
+  @Test
   void aBodyIsShownUpToALimit() throws Exception {
     DeadLetters deadLetters = deadLetters(QueueType.CLASSIC);
     kill("0123456789");

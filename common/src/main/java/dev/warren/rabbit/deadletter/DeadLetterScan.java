@@ -90,6 +90,11 @@ final class DeadLetterScan implements AutoCloseable {
     return found;
   }
 
+  /** Returns how many messages the queue had when this scan began. */
+  int atBegin() {
+    return atBegin;
+  }
+
   /** Reads the next message; null if there is none, or if a limit of this scan is reached. */
   @Nullable GetResponse next() throws IOException {
     if (taken >= DeadLetters.MOST || deadline.hasPassed() || (quorum && taken >= atBegin)) {

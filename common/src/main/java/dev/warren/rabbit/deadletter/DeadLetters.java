@@ -271,6 +271,7 @@ public final class DeadLetters {
     boolean quorum = broker.settings().queue(queue).type() == QueueType.QUORUM;
     try (DeadLetterScan scan =
         DeadLetterScan.open(queue, quorum, broker.consuming().connection(), broker.publisher())) {
+      broker.heldLetters().hold(queue, scan.atBegin());
       T result;
       try {
         result = work.on(scan);
@@ -291,6 +292,7 @@ public final class DeadLetters {
               .formatted(queue, ErrorText.of(e)),
           e);
     } finally {
+      broker.heldLetters().release(queue);
       turn.release();
     }
   }
