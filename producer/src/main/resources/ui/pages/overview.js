@@ -56,19 +56,20 @@ const queueColumns = (behind) => ({
 
 export function view(page, { tiles, problems, turns, counts, held, openFailures = counts.FAILED, errors, errorCount, direct, charts: [outcomes, run, wait], queues }) {
   const { slots } = tiles;
+  const hearsWorkers = !problems.some((one) => one.code === "broker-unavailable");
   const behind = (queue) => turns.find((one) => one.queue === queue)?.tasks ?? 0;
   const allBehind = turns.reduce((sum, one) => sum + one.tasks, 0);
   // Queues also hold direct tasks, which have no row before a worker reports them.
   const backlog = [tiles.waiting && `${number(tiles.waiting)} in queues`, allBehind && `${number(allBehind)} behind limits or keys`, tiles.oldestSeconds && `oldest ${short(tiles.oldestSeconds)}`];
   const retried = (counts.FAILED?.value ?? 0) - (openFailures?.value ?? 0);
   const failures = [errorCount && count(errorCount, "open error"),
-    retried > 0 && (openFailures.exact && counts.FAILED.exact ? `${count(retried, "other task")} ran again` : `${tally(counts.FAILED)} with those that ran again`)];
+    retried > 0 && (openFailures.exact && counts.FAILED.exact ? `${count(retried, "other task")} ran again` : `${tally(counts.FAILED)} in all`)];
   const state = (name, label, more) => tile(tally(counts[name]), label, { href: `#/tasks?state=${name}`, ...more });
   return html`
     <div class="head"><h1>Overview</h1><div class="actions">${ranges(page)}</div></div>
     ${problems.length ? problemList(problems) : nothing}
     <div class="tiles" aria-live="polite">
-      ${state("STARTED", "running", { note: `${number(slots.busy)} of ${number(slots.all)} slots busy`, isBad: !slots.all })}
+      ${state("STARTED", "running", hearsWorkers ? { note: `${number(slots.busy)} of ${number(slots.all)} slots busy`, isBad: !slots.all } : { note: "slots are not known" })}
       ${state("QUEUED", "queued", { note: backlog.filter(Boolean).join(", "), isBad: tiles.oldestSeconds > 600 })}
       ${state("SCHEDULED", "scheduled", held?.value ? { note: `${tally(held)} of them held`, isBad: true } : {})}
       ${state("RETRYING", "retrying")}

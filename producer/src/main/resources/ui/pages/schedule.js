@@ -13,8 +13,8 @@ export const title = (page) => `Schedule ${page.path[1]}`;
 
 export async function load(page) {
   const id = page.path[1];
-  const [{ value, tag }, { runs, next }] = await Promise.all([getTagged(["schedules", id]), get(["schedules", id, "runs"], { limit: 60, cursor: page.query.get("cursor") })]);
-  const schedule = { ...value, etag: tag };
+  const [{ value, tag }, { runs, next, etag }] = await Promise.all([getTagged(["schedules", id]), get(["schedules", id, "runs"], { limit: 60, cursor: page.query.get("cursor") })]);
+  const schedule = { ...value, etag: tag, etagOfRuns: etag };
   // The next ticks change only when a tick has passed or somebody has edited the schedule.
   const version = `${schedule.updatedAt} ${schedule.nextTick}`;
   if (page.state.version !== version && schedule.status !== "DONE") {
@@ -42,7 +42,7 @@ const reset = (page, schedule) =>
     send: (_, seen) => post(["schedules", schedule.id, "reset"], undefined, seen) });
 
 const runNow = (page, schedule, runs) =>
-  act(page, { ...about(schedule), title: "Run this schedule now?", confirm: "Run it",
+  act(page, { ...about(schedule), etag: schedule.etagOfRuns, title: "Run this schedule now?", confirm: "Run it",
     text: runs.some((run) => UNFINISHED.includes(run.state)) ? "An earlier run has not finished. This one runs beside it." : "This run is in addition to its ticks.",
     done: ({ value: task, isReplayed }) => `Task …${task.id.slice(-6)} ${isReplayed ? "had been submitted by your last try" : "is submitted"}`,
     send: (_, seen) => change("POST", ["schedules", schedule.id, "run"], undefined, seen) });

@@ -1,10 +1,15 @@
 import { html } from "../lib/lit-html.js";
-import { get } from "../api.js";
+import { gaps, get } from "../api.js";
 import { bytes, chip, duration, empty, number, short } from "../parts/format.js";
 import { figure, table } from "../parts/table.js";
 
 export const title = () => "Workers";
-export const load = async () => ({ workers: await get("workers") });
+
+export async function load(page) {
+  const [workers, { overview }] = await Promise.all([get("workers"), page.summary]);
+  if (overview?.problems.some((one) => one.code === "broker-unavailable")) gaps.add("the broker is away, so no worker is heard");
+  return { workers };
+}
 
 /** The application's name and version; nothing if the worker does not report them. */
 export const application = ({ process: { application: one } }) => (one?.name ? `${one.name} ${one.version ?? ""}`.trim() : "");

@@ -204,31 +204,35 @@ public record SchedulesApi(
 
   /** Submits the task now, whatever the schedule's status and its other tasks are. */
   public Submitted run(ApiCaller by, String id, @Nullable Idempotency key) {
-    requireSeen(by, id);
-    Submitted submitted = runs.runNow(id, key);
+    Submitted submitted =
+        runs.runNow(id, key, () -> by.expected().require("schedule", tagOfRuns(id)));
     by.changed("schedule.run", id, "task " + submitted.task().id());
     return submitted;
+  }
+
+  /** Changes with the schedule, and whenever somebody runs it. */
+  private String tagOfRuns(String id) {
+    return Precondition.tagOf(EntityTag.of(get(id)), store.lastManualRun(id));
   }
 
   /**
    * A page.
    *
    * @param next the cursor of the next page; null if this is the last one
+   * @param etag for {@code If-Match} of a run
    */
-  public record RunListView(List<RunView> runs, @Nullable String next) {}
+  public record RunListView(List<RunView> runs, @Nullable String next, String etag) {}
 
   /** Returns what became of the ticks, the newest first. */
   public RunListView runs(String id, @Nullable String cursor, int size) {
     RunKey before =
         Cursor.read(
             cursor, values -> new RunKey(Instant.parse(values[0]), Kind.valueOf(values[1])));
+    String etag = tagOfRuns(id);
     List<RunOfTask> found = store.runs(id, before, size + 1);
-    if (found.isEmpty()) {
-      get(id);
-    }
     Cursor.Page<RunOfTask> page =
         Cursor.pageByText(found, size, last -> Cursor.of(last.run().tick(), last.run().kind()));
-    return new RunListView(page.entries().stream().map(RunView::of).toList(), page.next());
+    return new RunListView(page.entries().stream().map(RunView::of).toList(), page.next(), etag);
   }
 
   /** The past ticks that are to run. */

@@ -253,10 +253,12 @@ final class ScheduleChanges {
     return added.size();
   }
 
-  @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task) {
+  @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task, Runnable check) {
     return database.write(() -> {
+      database.exists("select 1 from schedule where id = ? for update", schedule);
       Earlier earlier = inserts.addNow(List.of(task)).get(0);
       if (earlier == null) {
+        check.run();
         addRuns(List.of(new RunOf(schedule, run)), new HashSet<>());
       }
       return earlier;

@@ -43,7 +43,7 @@ public record ScheduleRuns(
    *
    * @throws NotAcceptedException if the store is full, or the key was used before
    */
-  public Submitted runNow(String id, @Nullable Idempotency idempotency) {
+  public Submitted runNow(String id, @Nullable Idempotency idempotency, Runnable check) {
     StoredSchedule stored = schedules.find(id);
     capacity.require(1);
     Instant now = DatabaseTime.micros(clock.instant());
@@ -52,7 +52,7 @@ public record ScheduleRuns(
         tasks.task(
             reader.stored(stored), task, now, stored.progress().lastTick(), now, idempotency);
     Earlier earlier =
-        store.submit(id, ScheduleRun.of(now, Kind.MANUAL, now, Outcome.MANUAL, task), row);
+        store.submit(id, ScheduleRun.of(now, Kind.MANUAL, now, Outcome.MANUAL, task), row, check);
     return earlier == null ? new Submitted(row.task(), false) : earlier.answer(row);
   }
 

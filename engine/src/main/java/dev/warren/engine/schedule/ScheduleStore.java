@@ -317,10 +317,22 @@ public final class ScheduleStore {
   /**
    * Adds a task that a caller asked for, with its run.
    *
+   * @param check may refuse a task that is no repeat. It runs under the schedule's lock
    * @return the earlier request with the idempotency key of the task; null if the task was added
    */
-  public @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task) {
-    return changes.submit(schedule, run, task);
+  public @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task, Runnable check) {
+    return changes.submit(schedule, run, task, check);
+  }
+
+  /** Returns when a caller last ran a schedule; empty if no such run is kept. */
+  public List<Instant> lastManualRun(String schedule) {
+    return database.read(() ->
+        database
+            .sql(
+                "select tick from schedule_run where schedule_id = :id and kind = 'MANUAL' order by tick desc limit 1")
+            .param("id", schedule)
+            .query((row, index) -> TaskRows.instant(row, "tick"))
+            .list());
   }
 
   /** Schedules whose next tick was computed with older time-zone data. */

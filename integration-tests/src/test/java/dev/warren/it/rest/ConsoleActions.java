@@ -65,6 +65,7 @@ final class ConsoleActions {
         new Action(word -> limit(word, 0), "Resume", "Resume it"),
         new Action(word -> limit(word, 3), "Delete", "Delete it"),
         new Action(word -> schedule(word, false), "Run now", "Run it"),
+        new Action(ConsoleActions::scheduleThatAnotherRuns, "Run now", "Run it"),
         new Action(word -> schedule(word, false), "Run past ticks", "Count them", "Run them"),
         new Action(word -> schedule(word, false), "Edit", "Save"),
         new Action(word -> schedule(word, false), "Pause", "Pause"),
@@ -177,6 +178,11 @@ final class ConsoleActions {
         word,
         () -> put(path, Map.of("task", "second.name", "when", YEARLY)),
         () -> ConsolePages.delete(path));
+  }
+
+  private static Target scheduleThatAnotherRuns(String word) {
+    Target its = schedule(word, false);
+    return new Target(its.page(), word, () -> post(its.page() + "/run", Map.of()), its.cleanUp());
   }
 
   private static Target error(String word, boolean isResolved) {

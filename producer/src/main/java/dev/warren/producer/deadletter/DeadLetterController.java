@@ -297,7 +297,7 @@ public final class DeadLetterController {
   private static ProblemException missing(String key) {
     return new ProblemException(
             Problem.MESSAGE_NOT_FOUND,
-            "no message with this key is among the first %d, or another call is reading it"
+            "this message is no longer among the oldest %d; somebody may have requeued or dropped it"
                 .formatted(DeadLetters.MOST))
         .with("key", isKey(key) ? key : "");
   }
