@@ -416,6 +416,7 @@ class ValueCheckTest {
   }
 
   @Test
+  @SuppressWarnings("IdentityHashMapUsage") // it is what must be refused
   void whatWouldBehaveDifferentlyIsRefusedWithARemedyThatNeedsNoAnnotation() {
     Properties defaults = new Properties();
     defaults.setProperty("a", "b");
