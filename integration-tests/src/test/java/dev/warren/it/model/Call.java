@@ -91,20 +91,25 @@ final class Call {
     return line.options().contains(option);
   }
 
-  String program() {
-    return program;
+  /** Calls with other headers would be refused for one key, so it has the header's value. */
+  String debounceKey() {
+    return program + headerValue();
+  }
+
+  private String headerValue() {
+    return has(Option.HEADER) ? "-" + caller() : "";
   }
 
   String key() {
     return program + (has(Option.OTHER_KEY) ? "-b" : "-a");
   }
 
-  /** A unique key would be refused beside another key. */
+  /** A unique key would be refused beside another key, or another header. */
   String uniqueKey() {
     return Stream.of(Option.ORDER, Option.STRICT, Option.LIMIT, Option.OTHER_KEY)
             .anyMatch(this::has)
-        ? key()
-        : program;
+        ? key() + headerValue()
+        : program + headerValue();
   }
 
   /** REST's keys are those of a caller, and Java's those of a task. They do not meet. */

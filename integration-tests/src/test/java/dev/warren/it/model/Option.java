@@ -32,7 +32,7 @@ enum Option {
   UNIQUE((call, its) -> call.unique(its.uniqueKey())),
   UNIQUE_UNTIL_STARTED(
       (call, its) -> call.unique(Unique.of(its.uniqueKey() + "-s").until(Unique.Until.STARTED))),
-  DEBOUNCE((call, its) -> call.debounce(its.program(), quiet(), Duration.ofSeconds(1))),
+  DEBOUNCE((call, its) -> call.debounce(its.debounceKey(), quiet(), Duration.ofSeconds(1))),
   DELAY((call, its) -> call.countdown(Duration.ofMillis(50))),
   /** Is not due while the test runs, so it waits however slow the machine is. */
   TOMORROW((call, its) -> call.countdown(Duration.ofDays(1))),
