@@ -49,7 +49,11 @@ class HintViewsTest {
   private final String uri = TestBroker.shared().newVirtualHost();
 
   @AutoClose
-  private final EmbeddedProducer producer = ProducerProcess.on(uri).queue("tasks").startEmbedded();
+  private final EmbeddedProducer producer =
+      ProducerProcess.on(uri)
+          .queue("tasks")
+          .set("warren.producer.allow-clients", "schedules")
+          .startEmbedded();
 
   @AutoClose
   @SuppressWarnings("UnusedVariable") // JUnit closes it
