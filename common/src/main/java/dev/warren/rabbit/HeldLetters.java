@@ -13,8 +13,6 @@ import org.jspecify.annotations.NullMarked;
 public final class HeldLetters {
   private final Map<String, Integer> atBegin = new ConcurrentHashMap<>();
 
-  HeldLetters() {}
-
   /** Notes that a scan begins. */
   public void hold(String queue, int letters) {
     atBegin.put(queue, letters);

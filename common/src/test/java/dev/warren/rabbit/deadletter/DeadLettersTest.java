@@ -22,6 +22,7 @@ import com.rabbitmq.client.GetResponse;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.HeldLetters;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.publish.Answers;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
@@ -56,6 +57,7 @@ class DeadLettersTest {
     when(broker.settings()).thenReturn(WarrenSettings.defaults());
     when(broker.publisher()).thenReturn(publisher);
     when(broker.consuming()).thenReturn(link);
+    when(broker.heldLetters()).thenReturn(new HeldLetters());
     when(link.connection()).thenReturn(connection);
     when(connection.createChannel()).thenReturn(channel);
     when(publisher.largestProperties()).thenReturn(100_000);

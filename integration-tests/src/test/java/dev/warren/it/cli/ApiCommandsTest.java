@@ -216,7 +216,7 @@ class ApiCommandsTest {
 
     assertThat(table.out().lines().skip(1))
         .satisfiesExactly(
-            row -> assertThat(row).startsWith(held).contains(" held ", "many"),
+            row -> assertThat(row).startsWith(held).contains(" held ", "parcels"),
             row -> assertThat(row).startsWith(open).doesNotContain("ran again"),
             row -> assertThat(row).startsWith(repaired).contains("ran again"));
     assertThat(run("task", "list", "--search", "id:" + ids).out()).doesNotContain("ran again");

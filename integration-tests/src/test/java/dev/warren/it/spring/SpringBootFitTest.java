@@ -49,7 +49,7 @@ class SpringBootFitTest {
   public static class Greeter {
 
     @Task("fit.hello")
-    public String hello(Object name) {
+    public String hello(String name) {
       return "Hello " + name;
     }
   }
