@@ -96,7 +96,7 @@ public final class ValueReader {
   /** Says why a value does not fit. Jackson's own messages quote it. */
   static String describe(RuntimeException failure) {
     if (!(failure instanceof JacksonException e)) {
-      return "its reader has thrown " + failure.getClass().getSimpleName();
+      return thrown(failure);
     }
     String why =
         switch (e) {
@@ -116,10 +116,7 @@ public final class ValueReader {
                   .formatted(
                       made.getType().getRawClass().getSimpleName(),
                       OneLine.of(made.getCause().toString()));
-          default ->
-              e.getCause() == null
-                  ? "it has another form"
-                  : "its reader has thrown " + e.getCause().getClass().getSimpleName();
+          default -> e.getCause() == null ? "it has another form" : thrown(e.getCause());
         };
     StringBuilder path = new StringBuilder();
     for (JacksonException.Reference step : e.getPath()) {
@@ -131,6 +128,14 @@ public final class ValueReader {
       }
     }
     return path.isEmpty() ? why : "at %s, %s".formatted(OneLine.of(path.toString()), why);
+  }
+
+  /** Kotlin's module calls the constructor of a value class itself, and so not through Jackson. */
+  private static String thrown(Throwable thrown) {
+    StackTraceElement[] frames = thrown.getStackTrace();
+    return frames.length > 0 && frames[0].getMethodName().equals("constructor-impl")
+        ? "its class has refused it: " + OneLine.of(thrown.toString())
+        : "its reader has thrown " + thrown.getClass().getSimpleName();
   }
 
   /**
