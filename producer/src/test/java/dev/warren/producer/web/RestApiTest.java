@@ -96,7 +96,8 @@ class RestApiTest {
             "worker",
             "submittedAt",
             "startedAt",
-            "finishedAt");
+            "finishedAt",
+            "etag");
   }
 
   @Test
