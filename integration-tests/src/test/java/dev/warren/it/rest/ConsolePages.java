@@ -46,7 +46,7 @@ abstract class ConsolePages {
   @AutoClose static WorkerProcess worker;
   @AutoClose private static ProducerProcess producer;
   private static String address;
-  static Rest rest;
+  private static Rest rest;
   private static AccessTokens tokens;
 
   /** Each route, and a text that shows that the page has its data. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -215,6 +216,7 @@ abstract class ConsoleRules extends ConsolePages {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // it fills the first pages, on which other tests look for their rows
   void allThatIsCountedCanBeReached() {
     try (PlainAmqp amqp = PlainAmqp.to(TestBroker.shared().uri())) {
       for (int i = 1; i <= 76; i++) {
@@ -257,11 +259,7 @@ abstract class ConsoleRules extends ConsolePages {
     List<String> errors = new ArrayList<>();
     String last = "";
     for (int i = 0; i < 51; i++) {
-      Map<String, ?> options = Map.of("labels", Map.of("rule", "paging"));
-      last =
-          post(
-              "tasks?wait=30s",
-              Map.of("task", "demo.fail", "args", List.of(word()), "options", options));
+      last = post("tasks?wait=30s", Map.of("task", "demo.fail", "args", List.of(word())));
       errors.add(get("errors?of=" + last).at("/errors/0/fingerprint").asString());
     }
     String repaired = "tr:has(a[href$='%s'])".formatted(errors.getLast());
@@ -284,8 +282,6 @@ abstract class ConsoleRules extends ConsolePages {
             return !browser.text(repaired).contains("Run all again");
           });
     } finally {
-      // Or they would push the tasks of other tests off the first page.
-      deleteTasks("state:failed label.rule:paging");
       errors.forEach(error -> post("errors/" + error + "/ignore", Map.of()));
     }
 
@@ -357,14 +353,6 @@ abstract class ConsoleRules extends ConsolePages {
       browser.awaitText("There is no such page");
     }
     assertThat(browser.errors()).isEmpty();
-  }
-
-  private static void deleteTasks(String filter) {
-    Map<String, Object> bulk = new LinkedHashMap<>(Map.of("action", "delete", "filter", filter));
-    bulk.put("dryRun", true);
-    bulk.put("token", rest.post("bulk", bulk).json().path("token").asString());
-    bulk.remove("dryRun");
-    post("bulk", bulk);
   }
 
   private static void assertRefusal(

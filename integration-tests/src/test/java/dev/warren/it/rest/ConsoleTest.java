@@ -21,12 +21,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import tools.jackson.databind.JsonNode;
 
 /** What an operator does in the console, in a real browser. */
 @Tag(Ci.SLOW)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleTest extends ConsoleSafeguards {
 
   @Test
