@@ -684,7 +684,13 @@ class ConsoleTest extends ConsoleSafeguards {
     String next =
         post("tasks", Map.of("task", "text.word_count", "args", List.of("a"), "options", strict));
     browser.open("");
-    browser.awaitText("Key account-9: It has stopped at failed task");
+    Deadline.await(
+        "the overview names the key, perhaps among the folded problems",
+        Deadline.TASK,
+        () ->
+            browser
+                .inject("document.body.textContent")
+                .contains("Key account-9: It has stopped at failed task"));
 
     browser.open("tasks/" + next);
     browser.click("a failed task");
