@@ -9,7 +9,7 @@ import static dev.warren.benchmark.Side.JAVA;
 import static dev.warren.benchmark.Side.ONE;
 import static dev.warren.benchmark.Side.REST;
 
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.dbos.transact.StartWorkflowOptions;
 import dev.dbos.transact.config.DBOSConfig;
 import dev.dbos.transact.workflow.Queue;
 import dev.dbos.transact.workflow.Workflow;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

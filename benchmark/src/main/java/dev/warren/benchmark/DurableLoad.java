@@ -7,7 +7,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskStatus;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.warren.benchmark;
 import dev.warren.Cron;
 import dev.warren.TaskId;
 import dev.warren.Warren;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.IntakeFormat;
 import java.sql.Connection;
 import java.sql.DriverManager;

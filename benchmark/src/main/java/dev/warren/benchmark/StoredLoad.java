@@ -1,7 +1,7 @@
 package dev.warren.benchmark;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.warren.autoconfigure;
 import dev.warren.TaskCall;
 import dev.warren.TaskId;
 import dev.warren.client.stored.Intake;
-import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.logging.ErrorText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

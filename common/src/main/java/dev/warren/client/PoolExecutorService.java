@@ -7,7 +7,7 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WorkerPool;
 import dev.warren.client.submit.PoolLifecycle;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

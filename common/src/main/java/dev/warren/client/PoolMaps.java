@@ -14,7 +14,7 @@ import dev.warren.client.submit.ItemStream;
 import dev.warren.client.submit.PoolContext;
 import dev.warren.client.submit.PoolLifecycle;
 import dev.warren.client.submit.PoolTasks;
-import dev.warren.rabbit.connection.TaskWaits;
+import dev.warren.concurrent.TaskWaits;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

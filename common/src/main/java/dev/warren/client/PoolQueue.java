@@ -1,7 +1,7 @@
 package dev.warren.client;
 
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.ErrorText;
 import java.io.IOException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;

@@ -3,7 +3,7 @@ package dev.warren.client;
 import dev.warren.ResultStream;
 import dev.warren.StreamOptions;
 import dev.warren.TaskRef;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import java.lang.ref.Cleaner;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;

@@ -2,13 +2,13 @@ package dev.warren.control;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.concurrent.Threads;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.ControlPublisher;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.LeaderlessQueues;
-import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;

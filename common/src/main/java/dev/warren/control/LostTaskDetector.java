@@ -1,9 +1,9 @@
 package dev.warren.control;
 
+import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Pace;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyListener;
+import dev.warren.time.Pace;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlReply;

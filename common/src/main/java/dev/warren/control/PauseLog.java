@@ -2,9 +2,9 @@ package dev.warren.control;
 
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
-import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.WorkerTopology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.WireFormat;

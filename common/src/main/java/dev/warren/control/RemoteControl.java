@@ -1,8 +1,8 @@
 package dev.warren.control;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;

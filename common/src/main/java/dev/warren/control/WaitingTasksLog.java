@@ -1,6 +1,6 @@
 package dev.warren.control;
 
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.rabbit.connection.QueueCounts;
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -1,4 +1,4 @@
-/** Where Warren's log goes in a program that has chosen no logging library. */
+/** Warren's log: its texts, how often it repeats them, and its default destination. Internal. */
 @NullMarked
 package dev.warren.logging;
 

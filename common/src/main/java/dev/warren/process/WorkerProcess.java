@@ -1,6 +1,6 @@
 package dev.warren.process;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package dev.warren.queue;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Envelope;
-import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.logging.ErrorText;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,10 +2,10 @@ package dev.warren.queue;
 
 import com.rabbitmq.client.Channel;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;

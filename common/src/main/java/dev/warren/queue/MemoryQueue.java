@@ -1,8 +1,8 @@
 package dev.warren.queue;
 
 import dev.warren.WarrenException.QueueClosedException;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.TaskWaits;
+import dev.warren.concurrent.TaskWaits;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

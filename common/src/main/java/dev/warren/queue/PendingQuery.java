@@ -2,8 +2,8 @@ package dev.warren.queue;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.QueueInspection.Question;
+import dev.warren.time.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package dev.warren.queue;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;

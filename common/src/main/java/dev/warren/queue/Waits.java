@@ -1,7 +1,7 @@
 package dev.warren.queue;
 
 import dev.warren.WarrenException;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;

@@ -4,7 +4,7 @@ import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;

@@ -1,7 +1,7 @@
 package dev.warren.rabbit;
 
 import dev.warren.WarrenException.EngineUnavailableException;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;

@@ -1,8 +1,8 @@
 package dev.warren.rabbit;
 
 import dev.warren.rabbit.connection.BrokerLink;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.time.Deadline;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

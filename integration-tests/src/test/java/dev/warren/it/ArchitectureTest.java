@@ -86,7 +86,7 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackage("dev.warren.benchmark..")
-          .and(DescribedPredicate.not(nestedIn("dev.warren.rabbit.connection.SerialScheduler")))
+          .and(DescribedPredicate.not(nestedIn("dev.warren.concurrent.SerialScheduler")))
           .and(DescribedPredicate.not(nestedIn("dev.warren.cli.up.Log")))
           .should()
           .callCodeUnitWhere(
@@ -128,6 +128,7 @@ class ArchitectureTest {
               "dev.warren.worker.control",
               "dev.warren.worker.plain",
               "dev.warren.worker.settle")
+          .and(DescribedPredicate.not(nestedIn("dev.warren.logging.ErrorText")))
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.rabbitmq..");
@@ -164,10 +165,12 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "dev.warren",
               "dev.warren.client..",
+              "dev.warren.concurrent",
               "dev.warren.control",
               "dev.warren.process",
               "dev.warren.queue",
               "dev.warren.rabbit..",
+              "dev.warren.time",
               "dev.warren.wire..")
           .should(
               new ArchCondition<JavaClass>("not use Spring") {

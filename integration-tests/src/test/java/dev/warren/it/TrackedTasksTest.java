@@ -13,7 +13,7 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Pace;
+import dev.warren.time.Pace;
 import dev.warren.wire.WireFormat;
 import java.time.Duration;
 import java.util.ArrayList;

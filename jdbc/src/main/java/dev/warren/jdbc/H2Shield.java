@@ -2,7 +2,7 @@ package dev.warren.jdbc;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.DriverDataSource;
-import dev.warren.rabbit.connection.DeferredInterrupts;
+import dev.warren.concurrent.DeferredInterrupts;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -1,7 +1,7 @@
 package dev.warren.jdbc;
 
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.logging.ErrorText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -2,9 +2,9 @@ package dev.warren.jdbc;
 
 import dev.warren.WarrenException;
 import dev.warren.jdbc.OnceMarkers.Marker;
-import dev.warren.rabbit.connection.Backoff;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.logging.ErrorText;
+import dev.warren.time.Backoff;
+import dev.warren.time.Deadline;
 import dev.warren.wire.codec.Causes;
 import dev.warren.worker.execute.OnceDeferredException;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.warren.jdbc;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.concurrent.Threads;
 import dev.warren.jdbc.OnceMarkers.Marker;
-import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.logging.ErrorText;
 import dev.warren.worker.Stored;
 import dev.warren.worker.execute.OnceTransactions;
 import java.lang.reflect.Method;

@@ -2,11 +2,11 @@ package dev.warren.jdbc;
 
 import dev.warren.OutboxBacklog;
 import dev.warren.client.stored.Intake;
+import dev.warren.concurrent.Threads;
 import dev.warren.jdbc.OutboxRows.RowKey;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.OncePerMinute;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.logging.ErrorText;
+import dev.warren.logging.OncePerMinute;
+import dev.warren.time.Deadline;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -17,7 +17,7 @@ import dev.warren.client.stored.ForwardingTasks;
 import dev.warren.client.stored.Intake;
 import dev.warren.client.stored.ReportedStatus;
 import dev.warren.jdbc.OutboxRows.RowKey;
-import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.StrictJson;

@@ -1,7 +1,7 @@
 package dev.warren.jdbc;
 
 import dev.warren.jdbc.OutboxRows.RowKey;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.TaskIds;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.warren.jdbc;
 
 import dev.warren.client.stored.Intake;
-import dev.warren.rabbit.connection.BoundedMaps;
+import dev.warren.collection.BoundedMaps;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.warren.jdbc;
 
 import dev.warren.autoconfigure.CommitListener;
 import dev.warren.jdbc.OutboxRows.RowKey;
-import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.logging.ErrorText;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.warren.test;
 
 import dev.warren.WorkerPool;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.worker.TaskContext;
 import dev.warren.worker.TaskInterceptor;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static dev.warren.worker.PropertyChecks.notNegative;
 import static dev.warren.worker.PropertyChecks.positive;
 import static dev.warren.worker.PropertyChecks.share;
 
-import dev.warren.rabbit.connection.HostName;
+import dev.warren.logging.HostName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.warren.client.result;
 
 import dev.warren.AsyncResult;
-import dev.warren.rabbit.connection.TaskWaits;
+import dev.warren.concurrent.TaskWaits;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

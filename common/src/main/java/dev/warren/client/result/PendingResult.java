@@ -9,7 +9,7 @@ import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenException.WorkerLostException;
-import dev.warren.rabbit.connection.TaskWaits;
+import dev.warren.concurrent.TaskWaits;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.ReplyMessage;

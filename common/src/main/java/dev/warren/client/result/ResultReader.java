@@ -1,6 +1,6 @@
 package dev.warren.client.result;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.PlainValues;

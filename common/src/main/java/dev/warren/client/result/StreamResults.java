@@ -1,8 +1,8 @@
 package dev.warren.client.result;
 
 import dev.warren.WarrenException;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.TaskWaits;
+import dev.warren.concurrent.TaskWaits;
+import dev.warren.time.Deadline;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;

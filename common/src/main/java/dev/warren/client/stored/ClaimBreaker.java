@@ -1,7 +1,7 @@
 package dev.warren.client.stored;
 
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.IntakeTopology;
+import dev.warren.time.Deadline;
 import dev.warren.wire.step.StepAnswer;
 import java.time.Duration;
 import java.util.function.Function;

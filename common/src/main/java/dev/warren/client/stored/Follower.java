@@ -2,7 +2,7 @@ package dev.warren.client.stored;
 
 import dev.warren.TaskStatus;
 import dev.warren.WarrenException;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskRefusedException;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.IntakeFormat.Operation;
 import java.time.Duration;
 import java.util.ArrayList;

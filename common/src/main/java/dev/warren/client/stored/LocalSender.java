@@ -4,7 +4,7 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.rabbit.LocalEngine;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package dev.warren.client.stored;
 
-import dev.warren.rabbit.connection.Gathering;
+import dev.warren.concurrent.Gathering;
 import dev.warren.wire.CoalescedReplies;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;

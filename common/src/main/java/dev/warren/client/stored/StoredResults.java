@@ -5,7 +5,7 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRevokedException;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.MapVerb;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.ValueReader;

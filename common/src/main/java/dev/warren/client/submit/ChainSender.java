@@ -5,7 +5,7 @@ import dev.warren.TaskCall;
 import dev.warren.WarrenException;
 import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.PendingResult;
-import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.logging.ErrorText;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Canvas;

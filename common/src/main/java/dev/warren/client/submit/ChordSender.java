@@ -11,7 +11,7 @@ import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.WarrenException.WorkerLostException;
 import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.PendingResult;
-import dev.warren.rabbit.connection.ErrorText;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.TaskIds;

@@ -7,7 +7,7 @@ import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.ItemResults;
 import dev.warren.client.result.MapResult;
 import dev.warren.client.result.PendingResult;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.RetryBudget;

@@ -2,8 +2,8 @@ package dev.warren.client.submit;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolClosedException;
-import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
+import dev.warren.logging.ErrorText;
 import dev.warren.telemetry.WarrenTelemetry;
 import java.time.Duration;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.warren.client.submit;
 
 import dev.warren.WarrenException.PoolClosedException;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 

@@ -1,7 +1,7 @@
 package dev.warren.client.submit;
 
-import dev.warren.rabbit.connection.OncePerMinute;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

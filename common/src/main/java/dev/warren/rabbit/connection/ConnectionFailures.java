@@ -7,6 +7,7 @@ import com.rabbitmq.client.PossibleAuthenticationFailureException;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.logging.ErrorText;
 import java.util.List;
 
 /** Turns exceptions of the AMQP client into exceptions that say what to do. */

@@ -1,5 +1,5 @@
 /**
- * Connections that recover, declared queues and exchanges, background loops and back-off. Internal.
+ * Connections that recover, and declared queues and exchanges. Internal.
  *
  * <h2>Queues and their arguments</h2>
  *

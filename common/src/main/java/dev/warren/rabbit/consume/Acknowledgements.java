@@ -2,7 +2,7 @@ package dev.warren.rabbit.consume;
 
 import com.rabbitmq.client.AlreadyClosedException;
 import com.rabbitmq.client.Channel;
-import dev.warren.rabbit.connection.BackgroundLoop;
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.rabbit.connection.FrameGuard;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.warren.rabbit.event;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.concurrent.Threads;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.EventPublisher;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.time.Deadline;
 import dev.warren.wire.celery.LamportClock;
 import java.io.IOException;
 import java.time.Duration;

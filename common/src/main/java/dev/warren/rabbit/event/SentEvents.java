@@ -1,7 +1,7 @@
 package dev.warren.rabbit.event;
 
+import dev.warren.logging.HostName;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.HostName;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.LamportClock;

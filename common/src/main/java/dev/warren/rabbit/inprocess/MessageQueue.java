@@ -1,6 +1,6 @@
 package dev.warren.rabbit.inprocess;
 
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Date;

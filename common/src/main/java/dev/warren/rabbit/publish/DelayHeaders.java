@@ -2,7 +2,7 @@ package dev.warren.rabbit.publish;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.rabbit.connection.Backoff;
+import dev.warren.time.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

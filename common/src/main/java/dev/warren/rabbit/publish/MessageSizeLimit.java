@@ -2,9 +2,9 @@ package dev.warren.rabbit.publish;
 
 import com.rabbitmq.client.Connection;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.FrameGuard;
 import java.io.IOException;
 import java.util.concurrent.TimeoutException;

@@ -1,8 +1,8 @@
 package dev.warren.rabbit.publish;
 
 import dev.warren.QueueSettings;
-import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
+import dev.warren.logging.ErrorText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,7 +3,7 @@ package dev.warren.rabbit.publish;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.warren.rabbit.reply;
 
-import dev.warren.rabbit.connection.Gathering;
+import dev.warren.concurrent.Gathering;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.CoalescedReplies;
 import dev.warren.wire.codec.WireMessage;

@@ -14,6 +14,7 @@ import com.rabbitmq.client.Method;
 import com.rabbitmq.client.ShutdownListener;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.WarrenException;
+import dev.warren.concurrent.Threads;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

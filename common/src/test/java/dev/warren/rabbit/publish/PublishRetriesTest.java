@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
-import dev.warren.rabbit.connection.Backoff;
+import dev.warren.time.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;

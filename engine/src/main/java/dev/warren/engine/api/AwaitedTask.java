@@ -4,7 +4,7 @@ import dev.warren.engine.accept.Submitted;
 import dev.warren.engine.result.TaskWatch;
 import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

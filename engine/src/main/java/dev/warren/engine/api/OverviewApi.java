@@ -1,6 +1,7 @@
 package dev.warren.engine.api;
 
 import dev.warren.QueueStatus;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.console.ProducerInstance;
 import dev.warren.engine.console.ProducerInstances;
 import dev.warren.engine.db.DatabaseTime;
@@ -16,9 +17,8 @@ import dev.warren.engine.problem.ProblemList;
 import dev.warren.engine.problem.Situation;
 import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.worker.KnownWorker;
+import dev.warren.logging.HostName;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.HostName;
-import dev.warren.rabbit.connection.SerialScheduler;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

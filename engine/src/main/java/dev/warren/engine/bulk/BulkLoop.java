@@ -1,5 +1,6 @@
 package dev.warren.engine.bulk;
 
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.bulk.BulkOperation.Action;
@@ -10,8 +11,7 @@ import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
-import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.schedule.Hash;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.warren.engine.claim;
 
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
@@ -20,8 +21,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.step.ClaimedTask;
 import dev.warren.wire.step.Claimer;
 import dev.warren.wire.step.Claimers;

@@ -1,11 +1,11 @@
 package dev.warren.engine.claim;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.IdleState;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.SerialScheduler;
+import dev.warren.time.Deadline;
 import dev.warren.wire.step.Claimer;
 import dev.warren.wire.step.Claimers;
 import java.security.SecureRandom;

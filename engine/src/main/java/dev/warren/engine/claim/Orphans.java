@@ -5,7 +5,7 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.dispatch.HandedOutTasks;
 import dev.warren.engine.dispatch.HandedOutTasks.Return;
 import dev.warren.engine.task.TaskRows;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.step.GiveBack;
 import java.time.Duration;
 import java.util.List;

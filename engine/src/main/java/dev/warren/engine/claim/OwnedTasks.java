@@ -1,5 +1,8 @@
 package dev.warren.engine.claim;
 
+import dev.warren.concurrent.Gathering;
+import dev.warren.concurrent.SerialScheduler;
+import dev.warren.concurrent.Threads;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.SqlValues;
@@ -12,9 +15,6 @@ import dev.warren.engine.result.TaskRevoker;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
-import dev.warren.rabbit.connection.Gathering;
-import dev.warren.rabbit.connection.SerialScheduler;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskMessage;

@@ -2,7 +2,7 @@ package dev.warren.engine.claim;
 
 import dev.warren.engine.claim.DueTasks.Lane;
 import dev.warren.engine.claim.DueTasks.Row;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.warren.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.rabbit.connection.FailingJobs;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.FailingJobs;
+import dev.warren.concurrent.Threads;
 import dev.warren.wire.codec.Causes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

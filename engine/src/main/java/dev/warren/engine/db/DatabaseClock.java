@@ -1,7 +1,7 @@
 package dev.warren.engine.db;
 
-import dev.warren.rabbit.connection.ReferenceClock;
-import dev.warren.rabbit.connection.SerialScheduler;
+import dev.warren.concurrent.SerialScheduler;
+import dev.warren.time.ReferenceClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

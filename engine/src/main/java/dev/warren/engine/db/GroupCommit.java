@@ -1,7 +1,7 @@
 package dev.warren.engine.db;
 
-import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.Gathering;
+import dev.warren.concurrent.BackgroundLoop;
+import dev.warren.concurrent.Gathering;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

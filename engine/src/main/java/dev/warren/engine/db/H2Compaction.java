@@ -1,8 +1,8 @@
 package dev.warren.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.rabbit.connection.OncePerMinute;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
+import dev.warren.logging.OncePerMinute;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

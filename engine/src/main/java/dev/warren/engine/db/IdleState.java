@@ -1,6 +1,6 @@
 package dev.warren.engine.db;
 
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.warren.engine.db;
 
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.RetryLoop;
+import dev.warren.time.Deadline;
+import dev.warren.time.RetryLoop;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

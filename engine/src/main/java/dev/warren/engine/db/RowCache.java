@@ -1,7 +1,7 @@
 package dev.warren.engine.db;
 
-import dev.warren.rabbit.connection.BoundedMaps;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.collection.BoundedMaps;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

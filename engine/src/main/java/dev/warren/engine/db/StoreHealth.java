@@ -1,10 +1,10 @@
 package dev.warren.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.OncePerMinute;
-import dev.warren.rabbit.connection.SerialScheduler;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.SerialScheduler;
+import dev.warren.concurrent.Threads;
+import dev.warren.logging.OncePerMinute;
+import dev.warren.time.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

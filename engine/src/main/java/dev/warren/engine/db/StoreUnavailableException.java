@@ -1,7 +1,7 @@
 package dev.warren.engine.db;
 
 import dev.warren.WarrenException;
-import dev.warren.rabbit.connection.Outage;
+import dev.warren.concurrent.Outage;
 import org.jspecify.annotations.Nullable;
 
 /** The database does not answer, or refuses the request. */

@@ -1,11 +1,11 @@
 package dev.warren.engine.dispatch;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.SerialScheduler;
+import dev.warren.time.Deadline;
 import dev.warren.wire.step.Claimers;
 import java.time.Duration;
 import java.util.LinkedHashMap;

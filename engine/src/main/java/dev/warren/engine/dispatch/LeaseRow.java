@@ -1,7 +1,7 @@
 package dev.warren.engine.dispatch;
 
 import dev.warren.engine.db.Database;
-import dev.warren.rabbit.connection.HostName;
+import dev.warren.logging.HostName;
 import dev.warren.wire.codec.ShortText;
 import java.time.Duration;
 import java.util.Optional;

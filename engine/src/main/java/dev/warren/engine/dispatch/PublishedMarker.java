@@ -1,10 +1,10 @@
 package dev.warren.engine.dispatch;
 
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.Claim.Lease;
-import dev.warren.rabbit.connection.BackgroundLoop;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.TaskError;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.warren.engine.dispatch;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.rabbit.TaskSender;
-import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;

@@ -12,7 +12,7 @@ import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.Claimer;

@@ -1,8 +1,8 @@
 package dev.warren.engine.durable;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

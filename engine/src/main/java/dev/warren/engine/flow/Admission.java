@@ -1,5 +1,6 @@
 package dev.warren.engine.flow;
 
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
@@ -7,8 +8,7 @@ import dev.warren.engine.dispatch.StoreKeeps;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.warren.engine.group;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.CallerTrace;
@@ -8,7 +9,6 @@ import dev.warren.engine.result.GroupWatch;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
 import java.time.Duration;

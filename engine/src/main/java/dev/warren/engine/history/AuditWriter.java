@@ -1,8 +1,8 @@
 package dev.warren.engine.history;
 
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

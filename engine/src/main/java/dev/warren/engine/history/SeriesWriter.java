@@ -1,9 +1,9 @@
 package dev.warren.engine.history;
 
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.history.TaskCounts.Count;
-import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.warren.engine.intake;
 
 import dev.warren.WarrenException;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.rabbit.OwnEngine;
-import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
 package dev.warren.engine.intake;
 
+import dev.warren.concurrent.Threads;
 import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.result.TaskWatch;
@@ -7,8 +8,7 @@ import dev.warren.engine.result.Watch;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.rabbit.LocalEngine;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.time.Deadline;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;

@@ -5,7 +5,7 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.output.Outputs;
 import dev.warren.engine.result.OutputWatch;
 import dev.warren.engine.result.Watch;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.step.OutputPage;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.warren.engine.intake;
 
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.time.Deadline;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;

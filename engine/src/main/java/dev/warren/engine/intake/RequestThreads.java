@@ -1,7 +1,7 @@
 package dev.warren.engine.intake;
 
+import dev.warren.concurrent.Threads;
 import dev.warren.engine.ProducerProperties;
-import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;

@@ -1,9 +1,9 @@
 package dev.warren.engine.load;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.IdleState;
 import dev.warren.engine.flow.FlowReads;
-import dev.warren.rabbit.connection.SerialScheduler;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import jakarta.annotation.PostConstruct;

@@ -1,10 +1,10 @@
 package dev.warren.engine.load;
 
 import dev.warren.QueueStatus;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.connection.QueueInspection;
-import dev.warren.rabbit.connection.SerialScheduler;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;

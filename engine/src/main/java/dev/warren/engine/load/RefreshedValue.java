@@ -1,8 +1,8 @@
 package dev.warren.engine.load;
 
+import dev.warren.concurrent.Threads;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

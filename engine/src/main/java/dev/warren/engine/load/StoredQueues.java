@@ -8,7 +8,7 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.step.Claimers;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.warren.engine.observe;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.worker.KnownWorker;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.SerialScheduler;
+import dev.warren.time.Deadline;
 import dev.warren.wire.celery.ControlRequest;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.ObservedTask.Call;
 import dev.warren.engine.task.ObservedTask.Step;
 import dev.warren.engine.task.TaskState;
-import dev.warren.rabbit.connection.TokenBucket;
+import dev.warren.time.TokenBucket;
 import dev.warren.wire.codec.ShortText;
 import java.util.LinkedHashMap;
 import java.util.List;

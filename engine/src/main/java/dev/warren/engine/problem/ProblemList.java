@@ -1,6 +1,7 @@
 package dev.warren.engine.problem;
 
 import dev.warren.WarrenException;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schedule.ScheduleHealth;
@@ -8,9 +9,8 @@ import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Pace;
-import dev.warren.rabbit.connection.SerialScheduler;
+import dev.warren.time.Deadline;
+import dev.warren.time.Pace;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;

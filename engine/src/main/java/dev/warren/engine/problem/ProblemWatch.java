@@ -4,6 +4,7 @@ import static dev.warren.engine.problem.FoundProblem.counted;
 import static dev.warren.engine.problem.FoundProblem.waiting;
 
 import dev.warren.QueueStatus;
+import dev.warren.concurrent.FailingJobs;
 import dev.warren.engine.console.ProducerInstance;
 import dev.warren.engine.load.Backlog;
 import dev.warren.engine.problem.Situation.QueueSituation;
@@ -11,7 +12,6 @@ import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerTasks;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.QueueInspection;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.warren.engine.queue;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.SerialScheduler;
+import dev.warren.time.Deadline;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;

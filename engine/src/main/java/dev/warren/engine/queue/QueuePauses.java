@@ -1,12 +1,12 @@
 package dev.warren.engine.queue;
 
 import dev.warren.WarrenException;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.control.ControlSender;
 import dev.warren.control.PauseLog;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.wire.Precondition;
 import dev.warren.wire.celery.ControlRequest;
 import jakarta.annotation.PostConstruct;

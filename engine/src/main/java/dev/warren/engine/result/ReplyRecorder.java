@@ -7,7 +7,7 @@ import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;

@@ -2,11 +2,11 @@ package dev.warren.engine.result;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.engine.FailPoint;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.rabbit.reply.ReplyBatches;
+import dev.warren.time.Deadline;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.util.List;

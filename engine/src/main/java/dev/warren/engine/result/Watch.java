@@ -1,8 +1,8 @@
 package dev.warren.engine.result;
 
 import dev.warren.WarrenException;
+import dev.warren.concurrent.Threads;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

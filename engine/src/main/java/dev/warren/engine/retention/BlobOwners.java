@@ -3,7 +3,7 @@ package dev.warren.engine.retention;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.Identity;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.codec.BlobName;
 import dev.warren.wire.codec.Envelope;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.warren.engine.retention;
 
 import dev.warren.engine.retention.Retention.Removed;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,9 +1,9 @@
 package dev.warren.engine.retention;
 
+import dev.warren.concurrent.FailingJobs;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.db.OldRows;
 import dev.warren.engine.task.TaskCapacity;
-import dev.warren.rabbit.connection.FailingJobs;
-import dev.warren.rabbit.connection.SerialScheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

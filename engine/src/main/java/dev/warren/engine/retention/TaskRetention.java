@@ -1,10 +1,10 @@
 package dev.warren.engine.retention;
 
+import dev.warren.concurrent.FailingJobs;
 import dev.warren.engine.TaskProperties;
 import dev.warren.engine.TaskProperties.RetentionRule;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
-import dev.warren.rabbit.connection.FailingJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -2,6 +2,8 @@ package dev.warren.engine.runtime;
 
 import dev.warren.QueueType;
 import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.concurrent.SerialScheduler;
+import dev.warren.concurrent.Threads;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.engine.ProducerProperties;
@@ -54,8 +56,6 @@ import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.KnownQueues;
 import dev.warren.rabbit.TaskSender;
-import dev.warren.rabbit.connection.SerialScheduler;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;

@@ -14,7 +14,7 @@ import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.TaskCapacity;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,9 +1,9 @@
 package dev.warren.engine.schedule;
 
+import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.SchedulesProperties;
 import dev.warren.engine.db.StoreUnavailableException;
-import dev.warren.rabbit.connection.BackgroundLoop;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.warren.engine.schedule.StoredSchedule.Revision;
 import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.NotAcceptedException.Reason;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;

@@ -1,5 +1,6 @@
 package dev.warren.engine.schedule;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.SchedulesProperties;
 import dev.warren.engine.db.StoreUnavailableException;
@@ -7,11 +8,10 @@ import dev.warren.engine.schedule.CodeDeclarations.Build;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.OncePerMinute;
-import dev.warren.rabbit.connection.SerialScheduler;
 import dev.warren.schedule.DurationText;
+import dev.warren.time.Deadline;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.OneLine;

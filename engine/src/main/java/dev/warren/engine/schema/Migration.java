@@ -1,9 +1,9 @@
 package dev.warren.engine.schema;
 
+import dev.warren.concurrent.Threads;
 import dev.warren.engine.db.StoreHealth;
-import dev.warren.rabbit.connection.Backoff;
-import dev.warren.rabbit.connection.RetryLoop;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.time.Backoff;
+import dev.warren.time.RetryLoop;
 import dev.warren.wire.codec.Causes;
 import java.sql.Connection;
 import java.sql.ResultSet;

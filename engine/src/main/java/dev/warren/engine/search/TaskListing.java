@@ -5,7 +5,7 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -6,7 +6,7 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;

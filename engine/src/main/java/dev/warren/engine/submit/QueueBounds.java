@@ -5,7 +5,7 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,6 +2,8 @@ package dev.warren.engine.submit;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
+import dev.warren.concurrent.Gathering;
+import dev.warren.concurrent.Threads;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Submissions;
@@ -23,8 +25,6 @@ import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Gathering;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;

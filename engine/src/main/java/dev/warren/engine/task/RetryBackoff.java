@@ -1,6 +1,6 @@
 package dev.warren.engine.task;
 
-import dev.warren.rabbit.connection.Backoff;
+import dev.warren.time.Backoff;
 import java.time.Duration;
 
 /** The back-off between the attempts of a task. */

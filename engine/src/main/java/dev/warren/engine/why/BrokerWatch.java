@@ -1,7 +1,7 @@
 package dev.warren.engine.why;
 
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.SerialScheduler;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;

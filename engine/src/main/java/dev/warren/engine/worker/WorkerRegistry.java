@@ -1,7 +1,7 @@
 package dev.warren.engine.worker;
 
+import dev.warren.collection.BoundedMaps;
 import dev.warren.engine.worker.KnownWorker.Status;
-import dev.warren.rabbit.connection.BoundedMaps;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

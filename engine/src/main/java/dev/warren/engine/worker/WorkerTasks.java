@@ -1,7 +1,7 @@
 package dev.warren.engine.worker;
 
 import dev.warren.control.RemoteControl;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

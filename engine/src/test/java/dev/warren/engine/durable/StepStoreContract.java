@@ -22,7 +22,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.payload.BlobCodec;
 import dev.warren.payload.FolderBlobStore;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;

@@ -19,7 +19,7 @@ import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
-import dev.warren.rabbit.connection.Pace;
+import dev.warren.time.Pace;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;

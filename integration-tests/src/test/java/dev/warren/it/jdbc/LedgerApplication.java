@@ -3,7 +3,7 @@ package dev.warren.it.jdbc;
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.WarrenException;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.worker.TaskInterceptor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.boot.ApplicationRunner;

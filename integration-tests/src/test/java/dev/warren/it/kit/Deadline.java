@@ -1,6 +1,6 @@
 package dev.warren.it.kit;
 
-import dev.warren.rabbit.connection.Backoff;
+import dev.warren.time.Backoff;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;

@@ -8,7 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package dev.warren.it.kit;
 
-import dev.warren.rabbit.connection.Pace;
+import dev.warren.time.Pace;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;

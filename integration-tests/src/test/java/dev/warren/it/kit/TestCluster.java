@@ -1,6 +1,6 @@
 package dev.warren.it.kit;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;

@@ -4,7 +4,7 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.api.WorkersApi;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
 import java.util.Map;

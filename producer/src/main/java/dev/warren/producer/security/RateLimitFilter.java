@@ -1,7 +1,7 @@
 package dev.warren.producer.security;
 
-import dev.warren.rabbit.connection.BoundedMaps;
-import dev.warren.rabbit.connection.TokenBucket;
+import dev.warren.collection.BoundedMaps;
+import dev.warren.time.TokenBucket;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,6 +1,6 @@
 package dev.warren.producer.security;
 
-import dev.warren.rabbit.connection.TokenBucket;
+import dev.warren.time.TokenBucket;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

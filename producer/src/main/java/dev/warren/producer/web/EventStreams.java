@@ -1,8 +1,8 @@
 package dev.warren.producer.web;
 
+import dev.warren.concurrent.Threads;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.result.Watch;
-import dev.warren.rabbit.connection.Threads;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

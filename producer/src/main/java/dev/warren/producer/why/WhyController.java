@@ -1,12 +1,12 @@
 package dev.warren.producer.why;
 
+import dev.warren.collection.BoundedMaps;
 import dev.warren.engine.api.WhyApi;
 import dev.warren.engine.api.WhyApi.WhyView;
 import dev.warren.producer.task.TaskLookup;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
-import dev.warren.rabbit.connection.BoundedMaps;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.warren.test.rig;
 
 import dev.warren.WarrenException;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.inprocess.Turnstile.HeldMessage;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.warren.test.rig;
 
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;

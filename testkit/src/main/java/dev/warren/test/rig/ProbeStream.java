@@ -2,7 +2,7 @@ package dev.warren.test.rig;
 
 import dev.warren.ResultStream;
 import dev.warren.WarrenException;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import java.util.concurrent.TimeoutException;

@@ -1,7 +1,7 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.TaskApi;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.worker.Durable;
 import dev.warren.worker.PoolInitializer;
 import dev.warren.worker.Schedule;

@@ -3,7 +3,7 @@ package dev.warren.worker.autoconfigure;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.worker.runtime.WorkerHealth;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.autoconfigure.TransactionalTasks;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -2,8 +2,8 @@ package dev.warren.worker.claim;
 
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.rabbit.connection.ErrorText;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.ErrorText;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ReplyExtras;
 import dev.warren.wire.ReplyMessage;

@@ -1,6 +1,6 @@
 package dev.warren.worker.claim;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;

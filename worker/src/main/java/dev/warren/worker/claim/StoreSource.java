@@ -1,6 +1,6 @@
 package dev.warren.worker.claim;
 
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.ClaimedTask;
 import dev.warren.wire.step.Claimer;

@@ -1,7 +1,7 @@
 package dev.warren.worker.consume;
 
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

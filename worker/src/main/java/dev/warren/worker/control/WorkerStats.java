@@ -1,7 +1,7 @@
 package dev.warren.worker.control;
 
+import dev.warren.logging.HostName;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.HostName;
 import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.consume.Consumers;

@@ -1,6 +1,6 @@
 package dev.warren.worker.event;
 
-import dev.warren.rabbit.connection.BoundedMaps;
+import dev.warren.collection.BoundedMaps;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.PythonText;

@@ -1,6 +1,6 @@
 package dev.warren.worker.execute;
 
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package dev.warren.worker.execute;
 
-import dev.warren.rabbit.connection.Backoff;
+import dev.warren.time.Backoff;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.RetryLater;
 import java.time.Duration;

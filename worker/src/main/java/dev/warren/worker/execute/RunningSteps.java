@@ -11,7 +11,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.stored.EntryWriter;
 import dev.warren.client.stored.ReportedStatus;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.schedule.DurationText;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.Payloads;

@@ -8,7 +8,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskStream;
 import dev.warren.TaskValue;
 import dev.warren.client.submit.Messages;
-import dev.warren.rabbit.connection.DeferredInterrupts;
+import dev.warren.concurrent.DeferredInterrupts;
 import dev.warren.wire.CallClock;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ItemPlace;

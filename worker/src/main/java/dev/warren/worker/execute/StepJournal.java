@@ -1,9 +1,9 @@
 package dev.warren.worker.execute;
 
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.schedule.Hash;
+import dev.warren.time.Deadline;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Causes;

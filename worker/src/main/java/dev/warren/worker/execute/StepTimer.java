@@ -1,6 +1,6 @@
 package dev.warren.worker.execute;
 
-import dev.warren.rabbit.connection.DeferredInterrupts;
+import dev.warren.concurrent.DeferredInterrupts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.warren.worker.execute;
 
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.DeferredInterrupts;
+import dev.warren.concurrent.DeferredInterrupts;
+import dev.warren.time.Deadline;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;

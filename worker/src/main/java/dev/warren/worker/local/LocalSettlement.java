@@ -2,7 +2,7 @@ package dev.warren.worker.local;
 
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.ReplyMessage;

@@ -1,8 +1,8 @@
 package dev.warren.worker.local;
 
 import dev.warren.Progress;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
+import dev.warren.time.Deadline;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.TaskMessage;

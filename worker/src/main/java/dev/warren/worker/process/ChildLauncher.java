@@ -1,9 +1,9 @@
 package dev.warren.worker.process;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.concurrent.Threads;
 import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.LocalShares;
 import dev.warren.worker.execute.ChunkLog;
 import dev.warren.worker.execute.SlotNumber;

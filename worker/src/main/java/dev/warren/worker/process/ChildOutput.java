@@ -1,7 +1,7 @@
 package dev.warren.worker.process;
 
 import dev.warren.process.LastLines;
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;

@@ -1,7 +1,7 @@
 package dev.warren.worker.process;
 
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Pace;
+import dev.warren.time.Deadline;
+import dev.warren.time.Pace;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.warren.worker.process;
 
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
+import dev.warren.time.Deadline;
 import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.event.HostFacts;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.warren.worker.process;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.concurrent.Threads;
 import dev.warren.process.TaskPorts;
 import dev.warren.queue.MemoryQueues;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

@@ -1,6 +1,6 @@
 package dev.warren.worker.process;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;

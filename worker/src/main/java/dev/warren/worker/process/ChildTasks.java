@@ -1,7 +1,7 @@
 package dev.warren.worker.process;
 
-import dev.warren.rabbit.connection.TaskWaits;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.TaskWaits;
+import dev.warren.concurrent.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;

@@ -2,11 +2,11 @@ package dev.warren.worker.process;
 
 import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.concurrent.TaskWaits;
+import dev.warren.concurrent.Threads;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.TaskWaits;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.time.Deadline;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;

@@ -1,6 +1,6 @@
 package dev.warren.worker.process;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.execute.ThreadStack;
 import dev.warren.worker.process.Frame.Type;

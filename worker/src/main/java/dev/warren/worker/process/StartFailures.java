@@ -1,6 +1,6 @@
 package dev.warren.worker.process;
 
-import dev.warren.rabbit.connection.Backoff;
+import dev.warren.time.Backoff;
 import java.time.Duration;
 
 /**

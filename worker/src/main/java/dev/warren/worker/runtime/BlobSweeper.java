@@ -2,10 +2,10 @@ package dev.warren.worker.runtime;
 
 import dev.warren.WarrenException;
 import dev.warren.client.stored.StepClient;
+import dev.warren.concurrent.FailingJobs;
+import dev.warren.concurrent.Threads;
 import dev.warren.payload.BlobCodec;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.FailingJobs;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.BlobName;
 import java.io.IOException;

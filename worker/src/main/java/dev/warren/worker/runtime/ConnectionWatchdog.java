@@ -1,8 +1,8 @@
 package dev.warren.worker.runtime;
 
+import dev.warren.concurrent.FailingJobs;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.FailingJobs;
+import dev.warren.time.Deadline;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
 package dev.warren.worker.runtime;
 
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
+import dev.warren.time.Deadline;
 import dev.warren.worker.claim.StoreSource;
 import dev.warren.worker.settle.UnsettledDeliveries;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.warren.worker.runtime;
 
-import dev.warren.rabbit.connection.FailingJobs;
+import dev.warren.concurrent.FailingJobs;
 import dev.warren.rabbit.connection.LeaderlessQueues;
 import dev.warren.wire.TurnRule;
 import dev.warren.worker.ConsumedQueue;

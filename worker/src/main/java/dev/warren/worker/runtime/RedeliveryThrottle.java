@@ -2,8 +2,8 @@ package dev.warren.worker.runtime;
 
 import dev.warren.WarrenException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.QueueCounts;
+import dev.warren.time.Deadline;
 import dev.warren.worker.slot.SlotPool;
 import java.time.Duration;
 import java.util.HashMap;

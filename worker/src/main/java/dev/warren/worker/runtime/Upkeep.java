@@ -1,9 +1,9 @@
 package dev.warren.worker.runtime;
 
+import dev.warren.concurrent.FailingJobs;
+import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.FailingJobs;
 import dev.warren.rabbit.connection.QueueCounts;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.worker.claim.StoreSource;
 import dev.warren.worker.consume.AdaptivePrefetch;
 import dev.warren.worker.consume.Consumers;

@@ -2,8 +2,8 @@ package dev.warren.worker.runtime;
 
 import dev.warren.QueueSettings;
 import dev.warren.client.stored.StepClient;
+import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;

@@ -1,13 +1,13 @@
 package dev.warren.worker.settle;
 
 import dev.warren.QueueType;
+import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.RetryLoop;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.reply.ChordReplies;
+import dev.warren.time.Deadline;
+import dev.warren.time.RetryLoop;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;

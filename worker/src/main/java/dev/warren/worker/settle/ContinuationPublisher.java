@@ -1,13 +1,13 @@
 package dev.warren.worker.settle;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.rabbit.connection.Backoff;
-import dev.warren.rabbit.connection.OncePerMinute;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.Republishing;
+import dev.warren.time.Backoff;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;

@@ -2,8 +2,8 @@ package dev.warren.worker.settle;
 
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.EncodingException;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;

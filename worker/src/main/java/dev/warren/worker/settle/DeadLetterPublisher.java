@@ -1,6 +1,6 @@
 package dev.warren.worker.settle;
 
-import dev.warren.rabbit.connection.HostName;
+import dev.warren.logging.HostName;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;

@@ -1,9 +1,9 @@
 package dev.warren.worker.settle;
 
 import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.rabbit.connection.Backoff;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.delay.DelayMover;
+import dev.warren.time.Backoff;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;

@@ -1,14 +1,14 @@
 package dev.warren.worker.settle;
 
+import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.rabbit.reply.ReplyCoalescer;
+import dev.warren.time.Deadline;
 import dev.warren.wire.ReplyExtras;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.RetryBudget;

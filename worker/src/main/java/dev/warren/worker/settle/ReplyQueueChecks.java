@@ -1,8 +1,8 @@
 package dev.warren.worker.settle;
 
-import dev.warren.rabbit.connection.BoundedMaps;
+import dev.warren.collection.BoundedMaps;
+import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Threads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

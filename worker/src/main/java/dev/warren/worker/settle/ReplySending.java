@@ -1,11 +1,11 @@
 package dev.warren.worker.settle;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.rabbit.connection.Backoff;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ReplyCoalescer;
+import dev.warren.time.Backoff;
+import dev.warren.time.Deadline;
 import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;

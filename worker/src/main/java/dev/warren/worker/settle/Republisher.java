@@ -2,11 +2,11 @@ package dev.warren.worker.settle;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import dev.warren.WarrenException.AccessRefusedException;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.time.Deadline;
 import dev.warren.wire.codec.Causes;
 import dev.warren.worker.slot.LostAttempts;
 import java.time.Duration;

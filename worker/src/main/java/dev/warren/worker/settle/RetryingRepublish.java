@@ -1,10 +1,10 @@
 package dev.warren.worker.settle;
 
-import dev.warren.rabbit.connection.Backoff;
-import dev.warren.rabbit.connection.Deadline;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.publish.PublishRetries;
 import dev.warren.rabbit.publish.RetryingPublish;
+import dev.warren.time.Backoff;
+import dev.warren.time.Deadline;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.OneLine;
 import java.time.Duration;

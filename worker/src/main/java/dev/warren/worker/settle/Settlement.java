@@ -1,6 +1,6 @@
 package dev.warren.worker.settle;
 
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;

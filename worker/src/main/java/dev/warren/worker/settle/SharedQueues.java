@@ -1,10 +1,10 @@
 package dev.warren.worker.settle;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
-import dev.warren.rabbit.connection.ErrorText;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.delay.SharedDelayQueues;

@@ -1,6 +1,6 @@
 package dev.warren.worker.settle;
 
-import dev.warren.rabbit.connection.FailingJobs;
+import dev.warren.concurrent.FailingJobs;
 import dev.warren.worker.execute.Outcome;
 import java.time.Clock;
 import java.time.Duration;

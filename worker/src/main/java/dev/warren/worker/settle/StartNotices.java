@@ -1,6 +1,6 @@
 package dev.warren.worker.settle;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.wire.TaskMessage;
 import java.time.Duration;
 import java.util.List;

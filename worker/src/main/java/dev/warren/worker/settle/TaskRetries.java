@@ -1,6 +1,6 @@
 package dev.warren.worker.settle;
 
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;

@@ -1,6 +1,6 @@
 package dev.warren.worker.settle;
 
-import dev.warren.rabbit.connection.BoundedMaps;
+import dev.warren.collection.BoundedMaps;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.Deadline;
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
+import dev.warren.time.Deadline;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.execute.BatchRules;

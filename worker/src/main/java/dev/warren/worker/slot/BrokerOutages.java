@@ -1,6 +1,6 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.Deadline;
+import dev.warren.time.Deadline;
 import dev.warren.worker.settle.Delivery;
 import java.time.Duration;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.PauseDetector;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.settle.Delivery;

@@ -2,9 +2,9 @@ package dev.warren.worker.slot;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.Pace;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.time.Pace;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;

@@ -1,6 +1,6 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.DeferredInterrupts;
+import dev.warren.concurrent.DeferredInterrupts;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.Outcome;

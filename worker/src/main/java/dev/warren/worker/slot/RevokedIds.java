@@ -1,6 +1,6 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.BoundedMaps;
+import dev.warren.collection.BoundedMaps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.OncePerMinute;
-import dev.warren.rabbit.connection.TaskWaits;
+import dev.warren.concurrent.TaskWaits;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.worker.execute.SlotNumber;
 import java.time.Duration;
 import java.util.ArrayDeque;

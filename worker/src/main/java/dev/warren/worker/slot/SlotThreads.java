@@ -1,6 +1,6 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.DeferredInterrupts;
+import dev.warren.concurrent.DeferredInterrupts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;

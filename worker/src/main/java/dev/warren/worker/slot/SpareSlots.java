@@ -1,6 +1,6 @@
 package dev.warren.worker.slot;
 
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.function.IntConsumer;

@@ -2,7 +2,7 @@ package dev.warren.worker.execute;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.warren.rabbit.connection.Threads;
+import dev.warren.concurrent.Threads;
 import dev.warren.worker.WorkerProperties.ChildProperties;
 import dev.warren.worker.execute.ChunkLog;
 import dev.warren.worker.process.Frame.Type;

@@ -2,7 +2,7 @@ package dev.warren.worker.settle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.rabbit.connection.OncePerMinute;
+import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import java.time.Duration;
