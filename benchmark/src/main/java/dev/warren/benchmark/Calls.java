@@ -2,8 +2,8 @@ package dev.warren.benchmark;
 
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskExecutor;
+import dev.warren.worker.outcome.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class Calls {
     long calls = 0;
     for (; System.nanoTime() - end < 0; calls++) {
       Outcome outcome = executor.run(task, () -> false, progress -> {}, stuck -> {});
-      if (outcome.kind() != Outcome.Kind.SUCCEEDED) {
+      if (outcome.error() != null) {
         throw new IllegalStateException(outcome.toString());
       }
     }

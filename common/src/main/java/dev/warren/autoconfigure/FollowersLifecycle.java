@@ -1,6 +1,7 @@
 package dev.warren.autoconfigure;
 
-import dev.warren.client.RabbitWarren;
+import dev.warren.client.LocalWarren;
+import dev.warren.client.WarrenClient;
 import dev.warren.client.stored.Intake;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
@@ -26,7 +27,8 @@ final class FollowersLifecycle implements SmartLifecycle {
   @Override
   public void stop() {
     isRunning = false;
-    if (beans.getSingleton("warren") instanceof RabbitWarren warren) { // it is lazy
+    if (beans.getSingleton("warren") instanceof WarrenClient warren
+        && !(warren instanceof LocalWarren)) { // it is lazy
       Intake.of(warren.stored()).endFollowers();
     }
   }

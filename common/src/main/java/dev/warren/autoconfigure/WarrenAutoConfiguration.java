@@ -10,14 +10,17 @@ import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
+import dev.warren.client.EmbeddedWarren;
 import dev.warren.client.RabbitWarren;
 import dev.warren.concurrent.Threads;
+import dev.warren.memory.LocalTransport;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
 import io.micrometer.observation.ObservationPredicate;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -59,25 +62,6 @@ import tools.jackson.databind.JacksonModule;
 })
 public class WarrenAutoConfiguration {
 
-  /**
-   * No bean unless the setting asks for it: a broker that is away must not become a private one.
-   */
-  @Bean
-  @ConditionalOnMissingBean
-  @Nullable InProcessBroker warrenInProcessBroker(
-      EmbeddedSettings settings, Environment environment) {
-    if (!settings.embedded()) {
-      return null;
-    }
-    InProcessBroker broker = new InProcessBroker();
-    if (EmbeddedSettings.isChildOfEmbedded(environment)) {
-      broker.refuseMessages(
-          "with warren.embedded=true a task in a child process cannot store a task: enqueue in a"
-              + " transaction, start a child of a durable task, run this task in a thread, or use RabbitMQ");
-    }
-    return broker;
-  }
-
   @Bean
   @ConditionalOnMissingClass({
     "org.springframework.boot.amqp.autoconfigure.RabbitAnnotationDrivenConfiguration",
@@ -88,13 +72,14 @@ public class WarrenAutoConfiguration {
   }
 
   /** Another thread must not create beans while the application starts; it waits for the engine. */
-  private static void startEngineOnDemand(Broker broker, ConfigurableApplicationContext context) {
+  private static void startEngineOnDemand(
+      Transport transport, ConfigurableApplicationContext context) {
     if (context.getBeanNamesForType(EarlyEngine.class, true, false).length == 0) {
       return;
     }
     Thread starter = Thread.currentThread();
     AtomicBoolean isAsked = new AtomicBoolean();
-    broker
+    transport
         .ownEngine()
         .expect(() -> {
           if (starter.equals(Thread.currentThread())
@@ -105,19 +90,26 @@ public class WarrenAutoConfiguration {
         });
   }
 
+  /** Only the setting chooses memory: a broker that is away must not become a private one. */
   @Bean
   @ConditionalOnMissingBean
-  Broker warrenBroker(
-      ObjectProvider<InProcessBroker> inProcess,
+  Transport warrenTransport(
+      EmbeddedSettings embedded,
       ConfigurableApplicationContext context,
       WarrenSettings settings,
+      ObjectProvider<WireFormat> wire,
       @Value("${spring.application.name:warren-client}") String name) {
-    InProcessBroker own = inProcess.getIfAvailable();
-    if (own != null) {
-      Broker broker = new Broker(own, settings, name);
-      broker.start();
-      startEngineOnDemand(broker, context);
-      return broker;
+    if (embedded.embedded()) {
+      LocalTransport memory = new LocalTransport(settings, wire.getObject());
+      if (EmbeddedSettings.isChildOfEmbedded(context.getEnvironment())) {
+        memory
+            .ownEngine()
+            .refuse(
+                "with warren.embedded=true a task in a child process cannot store a task: enqueue in a"
+                    + " transaction, start a child of a durable task, run this task in a thread, or use RabbitMQ");
+      }
+      startEngineOnDemand(memory, context);
+      return memory;
     }
     SpringConnection connection = SpringConnection.of(context);
     Broker broker = new Broker(connection.factory(), connection.addresses(), settings, name);
@@ -172,17 +164,17 @@ public class WarrenAutoConfiguration {
   @Lazy
   @ConditionalOnMissingBean
   Warren warren(
-      Broker broker,
+      Transport transport,
       WireFormat wire,
       ObjectProvider<WarrenTelemetry> telemetry,
       ListableBeanFactory beans,
       ObjectProvider<CallInterceptor> interceptors) {
+    WarrenTelemetry spans = telemetry.getIfAvailable(() -> WarrenTelemetry.NONE);
+    UnaryOperator<StoredTasks> around = stored -> new TransactionalTasks(stored, beans);
     Warren warren =
-        RabbitWarren.on(
-            broker,
-            wire,
-            telemetry.getIfAvailable(() -> WarrenTelemetry.NONE),
-            stored -> new TransactionalTasks(stored, beans));
+        transport instanceof Broker broker
+            ? RabbitWarren.on(broker, wire, spans, around)
+            : new EmbeddedWarren((LocalTransport) transport, wire, spans, around);
     interceptors.orderedStream().forEach(warren::intercept);
     return warren;
   }

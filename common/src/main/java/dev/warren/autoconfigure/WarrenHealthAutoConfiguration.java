@@ -1,7 +1,7 @@
 package dev.warren.autoconfigure;
 
 import dev.warren.OutboxBacklog;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Transport;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
@@ -16,16 +16,16 @@ import org.springframework.context.annotation.Bean;
 /** Adds health indicators: whether the broker can be used, and whether tasks leave the outbox. */
 @AutoConfiguration(after = WarrenAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)
-@ConditionalOnBean(Broker.class)
+@ConditionalOnBean(Transport.class)
 public class WarrenHealthAutoConfiguration {
 
   private static final String OUTBOX = "management.health.warren-outbox.enabled";
 
   @Bean
-  HealthIndicator warrenHealthIndicator(Broker broker) {
+  HealthIndicator warrenHealthIndicator(Transport broker) {
     return () -> {
-      Broker.State state = broker.state();
-      return (state == Broker.State.UP ? Health.up() : Health.down())
+      Transport.State state = broker.state();
+      return (state == Transport.State.UP ? Health.up() : Health.down())
           .withDetail("broker", state)
           .build();
     };

@@ -60,7 +60,8 @@ public final class LocalWarren extends WarrenClient {
       }
     }
     LocalWarren warren =
-        new LocalWarren(settings, new WireFormat(localMaxBytes(settings.maxMessageBytes())), null);
+        new LocalWarren(
+            settings, new WireFormat(LocalWorkers.maxBytes(settings.maxMessageBytes())), null);
     try {
       if (!tasks.isEmpty()) {
         LocalWorkers.load().start(warren, tasks);
@@ -90,7 +91,9 @@ public final class LocalWarren extends WarrenClient {
     if (made == null) {
       made =
           LocalWorkers.load()
-              .create(new LocalWorkers.Client(settings(), wire(), () -> items, null, false));
+              .create(
+                  new LocalWorkers.Client(
+                      settings(), wire(), () -> items, null, false, new LocalWorkers.Host() {}));
       workers = made;
     }
     return made;
@@ -137,11 +140,6 @@ public final class LocalWarren extends WarrenClient {
   @Override
   public Revoker revoker() {
     return ids -> port().revoke(ids);
-  }
-
-  @Override
-  public boolean isStepped() {
-    return false;
   }
 
   @Override

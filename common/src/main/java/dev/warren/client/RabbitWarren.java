@@ -12,35 +12,28 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.client.result.Revoker;
-import dev.warren.client.stored.RabbitStoredTasks;
+import dev.warren.client.stored.ClientStoredTasks;
 import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.PoolProcesses;
-import dev.warren.client.submit.UnservedQueues;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
-import dev.warren.process.LocalWorkers;
+import dev.warren.event.SentEvents;
 import dev.warren.process.ProcessOrders;
 import dev.warren.process.TaskPort;
-import dev.warren.process.TaskPorts;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.queue.ItemQueues;
-import dev.warren.queue.MemoryQueues;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.EventPublisher;
 import dev.warren.rabbit.connection.BrokerUris;
 import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Topology;
-import dev.warren.rabbit.event.SentEvents;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
@@ -60,20 +53,15 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
   private final boolean ownsBroker;
   private final ControlSender control;
   private final ItemQueues queues;
-  private final LocalWorkers.@Nullable Parent parent; // of a child of an embedded application
   private final SentEvents events;
 
   /** Whether the queues of earlier pools are replicated, by name. */
   private final Map<String, Boolean> replicatedQueues = new ConcurrentHashMap<>();
 
-  private final UnservedQueues unserved;
-  private final RabbitStoredTasks stored;
+  private final ClientStoredTasks stored;
   private final StoredTasks storedForCallers;
   private volatile @Nullable ReplyListener replies; // set once, under this lock
   private @Nullable LostTaskDetector lostTasks; // guarded by this
-  // Only with a broker in this process. Each is set once, under this lock.
-  private volatile @Nullable LocalWorkers workers;
-  private volatile @Nullable TaskPort port;
 
   private RabbitWarren(
       Broker broker,
@@ -81,23 +69,13 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
       WarrenTelemetry telemetry,
       boolean ownsBroker,
       UnaryOperator<StoredTasks> around) {
-    super(broker.settings(), wire, telemetry.on(broker.consuming()::node));
-    InProcessBroker inProcess = broker.inProcess();
+    super(broker.settings(), wire, telemetry.on(broker::node));
     this.broker = broker;
-    this.unserved = new UnservedQueues(inProcess, timer());
     this.ownsBroker = ownsBroker;
     this.control = new ControlSender(broker, wire);
-    this.events = new SentEvents(broker, wire);
-    this.parent =
-        inProcess == null || System.getProperty(PARENT) == null
-            ? null
-            : LocalWorkers.load().parent(localWire());
-    this.queues =
-        inProcess == null
-            ? ItemQueues.on(broker, wire, this::requireOpen)
-            : ItemQueues.on(
-                () -> parent == null ? items() : parent, localWire(), this::requireOpen);
-    this.stored = new RabbitStoredTasks(this);
+    this.events = new SentEvents(broker.settings(), wire, () -> new EventPublisher(broker));
+    this.queues = ItemQueues.on(broker, wire, this::requireOpen);
+    this.stored = new ClientStoredTasks(this, broker);
     this.storedForCallers = around.apply(stored);
   }
 
@@ -135,10 +113,6 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
   public WorkerPool pool(String queue) {
     requireOpen();
     WarrenSettings.requireQueueName("a pool's queue", queue);
-    TaskPort way = portTo(queue);
-    if (way != null) {
-      return new QueuePool(this, queue, way::replyQueue, null);
-    }
     Boolean known = replicatedQueues.get(queue);
     boolean replicated = known == null ? declare(queue) : known;
     ReplyListener listener = replies(replicated ? QueueType.QUORUM : replyQueueType());
@@ -181,15 +155,7 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
   }
 
   @Override
-  public UnservedQueues unserved() {
-    return unserved;
-  }
-
-  @Override
   QueuePool ownPool(String queue, ProcessPoolSettings processes) {
-    if (broker.inProcess() != null) {
-      return localPool(workers(), port(), queue, processes);
-    }
     ReplyListener listener = replies(replyQueueType()).awaitOpen();
     Map<String, String> given = new HashMap<>(broker.connectionProperties());
     if (ownsBroker && !wire().payloads().hasCodecs()) {
@@ -213,42 +179,9 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
     return pool;
   }
 
-  /**
-   * Returns the workers of the pools that own their processes, which also serve the calls of all
-   * children. Only for a broker in this process.
-   */
-  public synchronized LocalWorkers workers() {
-    requireOpen();
-    LocalWorkers made = workers;
-    if (made == null) {
-      TaskPorts elsewhere = parent == null ? replies -> new BrokerPort(this, replies) : parent;
-      made =
-          LocalWorkers.load()
-              .create(
-                  new LocalWorkers.Client(
-                      settings(), localWire(), this::items, elsewhere, !ownsBroker));
-      workers = made;
-    }
-    return made;
-  }
-
-  private MemoryQueues items() {
-    return MemoryQueues.of(Objects.requireNonNull(broker.inProcess()), settings());
-  }
-
-  private synchronized TaskPort port() {
-    TaskPort open = port;
-    if (open == null) {
-      open = workers().open(pending()::onReply);
-      port = open;
-    }
-    return open;
-  }
-
   @Override
   public @Nullable TaskPort portTo(String queue) {
-    boolean isLocal = parent != null || (broker.inProcess() != null && Topology.isPoolQueue(queue));
-    return isLocal ? port() : null;
+    return null;
   }
 
   @Override
@@ -258,18 +191,12 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
 
   @Override
   QueueStatus status(String queue) {
-    TaskPort way = portTo(queue);
-    return way == null ? broker.queueStatus(queue) : way.status(queue);
+    return broker.queueStatus(queue);
   }
 
   @Override
   boolean isOneMachine() {
-    return broker.inProcess() != null;
-  }
-
-  @Override
-  public boolean isStepped() {
-    return broker.isStepped();
+    return false;
   }
 
   /**
@@ -323,10 +250,6 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
     queues.close();
     stored.close();
     endCalls("it may still run");
-    LocalWorkers own = workers;
-    if (own != null) {
-      own.close();
-    }
     control.close();
     events.close();
     if (listener != null) {
@@ -344,19 +267,7 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
 
   @Override
   public Revoker revoker() {
-    return ids -> {
-      TaskPort open = port;
-      if (open != null) {
-        open.revoke(ids);
-      }
-      if (parent == null) {
-        control.revoke(ids);
-      }
-    };
-  }
-
-  void revokeOnBroker(Collection<String> ids) {
-    control.revoke(ids);
+    return control::revoke;
   }
 
   @Override

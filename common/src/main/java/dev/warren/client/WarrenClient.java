@@ -36,11 +36,6 @@ import tools.jackson.core.type.TypeReference;
 
 /** What a Warren is made of, with a broker or without: handles, pools and queues. Thread-safe. */
 public abstract class WarrenClient implements Warren, PoolContext {
-  /** The system property with the socket through which a child reaches its parent. */
-  public static final String PARENT = "dev.warren.parent";
-
-  /** The largest value between a process and its children, unless the settings name another. */
-  private static final int LOCAL_MAX_BYTES = 64 << 20;
 
   private final WarrenSettings settings;
   private final WireFormat wire;
@@ -55,6 +50,7 @@ public abstract class WarrenClient implements Warren, PoolContext {
   private final Interceptors interceptors = new Interceptors();
   private final OwnedPools owned = new OwnedPools();
   private volatile boolean closed;
+  private volatile boolean measuresChunks = true; // written before the first map
 
   /** Written by Spring, before the application gets this client. */
   private volatile ProcessOrders application = new ProcessOrders(Map.of(), Map.of(), List.of());
@@ -62,16 +58,11 @@ public abstract class WarrenClient implements Warren, PoolContext {
   WarrenClient(WarrenSettings settings, WireFormat wire, WarrenTelemetry telemetry) {
     this.settings = settings;
     this.wire = wire;
-    this.localWire = wire.limitedTo(localMaxBytes(wire.maxMessageBytes()));
+    this.localWire = wire.limitedTo(LocalWorkers.maxBytes(wire.maxMessageBytes()));
     this.telemetry = telemetry;
     this.pending = new PendingResults(settings.maxPending());
     this.results = new ResultReader(wire);
     this.feeders = new InputFeeders(settings.publishTimeout(), telemetry);
-  }
-
-  static int localMaxBytes(int maxMessageBytes) {
-    boolean isDefault = maxMessageBytes == WarrenSettings.defaults().maxMessageBytes();
-    return isDefault ? LOCAL_MAX_BYTES : maxMessageBytes;
   }
 
   abstract ItemQueues queues();
@@ -120,6 +111,16 @@ public abstract class WarrenClient implements Warren, PoolContext {
   /** Sets what the processes of pools inherit from this client's application. */
   public final void belongTo(ProcessOrders settings) {
     application = settings;
+  }
+
+  /** Lets maps keep the size of their chunks, because a test decides when tasks run. */
+  public final void fixChunks() {
+    measuresChunks = false;
+  }
+
+  @Override
+  public boolean measuresChunks() {
+    return measuresChunks;
   }
 
   final ProcessOrders application() {

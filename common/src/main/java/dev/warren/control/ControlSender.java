@@ -13,12 +13,10 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.celery.ControlRequest.ReplyTo;
-import dev.warren.wire.step.Life;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,8 +40,6 @@ public final class ControlSender implements AutoCloseable {
    * How often a command is published while the broker does not answer, and the pause in between.
    */
   private static final int ATTEMPTS = 60;
-
-  private static final char OF_LIFE = '\0';
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -102,14 +98,6 @@ public final class ControlSender implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns what {@link #revoke} takes for one {@link Life} of an id. Celery's workers know no
-   * lives.
-   */
-  public static String ofLife(String id, long life) {
-    return id + OF_LIFE + Life.name(id, life);
-  }
-
   private void publishRevoked(List<String> batch, int attempt) {
     // The stream first, for workers that are not connected now. A worker that connects meanwhile
     // listens for commands before it reads the stream, so it finds the ids in one of the two.
@@ -117,7 +105,9 @@ public final class ControlSender implements AutoCloseable {
         broker.settings().streams() ? keep(batch) : CompletableFuture.completedFuture(null);
     CompletableFuture<Void> told =
         publisher.publish(
-            Topology.CONTROL_EXCHANGE, "", () -> wire.writeControl(revocation(filled(batch))));
+            Topology.CONTROL_EXCHANGE,
+            "",
+            () -> wire.writeControl(ControlRequest.revocation(filled(batch))));
     var unused =
         CompletableFuture.allOf(kept, told)
             .whenComplete((done, failure) -> {
@@ -139,7 +129,7 @@ public final class ControlSender implements AutoCloseable {
                     LeaderlessQueues.describe(Topology.REVOCATIONS), null);
               }
               declareRevocations();
-              return wire.writeControl(revocation(filled(batch)));
+              return wire.writeControl(ControlRequest.revocation(filled(batch)));
             })
         .exceptionally(failure -> {
           if (!(failure instanceof Exception e && ChannelErrors.isRefused(e))) {
@@ -209,26 +199,6 @@ public final class ControlSender implements AutoCloseable {
       waiting--;
       return taken;
     }
-  }
-
-  private static ControlRequest revocation(List<String> ids) {
-    Map<String, Object> arguments = new LinkedHashMap<>();
-    Map<String, String> lives = new LinkedHashMap<>();
-    List<String> plain = new ArrayList<>(ids.size());
-    for (String id : ids) {
-      int end = id.indexOf(OF_LIFE);
-      plain.add(end < 0 ? id : id.substring(0, end));
-      if (end >= 0) {
-        lives.put(id.substring(0, end), id.substring(end + 1));
-      }
-    }
-    arguments.put("task_id", plain);
-    if (!lives.isEmpty()) {
-      arguments.put(Life.OF_REVOKED, lives);
-    }
-    arguments.put("terminate", true);
-    arguments.put("signal", "SIGTERM");
-    return ControlRequest.toAll("revoke", arguments, null);
   }
 
   private static void logUnsent(int tasks, String why) {

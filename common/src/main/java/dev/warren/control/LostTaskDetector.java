@@ -121,9 +121,6 @@ public final class LostTaskDetector implements AutoCloseable {
    * listener must be the result of {@link #listeningFor}.
    */
   public void start(Supplier<String> replyQueue) {
-    if (broker.isStepped()) {
-      return;
-    }
     long pause = Pace.of(PAUSE).toMillis();
     thread.scheduleWithFixedDelay(
         () -> rounds.run(replyQueue.get()), pause, pause, TimeUnit.MILLISECONDS);

@@ -2,10 +2,10 @@ package dev.warren.control;
 
 import dev.warren.collection.BoundedMaps;
 import dev.warren.control.LostTaskDetector.Silent;
-import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.time.Backoff;
 import dev.warren.time.Pace;
+import dev.warren.transport.QueueCounts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -23,9 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PauseLog {
 
-  /** How often a producer sends the latest change of each queue to the connected workers. */
-  public static final Duration REPEATED_EVERY = Duration.ofSeconds(2);
-
   private static final Logger log = LoggerFactory.getLogger(PauseLog.class);
 
   private final Broker broker;

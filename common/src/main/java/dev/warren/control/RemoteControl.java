@@ -2,14 +2,13 @@ package dev.warren.control;
 
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.logging.ErrorText;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.reply.ReplyListener;
-import dev.warren.wire.ReplyMessage;
-import dev.warren.wire.WireFormat;
+import dev.warren.transport.ControlBus;
 import dev.warren.wire.celery.ControlReply;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.celery.ControlRequest.ReplyTo;
 import dev.warren.wire.step.Claimers;
+import dev.warren.wire.step.OtherWorkers;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -32,9 +28,7 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>The first call blocks until the queue for the answers exists. Later calls do not block.
  */
-public final class RemoteControl implements AutoCloseable {
-
-  private static final Logger log = LoggerFactory.getLogger(RemoteControl.class);
+public final class RemoteControl {
 
   /** The largest number of answers to one command; further answers are ignored. */
   private static final int MOST_ANSWERS = 20_000;
@@ -44,17 +38,18 @@ public final class RemoteControl implements AutoCloseable {
 
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(5);
 
-  private final Broker broker;
-  private final WireFormat wire;
-  private final ControlSender control;
+  private final ControlBus control;
+  private final Claimers claimers;
+  private final Clock clock;
   private final Map<String, Question> open = new ConcurrentHashMap<>(); // by ticket
-  private @Nullable ReplyListener replies; // guarded by this
 
-  /** Creates the object; nothing is sent yet. */
-  public RemoteControl(Broker broker, WireFormat wire, ControlSender control) {
-    this.broker = broker;
-    this.wire = wire;
+  /**
+   * @param clock the time by which workers judge what has expired
+   */
+  public RemoteControl(ControlBus control, Claimers claimers, Clock clock) {
     this.control = control;
+    this.claimers = claimers;
+    this.clock = clock;
   }
 
   /**
@@ -81,7 +76,7 @@ public final class RemoteControl implements AutoCloseable {
 
   /** Returns false for a worker of another instance without a broker. Never blocks. */
   public boolean reaches(String worker) {
-    return !broker.otherWorkers().answers().containsKey(worker);
+    return !claimers.others().answers().containsKey(worker);
   }
 
   /**
@@ -132,13 +127,12 @@ public final class RemoteControl implements AutoCloseable {
       Map<String, ?> arguments,
       int expected,
       Duration timeout) {
-    Claimers own = broker.claimers();
-    Map<String, Map<String, JsonNode>> others = broker.otherWorkers().answers();
-    if (own == null || others.isEmpty()) {
+    Map<String, Map<String, JsonNode>> others = claimers.others().answers();
+    if (others.isEmpty()) {
       return publish(workers, command, arguments, expected, timeout);
     }
     List<String> near = workers.stream().filter(name -> !others.containsKey(name)).toList();
-    int answering = workers.isEmpty() ? own.all().size() : near.size();
+    int answering = workers.isEmpty() ? claimers.all().size() : near.size();
     CompletableFuture<Map<String, JsonNode>> asked =
         answering == 0
             ? CompletableFuture.completedFuture(Map.of())
@@ -174,8 +168,8 @@ public final class RemoteControl implements AutoCloseable {
             arguments,
             workers,
             null,
-            new ReplyTo("", replyQueue(), ticket),
-            broker.clock().instant().plus(timeout).plus(CLOCKS_DIFFER),
+            new ReplyTo("", control.answerAddress(this::heard), ticket),
+            clock.instant().plus(timeout).plus(CLOCKS_DIFFER),
             0);
     control
         .send(request)
@@ -196,38 +190,10 @@ public final class RemoteControl implements AutoCloseable {
         "failed to ask the workers: " + ErrorText.of(failure), failure);
   }
 
-  private synchronized String replyQueue() {
-    ReplyListener listener = replies;
-    if (listener == null) {
-      listener = new ReplyListener(broker, wire, new Answers());
-      replies = listener;
-    }
-    if (!listener.isDeclared(listener.queue())) {
-      listener.awaitOpen();
-    }
-    return listener.queue();
-  }
-
-  private final class Answers implements ReplyListener.Handler {
-    @Override
-    public void onReply(ReplyMessage reply) {
-      log.debug("Dropped a reply to a task, which came to the queue for answers to commands");
-    }
-
-    @Override
-    public void onControlReply(ControlReply reply) {
-      Question question = open.get(reply.ticket());
-      if (question != null && reply.value() instanceof JsonNode answer) {
-        question.add(reply.worker(), answer);
-      }
-    }
-  }
-
-  /** Stops listening for answers. Blocks for calls to the broker. */
-  @Override
-  public synchronized void close() {
-    if (replies != null) {
-      replies.close();
+  private void heard(ControlReply reply) {
+    Question question = open.get(reply.ticket());
+    if (question != null && reply.value() instanceof JsonNode answer) {
+      question.add(reply.worker(), answer);
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.warren.control;
 
 import dev.warren.logging.OncePerMinute;
-import dev.warren.rabbit.connection.QueueCounts;
+import dev.warren.transport.QueueCounts;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;

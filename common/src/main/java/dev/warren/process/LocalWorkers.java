@@ -1,13 +1,24 @@
 package dev.warren.process;
 
 import dev.warren.ProcessPoolSettings;
+import dev.warren.QueueStatus;
 import dev.warren.Warren;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.WarrenSettings;
 import dev.warren.queue.ItemPort;
 import dev.warren.queue.MemoryQueues;
+import dev.warren.transport.LocalEngine;
+import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.WireMessage;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +27,17 @@ import org.jspecify.annotations.Nullable;
  * warren-worker} implements it. Thread-safe.
  */
 public interface LocalWorkers extends TaskPorts {
+
+  /** The system property with the socket through which a child reaches its parent. */
+  String PARENT = "dev.warren.parent";
+
+  /** Returns the largest value between a process and its children: 64 MiB, unless one is set. */
+  static int maxBytes(int maxMessageBytes) {
+    return maxMessageBytes == WarrenSettings.defaults().maxMessageBytes()
+        ? 64 << 20
+        : maxMessageBytes;
+  }
+
   /**
    * What a client gives its workers.
    *
@@ -28,7 +50,33 @@ public interface LocalWorkers extends TaskPorts {
       WireFormat wire,
       Supplier<MemoryQueues> items,
       @Nullable TaskPorts elsewhere,
-      boolean isInSpring) {}
+      boolean isInSpring,
+      Host host) {}
+
+  /** What an application adds to its queues in memory. {@code Warren.local()} has the defaults. */
+  interface Host {
+    default Clock clock() {
+      return Clock.systemUTC();
+    }
+
+    /** Runs an action when so much time has passed on the {@link #clock}. */
+    default Future<?> after(Duration wait, Runnable action, ScheduledExecutorService timer) {
+      return timer.schedule(action, TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);
+    }
+
+    /** Throws {@link NoSuchQueueException} unless a task may create this queue. */
+    default void requireQueue(String queue) {}
+
+    /** Keeps a task that has failed for good, and returns whether it has. */
+    default boolean keepDeadLetter(String queue, Supplier<WireMessage> letter) {
+      return false;
+    }
+
+    /** Returns the engine that keeps limits; null if none runs. */
+    default @Nullable LocalEngine engine() {
+      return null;
+    }
+  }
 
   /** The way from a child process to the tasks and the queues of its parent. */
   interface Parent extends TaskPorts, ItemPort {}
@@ -76,6 +124,14 @@ public interface LocalWorkers extends TaskPorts {
 
   /** Returns the path of the socket through which children reach this process. */
   String childSocket();
+
+  QueueStatus status(String queue);
+
+  /** Puts a task into a queue ahead of new ones, past the bound. */
+  void requeue(String queue, TaskMessage task, int bytes);
+
+  /** Gives a reply to the caller that has this address. */
+  void reply(String address, ReplyMessage reply);
 
   /** Returns how many tasks run now. */
   int running();

@@ -2,30 +2,18 @@ package dev.warren.queue;
 
 import dev.warren.QueueSettings;
 import dev.warren.WarrenException.TopologyMismatchException;
-import dev.warren.WarrenSettings;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.function.Predicate;
 
 /** The queues of items that live in this process, by name. Thread-safe. */
 public final class MemoryQueues implements ItemPort {
-  private static final Map<Object, MemoryQueues> SHARED = new WeakHashMap<>(); // guarded by itself
 
   private final Predicate<String> isTaskQueue;
   private final Map<String, MemoryQueue> queues = new HashMap<>(); // guarded by this
 
   public MemoryQueues(Predicate<String> isTaskQueue) {
     this.isTaskQueue = isTaskQueue;
-  }
-
-  /** Returns the queues that all clients of a broker in this process share. */
-  public static MemoryQueues of(InProcessBroker broker, WarrenSettings settings) {
-    synchronized (SHARED) {
-      return SHARED.computeIfAbsent(
-          broker, key -> new MemoryQueues(settings.queues()::containsKey));
-    }
   }
 
   @Override

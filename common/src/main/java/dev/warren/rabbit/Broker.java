@@ -13,25 +13,25 @@ import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.ConnectionProperties;
-import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.rabbit.publish.BrokerClock;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.QueueFullCheck;
-import dev.warren.wire.step.Claimers;
-import dev.warren.wire.step.OtherWorkers;
+import dev.warren.transport.KnownQueues;
+import dev.warren.transport.OwnEngine;
+import dev.warren.transport.QueueCounts;
+import dev.warren.transport.Transport;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,17 +43,7 @@ import org.slf4j.LoggerFactory;
  *
  * @see <a href="https://www.rabbitmq.com/docs/alarms">RabbitMQ: alarms</a>
  */
-public final class Broker implements AutoCloseable {
-
-  /** The state of the connections to the broker. */
-  public enum State {
-    /** Messages can be published and are delivered. */
-    UP,
-    /** At least one connection is down; it is being reopened. */
-    DOWN,
-    /** Connected, but the broker accepts no messages: it is short of memory or disk. */
-    BLOCKED
-  }
+public final class Broker implements Transport {
 
   /** How long a caller waits for the broker to declare queues. */
   public static final Duration DECLARE_TIMEOUT = Duration.ofSeconds(30);
@@ -71,10 +61,7 @@ public final class Broker implements AutoCloseable {
   private final DeclaredQueues queues;
   private final KnownQueues known;
   private final HeldLetters heldLetters = new HeldLetters();
-  private final AtomicInteger commands = new AtomicInteger();
-  private final @Nullable InProcessBroker inProcess;
-  private final OwnEngine ownEngine;
-  private @Nullable Claimers claimers; // written by a constructor
+  private final OwnEngine ownEngine = new OwnEngine();
 
   /**
    * Prepares both connections; {@link #start} opens them.
@@ -87,12 +74,6 @@ public final class Broker implements AutoCloseable {
     this(factory, addresses, settings, name, Clock.systemUTC());
   }
 
-  /** Prepares both connections to a broker in this process, and takes its time. */
-  public Broker(InProcessBroker inProcess, WarrenSettings settings, String name) {
-    this(inProcess.factory(), InProcessBroker.ADDRESSES, settings, name, inProcess.clock());
-    claimers = inProcess.claimers();
-  }
-
   /**
    * @param machine this machine's time
    */
@@ -102,11 +83,8 @@ public final class Broker implements AutoCloseable {
       WarrenSettings settings,
       String name,
       Clock machine) {
-    ConnectionFactory prepared =
-        ConnectionFactories.prepare(ConnectionFactories.standIn.apply(factory, addresses));
+    ConnectionFactory prepared = ConnectionFactories.prepare(factory);
     this.settings = settings;
-    this.inProcess = InProcessBroker.behind(prepared);
-    this.ownEngine = new OwnEngine(inProcess != null);
     this.known = new KnownQueues(settings);
     this.connectionProperties = ConnectionProperties.of(factory, addresses);
     this.publishing = new BrokerLink(name + ".publish", prepared, addresses);
@@ -115,8 +93,7 @@ public final class Broker implements AutoCloseable {
         new ConfirmedPublisher(publishing, settings.confirmTimeout(), consuming.leaderless());
     publisher.onOutcome(new SilentNode(publishing, consuming, settings.confirmTimeout())::note);
     this.clock = new BrokerClock(consuming, publisher, machine, System::nanoTime);
-    this.delays =
-        new DelayQueues(consuming, publisher, inProcess == null ? clock : inProcess.clock());
+    this.delays = new DelayQueues(consuming, publisher, clock);
     this.queues = new DeclaredQueues(consuming, settings, delays);
     this.fullCheck =
         new QueueFullCheck(
@@ -139,19 +116,12 @@ public final class Broker implements AutoCloseable {
     return failure == null ? other : failure;
   }
 
-  /** The current state. Never blocks. */
+  @Override
   public State state() {
     if (!publishing.isUp() || !consuming.isUp() || !publisher.isOpen()) {
       return State.DOWN;
     }
     return publishing.blockedReason() == null ? State.UP : State.BLOCKED;
-  }
-
-  /** Throws {@link BrokerUnavailableException} if the state is DOWN. Never blocks. */
-  public void requireConnected() {
-    if (state() == State.DOWN) {
-      throw new BrokerUnavailableException("the broker is not connected", (Throwable) null);
-    }
   }
 
   /** Whether the publishing connection is open. Never blocks. */
@@ -170,25 +140,7 @@ public final class Broker implements AutoCloseable {
     }
   }
 
-  /** The broker, if it is in this process; null if it is RabbitMQ. */
-  public @Nullable InProcessBroker inProcess() {
-    return inProcess;
-  }
-
-  /**
-   * Returns the workers that claim stored tasks from their store; null if stored tasks pass the
-   * broker, as they do on RabbitMQ and in the test kit.
-   */
-  public @Nullable Claimers claimers() {
-    return isStepped() ? null : claimers;
-  }
-
-  /** Returns the workers that share the store but not the broker; none on RabbitMQ. */
-  public OtherWorkers otherWorkers() {
-    return claimers == null ? new OtherWorkers() : claimers.others();
-  }
-
-  /** The engine of this client's application. */
+  @Override
   public OwnEngine ownEngine() {
     return ownEngine;
   }
@@ -200,27 +152,7 @@ public final class Broker implements AutoCloseable {
         : "the broker has not yet declared reply queue '" + replyQueue + "'";
   }
 
-  /** Whether a test gives the tasks to the worker, one at a time. No message is lost then. */
-  public boolean isStepped() {
-    return inProcess != null && inProcess.turnstile().isInUse();
-  }
-
-  /** How long a caller tries to reach the broker: not at all while a test has stopped it. */
-  public Duration patience(Duration timeout) {
-    return inProcess != null && inProcess.isStopped() ? Duration.ZERO : timeout;
-  }
-
-  /** Whether a message or a command is on its way to the broker. Never blocks. */
-  public boolean isSending() {
-    return publisher.isBusy() || commands.get() > 0;
-  }
-
-  /** Counts the commands that are on their way. */
-  AtomicInteger commands() {
-    return commands;
-  }
-
-  /** The settings of this process. */
+  @Override
   public WarrenSettings settings() {
     return settings;
   }
@@ -237,11 +169,12 @@ public final class Broker implements AutoCloseable {
    * The settings of a task queue, with its default bound unless the queue is known to have another.
    * A user who may not declare the queue cannot find that out.
    */
+  @Override
   public QueueSettings settingsInEffect(String queue) {
     return queues.settingsInEffect(queue);
   }
 
-  /** The task queues of the settings, and those that an engine has learned. */
+  @Override
   public KnownQueues knownQueues() {
     return known;
   }
@@ -261,10 +194,8 @@ public final class Broker implements AutoCloseable {
    * answered, shortly after the first connection, this is the machine's time. Thread-safe; never
    * blocks.
    */
+  @Override
   public Clock clock() {
-    if (inProcess != null) {
-      return inProcess.clock();
-    }
     clock.start();
     return clock;
   }
@@ -279,13 +210,7 @@ public final class Broker implements AutoCloseable {
     return publishing;
   }
 
-  /**
-   * Keeps a task queue and the queues beside it declared, now and after each reconnect. The first
-   * call for a queue blocks until they exist, up to 30 s. It does not wait while the broker is
-   * unavailable.
-   *
-   * @throws WarrenException.TopologyMismatchException if a queue exists with other arguments
-   */
+  @Override
   public void declare(String queue) {
     queues.declare(queue);
   }
@@ -315,43 +240,11 @@ public final class Broker implements AutoCloseable {
         Topology.dead(queue));
   }
 
-  /**
-   * The current figures of a task queue, with the due tasks that {@link #claimers} take from their
-   * store. Blocks for a few calls of {@link ConnectionFactories#CALL_TIMEOUT} at most.
-   *
-   * @throws BrokerUnavailableException if the broker does not answer
-   * @throws WarrenException.NoSuchQueueException if there is no such queue
-   */
-  public QueueStatus queueStatus(String queue) {
-    int held = heldLetters.of(queue);
-    QueueStatus ready =
-        QueueInspection.sizeOf(
-            queue,
-            () -> QueueInspection.status(consuming.connection(), queue, settingsInEffect(queue)));
-    QueueStatus messages = heldLetters.includedIn(ready, held);
-    Claimers store = claimers();
-    return store == null ? messages : store.withStored(messages);
-  }
-
-  /**
-   * The messages and consumers of a task queue; null if there is no such queue. Blocks as {@link
-   * #queueStatus}.
-   *
-   * @throws BrokerUnavailableException if the broker does not answer
-   */
+  @Override
   @SuppressWarnings("NullAway") // it does not know that a type argument may be nullable
   public @Nullable QueueCounts counts(String queue) {
     return QueueInspection.sizeOf(
         queue, () -> QueueInspection.taskQueueCounts(consuming.connection(), queue));
-  }
-
-  /** The messages and consumers of the intake; null if it is missing. As {@link #counts}. */
-  public QueueInspection.@Nullable Count intakeCount() {
-    List<String> intake = List.of(settings.intake());
-    List<QueueInspection.Count> counts =
-        QueueInspection.sizeOf(
-            settings.intake(), () -> QueueInspection.counts(consuming.connection(), intake));
-    return counts.isEmpty() ? null : counts.get(0);
   }
 
   /**
@@ -399,6 +292,51 @@ public final class Broker implements AutoCloseable {
   public QueueState queueState(String queue) {
     return QueueInspection.sizeOf(
         queue, () -> QueueInspection.state(consuming.connection(), queue));
+  }
+
+  @Override
+  public QueueStatus queueStatus(String queue) {
+    int held = heldLetters.of(queue);
+    QueueStatus ready =
+        QueueInspection.sizeOf(
+            queue,
+            () -> QueueInspection.status(consuming.connection(), queue, settingsInEffect(queue)));
+    return heldLetters.includedIn(ready, held);
+  }
+
+  @Override
+  public @Nullable QueueCounts intakeCount() {
+    List<String> intake = List.of(settings.intake());
+    List<QueueInspection.Count> counts =
+        QueueInspection.sizeOf(
+            settings.intake(), () -> QueueInspection.counts(consuming.connection(), intake));
+    return counts.isEmpty()
+        ? null
+        : new QueueCounts(counts.get(0).ready(), 0, counts.get(0).consumers());
+  }
+
+  @Override
+  public boolean exists(String queue) {
+    return queueState(queue) == QueueState.THERE;
+  }
+
+  /** A queue whose node is down counts as one. */
+  @Override
+  public boolean isTaskQueue(String queue) {
+    QueueState state = queueState(queue);
+    QueueCounts counts = state == QueueState.THERE ? counts(queue) : null;
+    return state == QueueState.UNAVAILABLE
+        || (counts != null && (counts.consumers() > 0 || exists(Topology.due(queue))));
+  }
+
+  @Override
+  public Map<String, String> problems() {
+    return consuming.leaderless().problems();
+  }
+
+  @Override
+  public @Nullable InetSocketAddress node() {
+    return consuming.node();
   }
 
   /** Returns the dead letters that scans of this process hold. */

@@ -1,14 +1,11 @@
 package dev.warren.rabbit;
 
-import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
 import dev.warren.concurrent.Threads;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Executors;
-import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +23,6 @@ final class ConnectionFactories {
    * RabbitMQ accepts no larger message, so that no message makes the client close the connection.
    */
   private static final int LARGEST_MESSAGE = 512 * 1024 * 1024;
-
-  /** Tests of this project set it, to run their applications on a broker in their own JVM. */
-  static volatile BiFunction<ConnectionFactory, List<Address>, ConnectionFactory> standIn =
-      (factory, addresses) -> factory;
 
   private ConnectionFactories() {}
 

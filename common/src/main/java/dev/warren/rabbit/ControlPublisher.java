@@ -17,7 +17,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +33,12 @@ public final class ControlPublisher implements AutoCloseable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final BrokerLink link;
-  private final AtomicInteger underWay;
   private final ThreadPoolExecutor thread;
   private volatile @Nullable Channel channel; // written by the thread
 
   /** Publishes over a broker's publishing connection. */
   public ControlPublisher(Broker broker) {
     this.link = broker.publishing();
-    this.underWay = broker.commands();
     this.thread =
         new ThreadPoolExecutor(
             0,
@@ -62,8 +59,6 @@ public final class ControlPublisher implements AutoCloseable {
   public CompletableFuture<Void> publish(
       String exchange, String routingKey, Supplier<WireMessage> message) {
     CompletableFuture<Void> taken = new CompletableFuture<>();
-    underWay.incrementAndGet();
-    var unused = taken.whenComplete((done, failure) -> underWay.decrementAndGet());
     try {
       thread.execute(() -> {
         try {

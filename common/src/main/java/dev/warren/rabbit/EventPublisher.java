@@ -4,10 +4,10 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.WorkerTopology;
+import dev.warren.transport.ControlBus;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * nothing depends on them. They have a channel of their own, which the broker closes if the
  * exchange is missing or not allowed. For one thread.
  */
-public final class EventPublisher {
+public final class EventPublisher implements ControlBus.EventOutlet {
 
   private static final int TRANSIENT = 1;
 
@@ -30,14 +30,7 @@ public final class EventPublisher {
     this.link = broker.publishing();
   }
 
-  /**
-   * Opens the channel for {@link #publish} if it is not open.
-   *
-   * @return whether the channel is a new one
-   * @throws BrokerUnavailableException if the broker is unavailable or accepts no messages
-   * @throws IOException if the broker does not let this user publish events; {@link ErrorText}
-   *     explains
-   */
+  @Override
   public boolean open() throws IOException, TimeoutException {
     Connection connection = link.connection();
     String blocked = link.blockedReason();
@@ -56,11 +49,7 @@ public final class EventPublisher {
     return true;
   }
 
-  /**
-   * Publishes once, without an answer.
-   *
-   * @param body JSON
-   */
+  @Override
   public void publish(String routingKey, String worker, byte[] body) throws IOException {
     Channel open = channel;
     if (open == null) {
@@ -76,7 +65,7 @@ public final class EventPublisher {
     open.basicPublish(WorkerTopology.EVENTS_EXCHANGE, routingKey, properties, body);
   }
 
-  /** Closes the channel, after what was published. Blocks for a call to the broker. */
+  @Override
   public void close() {
     Channels.abortQuietly(channel);
   }

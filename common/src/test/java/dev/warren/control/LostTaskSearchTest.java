@@ -3,8 +3,8 @@ package dev.warren.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.control.LostTaskDetector.Silent;
-import dev.warren.rabbit.connection.QueueCounts;
 import dev.warren.rabbit.publish.DelayQueues;
+import dev.warren.transport.QueueCounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.warren.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.rabbit.connection.QueueCounts;
+import dev.warren.transport.QueueCounts;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

@@ -51,7 +51,7 @@ class ArchitectureTest {
 
   private static final String SETTLE = "dev.warren.worker.settle";
   private static final String RENEWALS = "dev.warren.worker.consume.DeliveryRenewals";
-  private static final String COMMAND_LOG = "dev.warren.worker.control.CommandLog";
+  private static final String COMMAND_LOG = "dev.warren.rabbit.CommandLog";
   private static final String ACKS = "dev.warren.rabbit.consume.Acknowledgements";
   private static final String BATCH_CONSUMER = "dev.warren.rabbit.reply.BatchConsumer";
   private static final String TASK_EVENTS = "dev.warren.rabbit.TaskEventListener";

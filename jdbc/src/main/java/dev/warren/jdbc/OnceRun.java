@@ -6,7 +6,7 @@ import dev.warren.logging.ErrorText;
 import dev.warren.time.Backoff;
 import dev.warren.time.Deadline;
 import dev.warren.wire.codec.Causes;
-import dev.warren.worker.execute.OnceDeferredException;
+import dev.warren.worker.step.OnceDeferredException;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;

@@ -5,7 +5,7 @@ import dev.warren.concurrent.Threads;
 import dev.warren.jdbc.OnceMarkers.Marker;
 import dev.warren.logging.ErrorText;
 import dev.warren.worker.Stored;
-import dev.warren.worker.execute.OnceTransactions;
+import dev.warren.worker.step.OnceTransactions;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.time.Duration;

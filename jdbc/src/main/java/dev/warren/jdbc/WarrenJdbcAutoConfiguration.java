@@ -112,7 +112,7 @@ public class WarrenJdbcAutoConfiguration {
   }
 
   /** Without an annotation that a scan of packages would find, because it needs the beans above. */
-  @ConditionalOnClass(name = "dev.warren.worker.execute.OnceTransactions")
+  @ConditionalOnClass(name = "dev.warren.worker.step.OnceTransactions")
   static class InAWorker {
     @Bean
     OnceTasks warrenOnceTasks(SpringTransactions transactions, JdbcSettings settings) {

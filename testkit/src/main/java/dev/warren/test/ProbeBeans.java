@@ -4,8 +4,8 @@ import dev.warren.CallInterceptor;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.TransactionalTasks;
-import dev.warren.rabbit.Broker;
 import dev.warren.test.rig.Rig;
+import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
@@ -116,7 +116,10 @@ record ProbeBeans(WarrenProbe.Mode mode) implements ContextCustomizer {
                 mode == WarrenProbe.Mode.INLINE));
     BeanDefinitionCustomizer ofTheRig = bean -> bean.setDependsOn(RIG);
     beans.registerBean(
-        "warrenTestBroker", Broker.class, () -> beans.getBean(Rig.class).broker(), ofTheRig);
+        "warrenTestTransport",
+        Transport.class,
+        () -> beans.getBean(Rig.class).transport(),
+        ofTheRig);
     beans.registerBean(
         "warrenClock",
         Clock.class,

@@ -14,8 +14,8 @@ import dev.warren.test.rig.Rig;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.TaskInterceptor;
-import dev.warren.worker.execute.DeclaredTask;
-import dev.warren.worker.execute.PlainTasks;
+import dev.warren.worker.declare.DeclaredTask;
+import dev.warren.worker.declare.PlainTasks;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.plain.Worker;
 import java.time.Clock;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * It runs the real client, engine and worker, on a broker and a store in memory. Thread-safe;
+ * It runs the real client, engine and worker, as an application without RabbitMQ does. Thread-safe;
  * probes are independent of each other.
  */
 public final class WarrenProbe implements AutoCloseable {

@@ -10,8 +10,6 @@
  *   <li>The clock starts at the real time. Finished tasks stay, unless the test sets {@code
  *       warren.producer.retention} or {@code task-retention}.
  *   <li>If the outbox has a row of another process, the kit leaves it there and fails the test.
- *   <li>After {@code stopBroker()}, {@code tasks.map} fails only after {@code
- *       warren.publish-timeout} of real time.
  *   <li>The kit brings H2, HikariCP, Flyway and Spring JDBC to the tests' class path, without
  *       Spring Boot's modules that configure them. Its store is not among your application's beans.
  *       An application that has Boot's JDBC module, and no {@code spring.datasource.url} at all,

@@ -13,10 +13,10 @@ import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.client.result.FutureResult;
 import dev.warren.client.result.PendingResult;
-import dev.warren.client.submit.ClientContext;
+import dev.warren.client.submit.PoolContext;
 import dev.warren.concurrent.TaskWaits;
-import dev.warren.rabbit.LocalEngine;
 import dev.warren.time.Deadline;
+import dev.warren.transport.LocalEngine;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class AwaitedResults {
   private static final Duration CANCEL_PAUSE = Duration.ofSeconds(2);
   private static final Logger log = LoggerFactory.getLogger(AwaitedResults.class);
 
-  private final ClientContext warren;
+  private final PoolContext warren;
   private final EngineLine line;
   private final Map<String, List<Handle<?>>> handles =
       new HashMap<>(); // guarded by this, as are the next three
@@ -62,7 +62,7 @@ final class AwaitedResults {
   private @Nullable List<String> gathered;
   private boolean isBusy;
 
-  AwaitedResults(ClientContext warren, EngineLine line) {
+  AwaitedResults(PoolContext warren, EngineLine line) {
     this.warren = warren;
     this.line = line;
   }
@@ -86,7 +86,7 @@ final class AwaitedResults {
 
   private <R> Handle<R> add(Handle<R> handle) {
     synchronized (this) {
-      if (handles.size() >= warren.broker().settings().maxPending()) {
+      if (handles.size() >= warren.settings().maxPending()) {
         throw new WarrenException(
             "this process waits for %d results of stored tasks already (warren.max-pending)"
                 .formatted(handles.size()));
@@ -200,7 +200,7 @@ final class AwaitedResults {
               some.forEach(id -> of(id).forEach(handle -> handle.fail(none)));
             }
           });
-      line.request(Operation.WATCH, Map.of("ids", some, "seen", seen(some)), correlationId(), sent);
+      line.send(Operation.WATCH, Map.of("ids", some, "seen", seen(some)), correlationId(), sent);
     }
   }
 
@@ -256,7 +256,7 @@ final class AwaitedResults {
     }
 
     private Deadline patience() {
-      return Deadline.in(warren.broker().settings().publishTimeout().plus(IntakeFormat.WATCH_FOR));
+      return Deadline.in(warren.settings().publishTimeout().plus(IntakeFormat.WATCH_FOR));
     }
 
     /** Asks an engine; null until it has answered. */

@@ -11,8 +11,8 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.WarrenException.OutcomeUnknownException;
-import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.Messages;
+import dev.warren.client.submit.PoolContext;
 import dev.warren.client.submit.SendGuard;
 import dev.warren.schedule.Hash;
 import dev.warren.time.Backoff;
@@ -45,7 +45,7 @@ import tools.jackson.databind.util.RawValue;
 
 /** Stores maps page by page, and asks about them. Thread-safe; blocks for an engine. */
 @NullMarked
-record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
+record ClientMaps(PoolContext warren, EngineLine line, EntryWriter entries) {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
   private static final Duration MAX_PAUSE = Duration.ofMillis(500);
   static final Backoff BETWEEN_LOOKS = new Backoff(FIRST_PAUSE, MAX_PAUSE);
@@ -204,7 +204,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
       return new RetryLoop(FIRST_PAUSE, MAX_PAUSE)
           .on(e ->
               e instanceof EngineUnavailableException || e instanceof BrokerUnavailableException)
-          .until(Deadline.in(warren.broker().settings().publishTimeout()))
+          .until(Deadline.in(warren.settings().publishTimeout()))
           .call(() -> EngineLine.answer(line.ask(Operation.MAP, all)));
     } catch (EngineUnavailableException | BrokerUnavailableException e) {
       throw new EngineUnavailableException(String.valueOf(e.getMessage()));

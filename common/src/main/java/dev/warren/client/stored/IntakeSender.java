@@ -1,6 +1,5 @@
 package dev.warren.client.stored;
 
-import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.ConfigurationException;
@@ -12,11 +11,12 @@ import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenSettings;
 import dev.warren.concurrent.Gathering;
 import dev.warren.logging.OncePerMinute;
-import dev.warren.rabbit.LocalEngine;
 import dev.warren.time.Deadline;
+import dev.warren.transport.LocalEngine;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.codec.WireMessage;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sends new tasks to the intake, unless a {@link LocalSender} takes them. Thread-safe.
+ * Sends new tasks to the intake. Thread-safe.
  *
  * <ol>
  *   <li><b>I1</b> An entry completes when an engine has answered, or when the broker has confirmed
@@ -54,7 +54,7 @@ import tools.jackson.databind.node.ObjectNode;
  *   <li><b>I4</b> A message with ordered entries is not sent while another one is open, which may
  *       have to be sent again.
  *   <li><b>I5</b> For an entry from an outbox only an engine's answer counts, because the broker
- *       may lose its data. In one process that holds for every entry.
+ *       may lose its data.
  *   <li><b>I6</b> Entries without an order go to the application's own engine, and not through the
  *       intake, where a frozen instance may hold them. If that engine has lately been slow or has
  *       failed, they take both ways at once, and the first answer counts.
@@ -62,7 +62,7 @@ import tools.jackson.databind.node.ObjectNode;
  *       that needs the broker. I2 holds for each lane.
  * </ol>
  */
-final class IntakeSender {
+final class IntakeSender implements EngineLine.Sender {
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
   private static final Duration LONGEST_COMMIT = Duration.ofSeconds(10);
@@ -98,7 +98,7 @@ final class IntakeSender {
     boolean isOrderOpen;
   }
 
-  private final EngineLine line;
+  private final RabbitEngineLine line;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final AtomicLong left = new AtomicLong(); // with the broker, since the last answer
@@ -111,7 +111,7 @@ final class IntakeSender {
   private volatile boolean isSilent;
   private volatile boolean wasAnswered;
 
-  IntakeSender(EngineLine line, WarrenSettings settings) {
+  IntakeSender(RabbitEngineLine line, WarrenSettings settings) {
     this.line = line;
     this.settings = settings;
 
@@ -123,8 +123,9 @@ final class IntakeSender {
    *
    * @throws StoreFullException if an engine has said so
    */
-  void requireRoom() throws InterruptedException {
-    CompletableFuture<?> question = line.onlyEngine() == null ? askForRoom() : null;
+  @Override
+  public void requireRoom() throws InterruptedException {
+    CompletableFuture<?> question = askForRoom();
     try {
       if (question != null && !isSilent) {
         question.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
@@ -134,18 +135,30 @@ final class IntakeSender {
     } catch (ExecutionException e) {
       log.debug("Failed to ask for room; sending the task shows why", e);
     }
-    if (room() <= 0) {
+    requireRoom(room);
+  }
+
+  static void requireRoom(long room) {
+    if (room <= 0) {
       throw new StoreFullException(
           "the store has as many unfinished tasks as warren.producer.max-tasks allows: nothing was added; try again later, add workers, or raise the bound");
     }
   }
 
-  /**
-   * How many more tasks the store takes, by the latest answer. A caller sends no more at a time.
-   */
-  long room() {
-    LocalEngine engine = line.onlyEngine();
-    return engine == null ? room : engine.room();
+  @Override
+  public long room() {
+    return room;
+  }
+
+  @Override
+  public long unanswered() {
+    return isSilent ? left.get() : 0;
+  }
+
+  @Override
+  public void close() {
+    sendWaiting(common);
+    sendWaiting(overtaking);
   }
 
   /** Whether a caller's entry that has failed so will certainly not run. */
@@ -171,19 +184,20 @@ final class IntakeSender {
     roomKnown = Deadline.in(ROOM_HOLDS);
   }
 
-  /** See {@link Intake#unanswered}. */
-  long unanswered() {
-    return isSilent ? left.get() : 0;
-  }
-
-  /** Never blocks. The future fails with a {@link TaskRefusedException} if the engine refuses. */
-  CompletableFuture<Void> send(Intake.Entry entry, Origin origin) {
-    boolean mayOvertake = line.hasSharedEngine() && !entry.hasOrder();
+  /** The own engine gets the change of a schedule from within, so it needs no permission. */
+  @Override
+  public CompletableFuture<Void> send(Intake.Entry entry, Origin origin, boolean mayBlock) {
+    if (entry.changesSchedule() && line.hasOwnEngine()) {
+      String text = new String(entry.bytes(), StandardCharsets.UTF_8);
+      return line.askWithin(Operation.TAKE, Map.of("id", entry.id(), "entry", text))
+          .thenAccept(answer -> {});
+    }
+    boolean mayOvertake = line.hasOwnEngine() && !entry.hasOrder();
     Waiting one =
         new Waiting(
             entry,
             !mayOvertake && !entry.order().series().isEmpty(),
-            origin == Origin.OUTBOX || line.isInProcess(),
+            origin == Origin.OUTBOX,
             Deadline.in(settings.publishTimeout()),
             new CompletableFuture<>());
     Lane lane = mayOvertake ? overtaking : common;
@@ -199,12 +213,6 @@ final class IntakeSender {
     }
     sendWaiting(lane);
     return one.sent;
-  }
-
-  /** Sends the entries whose turn it is. Once the line is closed, that fails them all. */
-  void sendWaiting() {
-    sendWaiting(common);
-    sendWaiting(overtaking);
   }
 
   private void sendWaiting(Lane lane) {
@@ -282,7 +290,7 @@ final class IntakeSender {
             } else if (!value.isMissingNode() || batch.stream().noneMatch(Waiting::needsCommit)) {
               commit.complete(value);
             } else {
-              line.after(LONGEST_COMMIT, commit, () -> commit.completeExceptionally(uncommitted()));
+              line.after(LONGEST_COMMIT, commit, () -> commit.completeExceptionally(line.silent()));
             }
             sendWaiting(lane);
           });
@@ -341,18 +349,6 @@ final class IntakeSender {
     return answer;
   }
 
-  private synchronized WarrenException uncommitted() {
-    return line.isInProcess()
-        ? new OutcomeUnknownException(
-            "the engine has not committed it",
-            "",
-            new EngineUnavailableException(
-                room <= 0
-                    ? "the store has as many unfinished tasks as warren.producer.max-tasks allows"
-                    : "the database does not answer"))
-        : line.silent();
-  }
-
   private void intakeAnswered() {
     isSilent = false;
     left.set(0);
@@ -400,9 +396,7 @@ final class IntakeSender {
     isSilent = true;
     if (logLimit.tryAcquire("silent")) {
       log.warn(
-          line.isInProcess()
-              ? "The engine has not answered within {} s on queue '{}'; callers wait for its database, or for room below warren.producer.max-tasks"
-              : "No engine has answered within {} s; new tasks wait in queue '{}' until one stores them",
+          "No engine has answered within {} s; new tasks wait in queue '{}' until one stores them",
           PATIENCE.toSeconds(),
           settings.intake());
     }

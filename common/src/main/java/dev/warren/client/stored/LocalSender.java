@@ -1,10 +1,11 @@
 package dev.warren.client.stored;
 
+import dev.warren.WarrenException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.WarrenException.TaskRefusedException;
-import dev.warren.rabbit.LocalEngine;
 import dev.warren.time.Deadline;
+import dev.warren.transport.LocalEngine;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,12 +17,32 @@ import java.util.concurrent.TimeoutException;
  * Hands new tasks to the only engine that this client can reach, which is in its JVM. Thread-safe.
  * An entry completes with its commit, or after {@link #TIMEOUT}; the engine then goes on trying.
  */
-record LocalSender(EngineLine line, LocalEngine engine) {
+record LocalSender(LocalEngineLine line) implements EngineLine.Sender {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
-  /** Sends an entry. The future fails with a {@link TaskRefusedException} if the engine refuses. */
-  CompletableFuture<Void> send(Intake.Entry entry) {
+  @Override
+  public void requireRoom() {
+    IntakeSender.requireRoom(line.door().forClients().room());
+  }
+
+  @Override
+  public long room() {
+    LocalEngine engine = line.onlyEngine();
+    return engine == null ? Long.MAX_VALUE : engine.room();
+  }
+
+  @Override
+  public CompletableFuture<Void> send(
+      Intake.Entry entry, IntakeSender.Origin origin, boolean mayBlock) {
+    try {
+      return origin == IntakeSender.Origin.CALLER ? sendAwaited(entry, mayBlock) : send(entry);
+    } catch (WarrenException noEngine) {
+      return CompletableFuture.failedFuture(noEngine);
+    }
+  }
+
+  private CompletableFuture<Void> send(Intake.Entry entry) {
     CompletableFuture<Void> sent = handOver(entry, false, new CompletableFuture<>());
     line.after(TIMEOUT, sent, () -> sent.completeExceptionally(uncommitted(entry, obstacle())));
     return sent;
@@ -30,10 +51,8 @@ record LocalSender(EngineLine line, LocalEngine engine) {
   /**
    * As {@link #send}, for a caller that waits with {@code get()}. That keeps the time, so a backlog
    * needs no timer for each entry.
-   *
-   * @param mayBlock whether this thread may do the insert
    */
-  CompletableFuture<Void> sendAwaited(Intake.Entry entry, boolean mayBlock) {
+  private CompletableFuture<Void> sendAwaited(Intake.Entry entry, boolean mayBlock) {
     Deadline end = Deadline.in(TIMEOUT);
     return handOver(
         entry,
@@ -54,7 +73,8 @@ record LocalSender(EngineLine line, LocalEngine engine) {
   private CompletableFuture<Void> handOver(
       Intake.Entry entry, boolean mayBlock, CompletableFuture<Void> sent) {
     var _ =
-        engine
+        line.door()
+            .forClients()
             .accept(List.of(entry.call()), mayBlock)
             .whenComplete((refusals, failure) -> {
               if (failure instanceof OutcomeUnknownException) {
@@ -75,7 +95,7 @@ record LocalSender(EngineLine line, LocalEngine engine) {
   }
 
   private String obstacle() {
-    return engine.room() <= 0
+    return room() <= 0
         ? "the store has as many unfinished tasks as warren.producer.max-tasks allows"
         : "the database does not answer";
   }

@@ -2,10 +2,10 @@ package dev.warren.client.stored;
 
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
-import dev.warren.rabbit.Broker;
 import dev.warren.time.Deadline;
 import dev.warren.time.Pace;
 import dev.warren.time.RetryLoop;
+import dev.warren.transport.Transport;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.RehearsalSource;
@@ -47,20 +47,11 @@ public final class StepClient implements RehearsalSource {
   private final Map<String, EngineLine> lines = new ConcurrentHashMap<>();
   private final Map<EngineLine, ClaimBreaker> breakers = new ConcurrentHashMap<>();
   private final EngineLine line;
-  private final boolean isStepped;
-  private final boolean isInProcess;
 
   /** Touches the broker only when it is first used. */
-  public StepClient(Broker broker, WireFormat wire, ScheduledExecutorService timer) {
-    this.opener = intake -> new EngineLine(broker, wire, () -> timer, ANSWERS, intake);
-    this.line = lines.computeIfAbsent(broker.settings().intake(), opener);
-    this.isStepped = broker.isStepped();
-    this.isInProcess = broker.inProcess() != null;
-  }
-
-  /** Whether the broker is in this process, and so stands still with it. */
-  public boolean isInProcess() {
-    return isInProcess;
+  public StepClient(Transport transport, WireFormat wire, ScheduledExecutorService timer) {
+    this.opener = intake -> EngineLine.of(transport, wire, () -> timer, ANSWERS, intake);
+    this.line = lines.computeIfAbsent(transport.settings().intake(), opener);
   }
 
   /**
@@ -75,9 +66,6 @@ public final class StepClient implements RehearsalSource {
 
   /** As {@link #ask}, for a few seconds at most; see {@link ClaimBreaker}. */
   public StepAnswer askBriefly(@Nullable String intake, StepRequest request) {
-    if (isStepped) { // a test may stand at a breakpoint
-      return ask(intake, Operation.STEP, request);
-    }
     EngineLine its = lineOf(intake);
     return breakers
         .computeIfAbsent(its, first -> new ClaimBreaker())

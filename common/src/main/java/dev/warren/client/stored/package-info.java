@@ -1,6 +1,6 @@
 /**
  * Stored tasks, as a client reaches them through the broker. Entry point: {@link
- * dev.warren.client.stored.RabbitStoredTasks}.
+ * dev.warren.client.stored.ClientStoredTasks}.
  */
 @NullMarked
 package dev.warren.client.stored;

@@ -71,7 +71,7 @@ public final class ChordQueues {
 
   private void attempt(String failed, BooleanSupplier goesOn, BrokerLink.Opener call)
       throws InterruptedException {
-    Duration longest = warren.broker().patience(warren.broker().settings().publishTimeout());
+    Duration longest = warren.settings().publishTimeout();
     try {
       new RetryLoop(PAUSE, PAUSE)
           .on(e -> e instanceof Exception failure && !ChannelErrors.isRefused(failure))

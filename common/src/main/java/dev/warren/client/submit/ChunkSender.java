@@ -98,7 +98,7 @@ public final class ChunkSender implements MapResult.Sender {
     this.headers = tasks.client().interceptors().headers(task);
     this.pump = tasks.client().telemetry().wrap(this::pump);
     this.sizing =
-        tasks.client().isStepped()
+        !tasks.client().measuresChunks()
             ? ChunkSizing.fixed(Objects.requireNonNullElse(chunkSize, 1))
             : ChunkSizing.measuring(tasks.isLocal() ? LOCAL_TARGET : BROKER_TARGET, chunkSize);
   }

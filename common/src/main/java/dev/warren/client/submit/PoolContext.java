@@ -6,6 +6,7 @@ import dev.warren.client.result.CallbackRunner;
 import dev.warren.client.result.PendingResults;
 import dev.warren.client.result.ResultReader;
 import dev.warren.client.result.Revoker;
+import dev.warren.event.SentEvents;
 import dev.warren.process.TaskPort;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
@@ -21,6 +22,11 @@ public interface PoolContext {
 
   /** Returns the format of what stays on this machine, where a value may be larger. */
   WireFormat localWire();
+
+  /** Returns the format of what goes to a queue. */
+  default WireFormat wireOf(String queue) {
+    return portTo(queue) == null ? wire() : localWire();
+  }
 
   /** Returns the way to a queue; null if that is the broker, and this a {@link ClientContext}. */
   @Nullable TaskPort portTo(String queue);
@@ -40,8 +46,13 @@ public interface PoolContext {
 
   InputFeeders feeders();
 
-  /** Returns whether a test decides when tasks run. */
-  boolean isStepped();
+  /** Returns whether a map sizes its chunks by the time that they take. */
+  boolean measuresChunks();
+
+  /** Returns what reports sent tasks to monitors; null if there are none. */
+  default @Nullable SentEvents events() {
+    return null;
+  }
 
   /** Returns what records the tasks that are sent. */
   WarrenTelemetry telemetry();

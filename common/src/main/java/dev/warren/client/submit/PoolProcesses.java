@@ -43,7 +43,7 @@ public final class PoolProcesses {
     TaskCall<?> initializer = pool.initializer();
     Map<String, String> all = new LinkedHashMap<>(application.properties());
     all.putAll(connection);
-    WireFormat wire = warren.portTo(queue) == null ? warren.wire() : warren.localWire();
+    WireFormat wire = warren.wireOf(queue);
     all.put("warren.max-message-bytes", String.valueOf(wire.maxMessageBytes()));
     all.put("warren.publish-timeout", settings.publishTimeout().toString());
     all.put("warren.confirm-timeout", settings.confirmTimeout().toString());

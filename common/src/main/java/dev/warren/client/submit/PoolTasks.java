@@ -9,6 +9,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.PoolTerminatedException;
 import dev.warren.client.result.PendingResult;
 import dev.warren.client.result.Revoker;
+import dev.warren.event.SentEvents;
 import dev.warren.logging.ErrorText;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.TaskPort;
@@ -21,6 +22,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.WireMessage;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -245,16 +247,18 @@ public final class PoolTasks {
     String target = target(otherQueue);
     TaskMessage addressed = task.replyTo() == null ? task.replyingTo(replyQueue()) : task;
     TaskPort way = port != null || otherQueue == null ? port : warren.portTo(target);
-    WireFormat wire = way == null ? warren.wire() : warren.localWire();
+    WireFormat wire = warren.wireOf(target);
+    SentEvents events = warren.events();
     if (way != null
         && warren.telemetry() == WarrenTelemetry.NONE
         && !wire.payloads().hasCodecs()
+        && !warren.settings().events().sent()
         && EncodedCall.isPackable(task)) {
       return EncodedCall.packed(target, addressed, way, wire);
     }
     TaskMessage encoded = CallEncoder.encode(addressed, wire.payloads(), false);
+    encoded = events == null ? encoded : events.describe(encoded);
     if (way == null) {
-      encoded = ((ClientContext) warren).events().describe(encoded);
       boolean coalesces = task.replyTo() == null && warren.settings().coalesceReplies();
       encoded = coalesces ? encoded.bundlingReplies() : encoded;
     }
@@ -339,6 +343,10 @@ public final class PoolTasks {
     try {
       way.submit(task.queue(), read, task.bytes(), waitForRoom);
       handle.acceptedByPort(task.queue());
+      SentEvents events = warren.events();
+      if (events != null && task.message() != null) {
+        events.sent(task.queue(), task.message(), Duration.ZERO);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       handle.fail(new WarrenException("interrupted while waiting for room to submit", e));
@@ -351,9 +359,6 @@ public final class PoolTasks {
       PendingResult<?> handle, String target, WireMessage message, boolean waitForRoom) {
     ClientContext client = (ClientContext) warren;
     boolean isOwnQueue = target.equals(queue);
-    if (owned == null || !isOwnQueue) {
-      client.unserved().watch(target);
-    }
     TaskSender sender = new TaskSender(client.broker(), client.wire());
     new Submission(client, sender, target, isOwnQueue, handle, message, waitForRoom).publish();
   }

@@ -78,7 +78,7 @@ final class Submission extends RetryingPublish {
         queue,
         waitForRoom,
         mayDeclare ? () -> broker.redeclare(queue) : null,
-        broker.patience(broker.settings().publishTimeout()),
+        broker.settings().publishTimeout(),
         new Backoff(FIRST_PAUSE, LONGEST_PAUSE));
   }
 

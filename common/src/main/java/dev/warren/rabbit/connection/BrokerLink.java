@@ -24,7 +24,6 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Keeps one connection to the broker open. A lost connection is opened again, with everything that
@@ -51,11 +50,6 @@ public final class BrokerLink implements AutoCloseable {
   @FunctionalInterface
   public interface Connector {
     Connection connect(String name) throws IOException, TimeoutException;
-
-    /** See {@link BrokerLink#refusal}. */
-    default @Nullable String refusal() {
-      return null;
-    }
   }
 
   /** Opens a channel with its declarations and consumers, which the link keeps open. */
@@ -93,7 +87,7 @@ public final class BrokerLink implements AutoCloseable {
   private boolean started; // supervisor only
 
   public BrokerLink(String name, ConnectionFactory factory, List<Address> addresses) {
-    this(name, factory, addresses, factory instanceof Connector own ? own : null);
+    this(name, factory, addresses, null);
   }
 
   public BrokerLink(
@@ -106,12 +100,7 @@ public final class BrokerLink implements AutoCloseable {
 
   /** A second link to the same broker, which avoids the same queues. */
   public BrokerLink(String name, BrokerLink first) {
-    this(
-        name,
-        first.factory,
-        first.addresses,
-        first.factory instanceof Connector own ? own : null,
-        first.leaderless);
+    this(name, first.factory, first.addresses, null, first.leaderless);
   }
 
   private BrokerLink(
@@ -232,8 +221,7 @@ public final class BrokerLink implements AutoCloseable {
 
   /** Whether a node that stops, or an operator, has closed the connection. */
   public boolean isClosedByBroker(ShutdownSignalException cause) {
-    return !isInProcess()
-        && cause.getReason() instanceof AMQP.Connection.Close close
+    return cause.getReason() instanceof AMQP.Connection.Close close
         && close.getReplyCode() == AMQP.CONNECTION_FORCED;
   }
 
@@ -246,16 +234,6 @@ public final class BrokerLink implements AutoCloseable {
   public boolean isUp() {
     Connection connection = current;
     return connection != null && connection.isOpen();
-  }
-
-  /** Returns whether the broker is in this process, so that no write waits for a socket. */
-  public boolean isInProcess() {
-    return factory instanceof Connector;
-  }
-
-  /** Returns why a broker in this process refuses all messages for good; null if it does not. */
-  public @Nullable String refusal() {
-    return factory instanceof Connector inProcess ? inProcess.refusal() : null;
   }
 
   /** Why the broker accepts no messages from this connection; null if it accepts them. */
@@ -355,12 +333,11 @@ public final class BrokerLink implements AutoCloseable {
         return null;
       }
       connection.addShutdownListener(cause -> lost(connection, cause));
-      log.atLevel(isInProcess() ? Level.DEBUG : Level.INFO)
-          .log(
-              "{}: connected to {}:{}",
-              name,
-              connection.getAddress().getHostAddress(),
-              connection.getPort());
+      log.info(
+          "{}: connected to {}:{}",
+          name,
+          connection.getAddress().getHostAddress(),
+          connection.getPort());
       proven = Deadline.in(PROVEN);
       isFailureLogged = false;
       kept.forEach(this::open);

@@ -10,6 +10,7 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.logging.ErrorText;
+import dev.warren.transport.QueueCounts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

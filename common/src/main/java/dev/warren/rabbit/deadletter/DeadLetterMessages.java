@@ -3,9 +3,7 @@ package dev.warren.rabbit.deadletter;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.wire.ChunkMessage;
-import dev.warren.wire.RetryBudget;
-import dev.warren.wire.WireFormat;
+import dev.warren.transport.DeadLetter;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -105,27 +103,7 @@ final class DeadLetterMessages {
     return properties
         .builder()
         .messageId(null)
-        .headers(headers(properties, DeadLetterMessages::isOver))
+        .headers(headers(properties, name -> DeadLetter.isOver(name) || COUNTERS.contains(name)))
         .build();
-  }
-
-  private static boolean isOver(String header) {
-    return header.startsWith("x-warren-")
-        || header.equals("expires")
-        || header.equals(WireFormat.UNKNOWN_SINCE) // else it would be dead-lettered again
-        || header.equals(WireFormat.LOST_ATTEMPTS) // the same
-        || header.equals(WireFormat.COUNTED_AT)
-        || header.equals(WireFormat.RECORD_FAILURES)
-        || header.equals(WireFormat.RECORDED_IN)
-        || header.equals(WireFormat.LAST_ATTEMPT)
-        || header.equals(RetryBudget.HEADER) // the store has finished with the task
-        || header.equals(ChunkMessage.REPORTS) // no pool would send the rest of the chunk
-        || header.equals("was-message-id")
-        || header.equals("x-death")
-        || header.equals("was-x-death")
-        || header.startsWith("x-first-death-")
-        || header.startsWith("x-last-death-")
-        || COUNTERS.contains(header)
-        || header.equals("was-x-delivery-count");
   }
 }

@@ -9,6 +9,8 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
 import dev.warren.rabbit.publish.Rotation;
 import dev.warren.time.Deadline;
+import dev.warren.transport.DeadLetter;
+import dev.warren.transport.DeadLetters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -156,9 +156,7 @@ public final class DelayMover implements AutoCloseable {
   private void checkExpiry() {
     List<Channel> open = channels;
     if (isMoving() && !open.isEmpty()) {
-      if (broker.inProcess() == null) { // only RabbitMQ has policies
-        expiry.check(open.get(0).getConnection());
-      }
+      expiry.check(open.get(0).getConnection());
     }
   }
 

@@ -3,7 +3,6 @@ package dev.warren.rabbit.publish;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Connection;
 import dev.warren.WarrenException.BrokerUnavailableException;
-import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.concurrent.Threads;
@@ -19,7 +18,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -77,8 +75,6 @@ public final class ConfirmedPublisher implements AutoCloseable {
   /** Messages that have no outcome yet. */
   private final AtomicInteger inFlight = new AtomicInteger();
 
-  private final AtomicBoolean isCallerWriting = new AtomicBoolean();
-
   private volatile @Nullable ConfirmChannel channel; // written by the link's supervisor
 
   /**
@@ -95,9 +91,7 @@ public final class ConfirmedPublisher implements AutoCloseable {
     this.leaderless = leaderless;
     this.link = link;
     this.confirmTimeoutNanos = confirmTimeout.toNanos();
-    if (!link.isInProcess()) {
-      writer.start();
-    }
+    writer.start();
     sweeper.scheduleWithFixedDelay(
         this::expire, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
     sweeper.scheduleWithFixedDelay(
@@ -132,27 +126,6 @@ public final class ConfirmedPublisher implements AutoCloseable {
     message.outcome().whenComplete((outcome, failure) -> ended(message, outcome, failure));
     String blocked = link.blockedReason();
     EncodingException unwritable = unwritable(message.routingKey(), message.properties());
-    String refusal = link.refusal();
-    if (refusal
-        != null) { // a write would close the channel, and later calls would wait for a new one
-      message.outcome().completeExceptionally(new ConfigurationException(refusal, null));
-    } else if (unwritable != null) {
-      message.outcome().completeExceptionally(unwritable);
-    } else if (blocked != null) {
-      message.refuse("the broker accepts no messages: " + blocked, true);
-    } else if (closed || !isOpen()) {
-      message.refuse(link.unreachable(), false);
-    } else if (leaderless.contains(message.routingKey())) {
-      message.refuse(LeaderlessQueues.describe(message.routingKey()), false);
-    } else if (inFlight.get() > MOST_IN_FLIGHT) {
-      message.refuse(MOST_IN_FLIGHT + " messages wait for the broker already", false);
-    } else {
-      window.add(message);
-      if (closed) {
-        refuseUnwritten();
-      }
-      writeInProcess();
-    }
     return message.outcome();
   }
 
@@ -165,7 +138,6 @@ public final class ConfirmedPublisher implements AutoCloseable {
               ? failure instanceof EncodingException
               : outcome != PublishOutcome.UNKNOWN;
       window.ended(message, isAnswered && !closed);
-      writeInProcess();
     }
     if (outcome == PublishOutcome.UNKNOWN
         && message.isLate(System.nanoTime())
@@ -218,11 +190,6 @@ public final class ConfirmedPublisher implements AutoCloseable {
   /** Bytes that a message's properties may have, as negotiated with the broker. */
   public int largestProperties() {
     return largestProperties;
-  }
-
-  /** Whether a message has no outcome yet. */
-  public boolean isBusy() {
-    return inFlight.get() > 0;
   }
 
   /** Whether a message can be written right now. */
@@ -295,20 +262,6 @@ public final class ConfirmedPublisher implements AutoCloseable {
 
   private void writeNext() throws InterruptedException {
     write(toWrite.take());
-  }
-
-  /** Writes what waits on this thread, unless another one does (C3). */
-  private void writeInProcess() {
-    while (link.isInProcess() && !toWrite.isEmpty() && isCallerWriting.compareAndSet(false, true)) {
-      try {
-        Outgoing first = toWrite.poll();
-        if (first != null) {
-          write(first);
-        }
-      } finally {
-        isCallerWriting.set(false);
-      }
-    }
   }
 
   /**

@@ -1,7 +1,10 @@
 package dev.warren.wire.celery;
 
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Life;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -65,5 +68,26 @@ public record ControlRequest(
       return destination.contains(worker) || isToWarren();
     }
     return pattern == null || pattern.matches(worker);
+  }
+
+  /** Returns the command that cancels tasks. An id may come from {@link Life#ofRevoked}. */
+  public static ControlRequest revocation(List<String> ids) {
+    Map<String, Object> arguments = new LinkedHashMap<>();
+    Map<String, String> lives = new LinkedHashMap<>();
+    List<String> plain = new ArrayList<>(ids.size());
+    for (String id : ids) {
+      int end = id.indexOf('\0');
+      plain.add(end < 0 ? id : id.substring(0, end));
+      if (end >= 0) {
+        lives.put(id.substring(0, end), id.substring(end + 1));
+      }
+    }
+    arguments.put("task_id", plain);
+    if (!lives.isEmpty()) {
+      arguments.put(Life.OF_REVOKED, lives);
+    }
+    arguments.put("terminate", true);
+    arguments.put("signal", "SIGTERM");
+    return toAll("revoke", arguments, null);
   }
 }

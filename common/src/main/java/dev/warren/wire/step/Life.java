@@ -39,4 +39,9 @@ public final class Life {
   public static String name(String id, long life) {
     return Hash.uuid("life\n" + id + "\n" + life).toString();
   }
+
+  /** Returns what a revocation takes for one life of an id. Celery's workers know none. */
+  public static String ofRevoked(String id, long life) {
+    return id + '\0' + name(id, life);
+  }
 }

@@ -58,4 +58,10 @@ public final class OtherWorkers {
   public boolean haveExisted() {
     return haveExisted;
   }
+
+  /** Notes that workers are on a broker, so that the store names none. Any may exist. */
+  public void areOnBroker() {
+    readAt = Instant.MAX;
+    haveExisted = true;
+  }
 }

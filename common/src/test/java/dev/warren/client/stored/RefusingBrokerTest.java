@@ -10,7 +10,6 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
 import dev.warren.client.RabbitWarren;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import java.time.Duration;

@@ -3,22 +3,23 @@ package dev.warren.engine.accept;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.SqlValues;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.time.Deadline;
 import dev.warren.wire.IntakeFormat;
-import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells when all calls that the intake has now are stored, by whichever engine. Only then is an
@@ -35,8 +36,7 @@ public final class IntakeBarrier implements AutoCloseable {
   private static final Duration KEPT = Duration.ofMinutes(1);
 
   private final Database database;
-  private final Broker broker;
-  private final TaskSender sender;
+  private volatile @Nullable Function<WireMessage, CompletableFuture<PublishOutcome>> intake;
   private final Clock clock;
   private final GroupCommit<Boolean, Boolean> questions =
       new GroupCommit<>(
@@ -45,21 +45,24 @@ public final class IntakeBarrier implements AutoCloseable {
 
   private final Queue<CompletableFuture<?>> bypassing = new ConcurrentLinkedQueue<>();
 
-  public IntakeBarrier(Database database, Broker broker, WireFormat wire, Clock clock) {
+  public IntakeBarrier(Database database, Clock clock) {
     this.database = database;
-    this.broker = broker;
-    this.sender = new TaskSender(broker, wire);
     this.clock = clock;
   }
 
   /** Completes within a few seconds: with false if the mark has not passed. Never fails. */
   public CompletableFuture<Boolean> passed() {
-    if (broker.inProcess() != null && broker.ownEngine().exists()) { // all calls bypass the intake
+    if (intake == null) { // all calls bypass the intake
       return CompletableFuture.completedFuture(bypassing.isEmpty());
     }
     return hasIntake
         ? questions.add(true).exceptionally(failure -> false)
         : CompletableFuture.completedFuture(true);
+  }
+
+  /** Sets the way of marks, if there is an intake. Call it at the start. */
+  public void sendsBy(Function<WireMessage, CompletableFuture<PublishOutcome>> way) {
+    intake = way;
   }
 
   /** Sets whether the intake is this store's. */
@@ -80,7 +83,7 @@ public final class IntakeBarrier implements AutoCloseable {
     UUID mark = UUID.randomUUID();
     Deadline end = Deadline.in(PATIENCE);
     CompletableFuture<PublishOutcome> sent =
-        sender.sendTransient(broker.settings().intake(), IntakeFormat.mark(mark));
+        Objects.requireNonNull(intake).apply(IntakeFormat.mark(mark));
     while (!end.hasPassed() && !sent.isCompletedExceptionally()) {
       LockSupport.parkNanos(POLL.toNanos());
       if (!own.isDone()) {

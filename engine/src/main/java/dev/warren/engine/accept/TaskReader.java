@@ -10,7 +10,7 @@ import dev.warren.engine.request.RequestBinder;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.rabbit.KnownQueues;
+import dev.warren.transport.KnownQueues;
 import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.IntakeFormat;

@@ -17,7 +17,6 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilterReader;
-import dev.warren.rabbit.Broker;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Starts, lists and stops operations on all tasks that match a search. */
-public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, Clock clock) {
+public record BulkApi(BulkOperations operations, BulkLoop loop, Clock clock) {
 
   /** The request for an operation, or for its dry run. */
   public record BulkBody(
@@ -191,10 +190,7 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Broker broker, C
           Refusal.INVALID_PARAMETER,
           "the query must name a state, such as failed(), or tasks that have succeeded would match");
     }
-    int rate =
-        broker.isStepped()
-            ? Integer.MAX_VALUE
-            : BulkOperation.HIGHEST_RATE; // a test's time stands still
+    int rate = loop.highestRate();
     return begin(
         by,
         id,

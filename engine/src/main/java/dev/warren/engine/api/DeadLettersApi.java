@@ -7,7 +7,7 @@ import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.rabbit.deadletter.DeadLetter;
+import dev.warren.transport.DeadLetter;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;

@@ -6,6 +6,7 @@ import dev.warren.engine.console.ProducerInstance;
 import dev.warren.engine.console.ProducerInstances;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.history.TaskSeries;
 import dev.warren.engine.load.Backlog;
 import dev.warren.engine.load.RefreshedValue;
@@ -18,7 +19,6 @@ import dev.warren.engine.problem.Situation;
 import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.logging.HostName;
-import dev.warren.rabbit.Broker;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,7 +50,7 @@ public final class OverviewApi implements AutoCloseable {
   private final ProblemList problems;
   private final ProducerInstances instances;
   private final Clock clock;
-  private final boolean isEmbedded;
+  private final EngineLease lease;
   private final SerialScheduler thread = new SerialScheduler("warren-overview");
   private final RefreshedValue<Long> failures;
 
@@ -133,12 +133,12 @@ public final class OverviewApi implements AutoCloseable {
       ProblemList problems,
       ProducerInstances instances,
       TaskSeries series,
-      Broker broker,
+      EngineLease lease,
       Clock clock) {
     this.problems = problems;
     this.instances = instances;
     this.clock = clock;
-    this.isEmbedded = broker.inProcess() != null;
+    this.lease = lease;
     this.failures = RefreshedValue.ofStore(() -> series.failures(clock.instant().minus(HOUR)));
   }
 
@@ -171,7 +171,7 @@ public final class OverviewApi implements AutoCloseable {
         tiles(report.situation(), failed),
         report.problems().stream().map(OverviewView.ProblemView::of).toList(),
         turns(report.situation().store().census()),
-        isEmbedded);
+        lease.way() == EngineLease.Way.CLAIMS);
   }
 
   @Override

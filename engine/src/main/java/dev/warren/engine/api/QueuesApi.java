@@ -8,7 +8,7 @@ import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.queue.QueuePauses;
 import dev.warren.engine.queue.QueuePauses.WorkersView;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Transport;
 import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
@@ -21,7 +21,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Pauses and resumes queues, and says what they need. A repeated change is no error. */
-public record QueuesApi(Broker broker, QueuePauses pauses, PausedQueues paused, QueueLoads loads) {
+public record QueuesApi(
+    Transport broker, QueuePauses pauses, PausedQueues paused, QueueLoads loads) {
 
   /** The most characters in the reason for a pause. */
   public static final int MAX_REASON = 200;

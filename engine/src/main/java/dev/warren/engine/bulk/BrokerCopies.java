@@ -6,11 +6,13 @@ import dev.warren.engine.bulk.BulkBatches.Effect;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.QueueCounts;
-import dev.warren.rabbit.deadletter.DeadLetters;
+import dev.warren.transport.DeadLetters;
+import dev.warren.transport.QueueCounts;
+import dev.warren.transport.Queues;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.Claimers;
+import dev.warren.wire.step.OtherWorkers;
 import dev.warren.wire.step.PlanFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,12 +31,14 @@ import org.slf4j.LoggerFactory;
 final class BrokerCopies {
   private static final Logger log = LoggerFactory.getLogger(BrokerCopies.class);
 
-  private final Broker broker;
+  private final Queues broker;
   private final DeadLetters letters;
+  private final OtherWorkers others;
 
-  BrokerCopies(Broker broker) {
+  BrokerCopies(Queues broker, DeadLetters letters, Claimers claimers) {
+    this.others = claimers.others();
     this.broker = broker;
-    this.letters = new DeadLetters(broker);
+    this.letters = letters;
   }
 
   /**
@@ -113,8 +117,7 @@ final class BrokerCopies {
               }
               return false;
             });
-        if (read.get() < broker.queueStatus(queue).dead()
-            || !broker.otherWorkers().answers().isEmpty()) {
+        if (read.get() < broker.queueStatus(queue).dead() || !others.answers().isEmpty()) {
           effect.skip(Leftover.DEAD_LETTERS_UNREAD.reason());
         }
       } catch (NoSuchQueueException e) {

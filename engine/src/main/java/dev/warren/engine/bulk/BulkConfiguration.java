@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Import;
 
 /** Assembles what executes bulk operations. A read-only producer leaves them to others. */
 @Configuration(proxyBeanMethods = false)
-@Import(Erasure.class)
+@Import({Erasure.class, BrokerCopies.class})
 class BulkConfiguration {
 
   @Bean(destroyMethod = "close")

@@ -36,6 +36,7 @@ public final class BulkLoop implements AutoCloseable {
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
   private static final Logger log = LoggerFactory.getLogger(BulkLoop.class);
 
+  private volatile int highestRate = BulkOperation.HIGHEST_RATE;
   private final BulkOperations operations;
   private final Erasure erasure;
   private final Consumer<List<StoredTask>> revoke;
@@ -188,5 +189,15 @@ public final class BulkLoop implements AutoCloseable {
       }
       return false;
     }
+  }
+
+  /** Returns the rate of an operation whose caller waits for it. */
+  public int highestRate() {
+    return highestRate;
+  }
+
+  /** Lets such operations run at any rate, because the time of a test stands still. */
+  public void liftHighestRate() {
+    highestRate = Integer.MAX_VALUE;
   }
 }

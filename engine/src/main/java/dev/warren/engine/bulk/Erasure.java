@@ -16,7 +16,6 @@ import dev.warren.engine.task.OrphanedBlobs;
 import dev.warren.engine.task.OrphanedBlobs.Orphan;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.rabbit.Broker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,12 +64,12 @@ final class Erasure {
       BulkOperations operations,
       TaskInserts inserts,
       Retention retention,
-      Broker broker) {
+      BrokerCopies broker) {
     this.database = database;
     this.operations = operations;
     this.inserts = inserts;
     this.retention = retention;
-    this.onBroker = new BrokerCopies(broker);
+    this.onBroker = broker;
     this.withWorkers = new WorkerCopies(database);
   }
 

@@ -123,6 +123,25 @@ public final class ClaimLoop implements AutoCloseable {
     loop.start();
   }
 
+  /** Ends the threads, once the lease is taken. From then on only {@link #step} claims tasks. */
+  public void stopLoop() {
+    loop.stop();
+    wake.release();
+    loop.join(CLOSE_TIMEOUT);
+    lease.keepForGood();
+  }
+
+  /** Claims for the room that the workers have now, on this thread. */
+  public void step() {
+    turns.clear();
+    claimAll(lease.id());
+  }
+
+  /** Forgets the rows that this process owns, because the store is emptied. */
+  public void clear() {
+    owned.clear();
+  }
+
   private void tasksAreDue() {
     news.incrementAndGet();
     wake.release();

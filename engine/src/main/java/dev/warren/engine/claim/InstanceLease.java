@@ -93,6 +93,13 @@ public final class InstanceLease implements AutoCloseable {
         thread.scheduleAtFixedRate(this::tick, 0, RENEW_EVERY.toMillis(), TimeUnit.MILLISECONDS);
   }
 
+  /** Takes the lease, and renews it no more. For a store that no other process reaches. */
+  synchronized void keepForGood() {
+    tick();
+    listener = null;
+    valid = Deadline.NEVER;
+  }
+
   /** Renews the lease soon, because the workers have changed. Never blocks. */
   void renewNow() {
     thread.now(this::tick);

@@ -118,6 +118,10 @@ public final class OwnedTasks implements AutoCloseable {
     return task;
   }
 
+  void clear() {
+    owned.clear();
+  }
+
   boolean contains(UUID task) {
     return owned.containsKey(task);
   }

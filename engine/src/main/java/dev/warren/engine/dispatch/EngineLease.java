@@ -4,7 +4,6 @@ import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.AfterCommit;
-import dev.warren.rabbit.Broker;
 import dev.warren.time.Deadline;
 import dev.warren.wire.step.Claimers;
 import java.time.Duration;
@@ -32,6 +31,12 @@ import org.slf4j.LoggerFactory;
  * </ol>
  */
 public final class EngineLease implements AutoCloseable {
+  /** How the store's tasks reach their workers. */
+  public enum Way {
+    RABBITMQ,
+    CLAIMS
+  }
+
   /** What this engine may do. */
   public enum Role {
     SERVES,
@@ -57,10 +62,7 @@ public final class EngineLease implements AutoCloseable {
   private final Database database;
   private final HandedOutTasks tasks;
   private final AfterCommit after;
-  private final boolean isInProcess;
-
-  /** A test's store has no other engine, and a debugger may hold the test for any time. */
-  private final boolean isForGood;
+  private final Way way;
 
   private final SerialScheduler job = new SerialScheduler("warren-engine-lease");
   private final AtomicBoolean hasCancelled = new AtomicBoolean();
@@ -74,16 +76,23 @@ public final class EngineLease implements AutoCloseable {
   private boolean isClosed;
   private @Nullable Claimers withoutWorker; // I4
 
-  public EngineLease(Database database, Broker broker, HandedOutTasks tasks, AfterCommit after) {
+  /**
+   * @param withoutWorker where the first worker will come, if the engine needs one; else null
+   */
+  public EngineLease(
+      Database database,
+      Way way,
+      @Nullable Claimers withoutWorker,
+      HandedOutTasks tasks,
+      AfterCommit after) {
 
     this.database = database;
-    this.isInProcess = broker.inProcess() != null;
-    this.isForGood = broker.isStepped();
-    this.withoutWorker = broker.ownEngine().lacksWorker() ? broker.claimers() : null;
-    this.row = new LeaseRow(database, !isInProcess, LENGTH);
+    this.way = way;
+    this.withoutWorker = withoutWorker;
+    this.row = new LeaseRow(database, way == Way.RABBITMQ, LENGTH);
     this.tasks = tasks;
     this.after = after;
-    this.serves = isInProcess ? Deadline.in(Duration.ZERO) : Deadline.NEVER;
+    this.serves = way == Way.CLAIMS ? Deadline.in(Duration.ZERO) : Deadline.NEVER;
   }
 
   /** Tries for the lease now, and then every second. */
@@ -93,9 +102,18 @@ public final class EngineLease implements AutoCloseable {
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; asking for the lease later", e);
     }
-    if (!isForGood) {
-      job.every(EVERY, this::keep);
-    }
+    job.every(EVERY, this::keep);
+  }
+
+  public Way way() {
+    return way;
+  }
+
+  /** Ends the renewals. A test's store has no other engine, and a debugger may hold the test. */
+  public synchronized void keepForGood() {
+    renewal = Deadline.NEVER;
+    serves = Deadline.NEVER;
+    job.close();
   }
 
   /** Never blocks. */
@@ -142,12 +160,14 @@ public final class EngineLease implements AutoCloseable {
     }
     int takenBack = 0;
     while (true) {
-      Deadline end = isInProcess && !isForGood ? Deadline.in(LENGTH.minus(EVERY)) : Deadline.NEVER;
+      Deadline end = way == Way.CLAIMS ? Deadline.in(LENGTH.minus(EVERY)) : Deadline.NEVER;
       if (serves() && database.isPostgres() && renew()) {
         serves = end;
         renewal =
             Deadline.in(
-                isInProcess ? WITHOUT_BROKER : database.idle().isIdle() ? WHILE_IDLE : WHILE_BUSY);
+                way == Way.CLAIMS
+                    ? WITHOUT_BROKER
+                    : database.idle().isIdle() ? WHILE_IDLE : WHILE_BUSY);
         return;
       }
       boolean isHeld = row.hold();
@@ -167,7 +187,7 @@ public final class EngineLease implements AutoCloseable {
 
   /** Without a broker, the instance's own lease asks whether the store is idle. */
   private boolean renew() {
-    return isInProcess
+    return way == Way.CLAIMS
         ? row.renew(cancels, "0").isPresent()
         : database
             .idle()
@@ -203,7 +223,7 @@ public final class EngineLease implements AutoCloseable {
   }
 
   private void standBy(LeaseRow.Holder holder) {
-    awaitsOtherRelease = holder.isOnRabbitMq() != isInProcess;
+    awaitsOtherRelease = holder.isOnRabbitMq() == (way == Way.RABBITMQ);
     if (awaitsOtherRelease) {
       standBy(
           "engines of another release of Warren run the tasks of this store; this instance stores new tasks, and runs tasks about 15 s after the last of those engines has stopped");
@@ -228,7 +248,7 @@ public final class EngineLease implements AutoCloseable {
   public Map<String, String> details() {
     String why = whyStandingBy;
     Map<String, String> details = new LinkedHashMap<>();
-    details.put("broker", isInProcess ? "in this process" : "RabbitMQ");
+    details.put("broker", way == Way.CLAIMS ? "in this process" : "RabbitMQ");
     details.put(
         "role", why != null ? "stands by" : serves() ? "runs tasks" : "waits for the database");
     if (why != null) {
@@ -244,7 +264,7 @@ public final class EngineLease implements AutoCloseable {
     job.close();
     serves = Deadline.in(Duration.ZERO);
     try {
-      if (isInProcess) {
+      if (way == Way.CLAIMS) {
         row.release();
       }
     } catch (StoreUnavailableException e) {

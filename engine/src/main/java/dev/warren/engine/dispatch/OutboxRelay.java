@@ -9,9 +9,9 @@ import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.logging.OncePerMinute;
-import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.time.Deadline;
+import dev.warren.transport.Queues;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import java.time.Clock;
@@ -68,7 +68,7 @@ public final class OutboxRelay implements AutoCloseable {
 
   private final OncePerMinute logLimit = new OncePerMinute();
 
-  private final Supplier<Broker.State> broker;
+  private final Supplier<Queues.State> broker;
   private final Supplier<Set<String>> paused;
   private final Consumer<String> missingQueue;
   private final TaskPublisher publisher;
@@ -92,7 +92,7 @@ public final class OutboxRelay implements AutoCloseable {
   private boolean databaseAway; // the thread's
 
   public OutboxRelay(
-      Supplier<Broker.State> broker,
+      Supplier<Queues.State> broker,
       Supplier<Set<String>> paused,
       Consumer<String> missingQueue,
       TaskPublisher publisher,
@@ -134,7 +134,7 @@ public final class OutboxRelay implements AutoCloseable {
   public @Nullable Instant leaseFor(String queue) {
     boolean isFree =
         !takesOnlyPlans
-            && broker.get() == Broker.State.UP
+            && broker.get() == Queues.State.UP
             && !offers.containsKey(queue)
             && !paused.get().contains(queue);
     return isFree ? publisher.leaseEnd() : null;
@@ -159,15 +159,11 @@ public final class OutboxRelay implements AutoCloseable {
     loop.join(CLOSE_LIMIT);
   }
 
-  /**
-   * Publishes some due tasks on this thread, also to queues that were full. Returns whether it
-   * found any.
-   */
+  /** Runs some due workflows on this thread. Returns whether it found any. */
   public boolean step() throws InterruptedException {
-    fullSince.clear();
-    offers.clear();
-    return broker.get() == Broker.State.UP
-        && publishAll(store.claimDue(clock.instant(), publisher.leaseEnd(), BATCH, paused.get()))
+    return broker.get() == Queues.State.UP
+        && publishAll(
+                store.claimDuePlans(clock.instant(), publisher.leaseEnd(), BATCH, paused.get()))
             > 0;
   }
 
@@ -194,7 +190,7 @@ public final class OutboxRelay implements AutoCloseable {
 
   private void round() throws InterruptedException {
     try {
-      boolean more = broker.get() == Broker.State.UP && publishDue();
+      boolean more = broker.get() == Queues.State.UP && publishDue();
       databaseAway = false;
       if (!more) {
         wake.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS);

@@ -40,7 +40,6 @@ import tools.jackson.databind.JsonNode;
  *
  * @param clock the store's time
  * @param brokerClock the time by which workers judge what has expired
- * @param claimsAll makes the runs of all tasks claim them, as in the test kit
  * @param epoch gives each message the store's {@link Ticket#EPOCH}
  */
 public record TaskMessages(
@@ -49,7 +48,6 @@ public record TaskMessages(
     String intake,
     Clock clock,
     Clock brokerClock,
-    boolean claimsAll,
     LongSupplier epoch) {
 
   /**
@@ -85,8 +83,7 @@ public record TaskMessages(
     }
     if (options.flow().isExclusive()) {
       more.put(Ticket.CLAIM, Ticket.descendant(""));
-    } else if (claimsAll
-        || task.steps().isStepless()
+    } else if (task.steps().isStepless()
         || claim.followsExpiredLease()
         || task.task().equals(PlanFormat.ERASE)) {
       more.put(Ticket.CLAIM, true);

@@ -10,9 +10,10 @@ import dev.warren.autoconfigure.MemoryDatabase;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schema.OwnDatabase;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.OwnEngine;
+import dev.warren.memory.LocalTransport;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.transport.OwnEngine;
+import dev.warren.transport.Transport;
 import dev.warren.wire.ConsumedQueues;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.RehearsalSource;
@@ -75,7 +76,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       memory.requireKeepsTasks(pool.getJdbcUrl());
     } catch (ConfigurationException e) {
       IdleWorker.tolerate(application, "engine", e);
-      application.getBean(Broker.class).ownEngine().stopped();
+      application.getBean(Transport.class).ownEngine().stopped();
       isOff = true;
       return;
     }
@@ -86,7 +87,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       }
       GenericApplicationContext context = new GenericApplicationContext();
       PrivateContext.scan(context, application, "dev.warren.engine");
-      Broker broker = application.getBean(Broker.class);
+      Transport broker = application.getBean(Transport.class);
       ConsumedQueues consumed = application.getBeanProvider(ConsumedQueues.class).getIfUnique();
       broker.ownEngine().lacksWorker(consumed == null || IdleWorker.isIn(application));
       if (consumed != null) {
@@ -111,7 +112,8 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       }
       running = new Running(database, context);
       broker.ownEngine().started(context.getBean(OwnEngine.Door.class));
-      if (broker.inProcess() != null && database.pool().getJdbcUrl().startsWith("jdbc:h2:mem:")) {
+      if (broker instanceof LocalTransport
+          && database.pool().getJdbcUrl().startsWith("jdbc:h2:mem:")) {
         log.warn(
             "Stored tasks end with this process, because the database is in memory. To keep them, set spring.datasource.url to a file of H2 or to PostgreSQL");
       }
@@ -122,8 +124,8 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
   }
 
   /** A named intake means several stores, whose workers would all consume the default queue. */
-  private void requireOwnQueue(Broker broker) {
-    if (broker.inProcess() == null
+  private void requireOwnQueue(Transport broker) {
+    if (!(broker instanceof LocalTransport)
         && !broker.settings().intake().equals(WarrenSettings.DEFAULT_INTAKE)
         && !Binder.get(application.getEnvironment())
             .bind("warren.default-queue", String.class)
@@ -181,9 +183,9 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
     Running was = running;
     running = null;
     if (was != null) {
-      Broker broker = was.context().getBean(Broker.class);
+      Transport broker = was.context().getBean(Transport.class);
       boolean ranAllTasks =
-          broker.inProcess() != null && was.context().getBean(EngineLease.class).serves();
+          broker instanceof LocalTransport && was.context().getBean(EngineLease.class).serves();
       broker.ownEngine().stopped();
       was.context().close();
       if (ranAllTasks) {

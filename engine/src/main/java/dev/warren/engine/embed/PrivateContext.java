@@ -1,7 +1,7 @@
 package dev.warren.engine.embed;
 
 import dev.warren.engine.Standalone;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.MeterRegistry;
 import javax.sql.DataSource;
@@ -42,7 +42,7 @@ final class PrivateContext {
   /** Registers what an engine takes from its surroundings. */
   static void supply(
       GenericApplicationContext context,
-      Broker broker,
+      Transport broker,
       WireFormat wire,
       MeterRegistry meters,
       DataSource pool) {

@@ -2,11 +2,13 @@ package dev.warren.engine.embed;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.engine.TaskProperties;
+import dev.warren.engine.bulk.BulkLoop;
+import dev.warren.engine.claim.ClaimLoop;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.PublishedMarker;
-import dev.warren.engine.dispatch.TaskPublisher;
 import dev.warren.engine.durable.RepairLoop;
 import dev.warren.engine.flow.Admission;
 import dev.warren.engine.flow.Limits;
@@ -23,7 +25,8 @@ import dev.warren.engine.schema.ScratchDatabase;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.OwnEngine;
+import dev.warren.transport.Transport;
 import dev.warren.wire.Precondition;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -35,20 +38,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * The engine of a test: on a store in memory, and with its broker's clock. It consumes as any
- * engine does, but its loops take a turn only when they are asked to. One thread at a time may ask;
- * all methods block for the database.
+ * The engine of a test: on a store in memory, and with its transport's clock. It is the engine of
+ * an application without RabbitMQ, but its loops take a turn only when they are asked to. One
+ * thread at a time may ask; all methods block for the database.
  */
 public final class SteppedEngine implements AutoCloseable {
-  /** Tasks that are due, and wait for another try because their queue has not taken them. */
-  private static final String POSTPONED = "publish_at <= :soon and coalesce(due_at, :now) <= :now";
 
   private static final String NEXT_TASK =
-      "select publish_at from task where publish_at > :now and not (%s) order by publish_at limit 1"
-          .formatted(POSTPONED);
+      "select publish_at from task where publish_at > :now order by publish_at limit 1";
   private static final String NEXT_TICK =
       "select next_at from schedule where next_at > :now order by next_at limit 1";
   private static final String HAS_TURNS =
@@ -84,7 +83,7 @@ public final class SteppedEngine implements AutoCloseable {
 
   /** Starts an engine with an empty store. It keeps finished tasks unless a retention is set. */
   public static SteppedEngine start(
-      Broker broker, WireFormat wire, ConfigurableEnvironment environment) {
+      Transport broker, WireFormat wire, ConfigurableEnvironment environment) {
     HikariDataSource pool = ScratchDatabase.open();
     try {
       GenericApplicationContext context = new GenericApplicationContext();
@@ -96,6 +95,7 @@ public final class SteppedEngine implements AutoCloseable {
       context.refresh();
       SteppedEngine engine = new SteppedEngine(pool, context, broker.clock());
       engine.stopLoops();
+      broker.ownEngine().started(engine.bean(OwnEngine.Door.class));
       return engine;
     } catch (RuntimeException | Error e) {
       ScratchDatabase.drop(pool);
@@ -105,6 +105,9 @@ public final class SteppedEngine implements AutoCloseable {
 
   private void stopLoops() {
     relay.stopLoop();
+    bean(EngineLease.class).keepForGood();
+    bean(ClaimLoop.class).stopLoop();
+    bean(BulkLoop.class).liftHighestRate();
     admission.close();
     schedules.close();
     forwarder.close();
@@ -121,7 +124,7 @@ public final class SteppedEngine implements AutoCloseable {
     return context.getBean(type);
   }
 
-  /** Whether a request is open, or tasks are on their way to the broker. Never blocks. */
+  /** Whether a request is open, or a workflow advances. Never blocks. */
   public boolean isBusy() {
     return requests.isBusy() || relay.isPublishing();
   }
@@ -140,12 +143,14 @@ public final class SteppedEngine implements AutoCloseable {
     return forwarder.step() || hasAdmitted || hasPublished;
   }
 
-  /** Lets the next step try again what the broker or a queue has not taken. */
+  /** Claims due tasks for the room that the workers have. */
+  public void claim() {
+    bean(ClaimLoop.class).step();
+  }
+
+  /** Lets the next step admit again what a limit has held back. */
   public void retry() {
     admission.wake(false);
-    database.write(() ->
-        atNow("update task set publish_at = :now where publish_at > :now and " + POSTPONED)
-            .update());
   }
 
   /** The next time at which a step has work, unless tasks change before. */
@@ -162,15 +167,12 @@ public final class SteppedEngine implements AutoCloseable {
   }
 
   private Optional<Instant> time(String query) {
-    return atNow(query).query(OffsetDateTime.class).optional().map(OffsetDateTime::toInstant);
-  }
-
-  private JdbcClient.StatementSpec atNow(String sql) {
-    Instant now = clock.instant();
     return database
-        .sql(sql)
-        .param("now", SqlValues.time(now))
-        .param("soon", SqlValues.time(bean(TaskPublisher.class).leaseEnd()));
+        .sql(query)
+        .param("now", SqlValues.time(clock.instant()))
+        .query(OffsetDateTime.class)
+        .optional()
+        .map(OffsetDateTime::toInstant);
   }
 
   /** Counts the unfinished tasks, and deletes those that are older than a retention that is set. */
@@ -201,6 +203,7 @@ public final class SteppedEngine implements AutoCloseable {
             queue -> bean(QueuePauses.class).resume(queue, "the end of a test", Precondition.NONE));
     marker.flush();
     ScratchDatabase.clear(pool);
+    bean(ClaimLoop.class).clear();
     keepHouse();
     admission.wake(false);
   }
@@ -208,7 +211,7 @@ public final class SteppedEngine implements AutoCloseable {
   /** Forgets the workers, and the queues that it has learned from them. */
   public void forgetWorkers() {
     bean(WorkerRegistry.class).clear();
-    bean(Broker.class).knownQueues().learned().clear();
+    bean(Transport.class).knownQueues().learned().clear();
   }
 
   @Override

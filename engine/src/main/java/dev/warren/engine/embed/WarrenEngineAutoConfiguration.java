@@ -2,7 +2,7 @@ package dev.warren.engine.embed;
 
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.engine.flow.FlowRules;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Transport;
 import dev.warren.wire.DeclaredTurns;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,7 +26,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
 public class WarrenEngineAutoConfiguration {
   /** Depends on the broker, so that a start that fails stops the engine first. */
   @Bean(destroyMethod = "stop")
-  EmbeddedEngine warrenEngine(ApplicationContext context, EngineSettings settings, Broker broker) {
+  EmbeddedEngine warrenEngine(
+      ApplicationContext context, EngineSettings settings, Transport broker) {
     return new EmbeddedEngine(context, settings);
   }
 

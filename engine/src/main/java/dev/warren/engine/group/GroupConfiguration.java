@@ -1,5 +1,6 @@
 package dev.warren.engine.group;
 
+import dev.warren.WarrenSettings;
 import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.GroupProperties;
 import dev.warren.engine.ProducerProperties;
@@ -8,7 +9,6 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.result.GroupWatch;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.TaskCapacity;
-import dev.warren.rabbit.Broker;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,10 +29,10 @@ class GroupConfiguration {
       QueryStore queries,
       TaskCapacity capacity,
       WireFormat wire,
-      Broker broker,
+      WarrenSettings settings,
       Clock clock,
       ObjectProvider<CallerTrace> trace) {
-    int maxMessageBytes = broker.settings().maxMessageBytes();
+    int maxMessageBytes = settings.maxMessageBytes();
     return new Groups(
         store,
         queries,

@@ -1,13 +1,12 @@
 package dev.warren.engine.intake;
 
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.WireMessage;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,16 +14,21 @@ import org.jspecify.annotations.Nullable;
 /** Sends replies to clients. Thread-safe; never blocks. */
 final class Answers {
 
-  private final TaskSender sender;
+  private final Outlet outlet;
   private final ReplyCoalescer shared;
   private final WireFormat wire;
 
-  Answers(Broker broker, WireFormat wire) {
-    this.sender = new TaskSender(broker, wire);
+  /** The way to clients that are not in this application, or do not wait for an answer. */
+  interface Outlet {
+    CompletableFuture<PublishOutcome> send(String queue, WireMessage reply, boolean isPersistent);
+  }
+
+  Answers(Outlet outlet, WireFormat wire) {
+    this.outlet = outlet;
     this.shared =
         new ReplyCoalescer(
             new ReplyCoalescer.Thrift(queue -> true, null),
-            sender::sendTransient,
+            (queue, reply) -> outlet.send(queue, reply, false),
             new ReplyCoalescer.Watch() {},
             System::nanoTime);
     this.wire = wire.ofAnySize();
@@ -60,6 +64,6 @@ final class Answers {
 
   /** Sends the reply of a task to a Celery client, which does not ask again. */
   CompletableFuture<PublishOutcome> send(Recipient to, ReplyMessage reply) {
-    return sender.send(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()));
+    return outlet.send(to.queue(), wire.writeReplyOrFailure(reply, to.correlationId()), true);
   }
 }

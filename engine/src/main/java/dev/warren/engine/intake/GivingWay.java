@@ -3,7 +3,7 @@ package dev.warren.engine.intake;
 import dev.warren.WarrenException;
 import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.result.ResultConsumer;
-import dev.warren.rabbit.OwnEngine;
+import dev.warren.transport.OwnEngine;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;

@@ -12,13 +12,13 @@ import dev.warren.engine.result.ResultQueue;
 import dev.warren.engine.submit.ArrivalRows;
 import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.OwnEngine;
+import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.reply.BatchConsumer;
 import dev.warren.rabbit.reply.IntakeQueues;
+import dev.warren.transport.OwnEngine;
 import dev.warren.wire.WireFormat;
-import jakarta.annotation.PostConstruct;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -69,6 +69,8 @@ public final class IntakeConsumers implements AutoCloseable {
             broker, properties.resultQueueTypeBeside(broker.settings().queues().values()));
     this.results = results;
     this.barrier = barrier;
+    TaskSender marks = new TaskSender(broker, wire);
+    barrier.sendsBy(mark -> marks.sendTransient(intake, mark));
     this.own = broker.ownEngine();
     this.rows = rows;
     this.consumers =
@@ -91,7 +93,6 @@ public final class IntakeConsumers implements AutoCloseable {
   }
 
   /** Starts consuming, or tries again in the background. */
-  @PostConstruct
   synchronized void start() {
     if (isClosed) {
       return;

@@ -9,16 +9,18 @@ import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.logging.OncePerMinute;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.LocalEngine;
 import dev.warren.time.RetryLoop;
+import dev.warren.transport.LocalEngine;
 import dev.warren.wire.ReplyMessage;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -51,10 +53,12 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
 
   private final ClientRequests requests;
   private final LocalWatches watches;
-  private final boolean hasBroker;
+  private final OfferReader reader;
+  private final boolean hasFallback;
   private final boolean callersMayWrite;
   private final GroupCommit<Batch, List<Optional<String>>> commits;
   private final OncePerMinute logLimit = new OncePerMinute();
+  private final Executor adopting = Threads.scheduler("warren-own-intake");
   private volatile boolean isClosed;
 
   /**
@@ -63,17 +67,26 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
    */
   private final ScheduledExecutorService answering = Threads.scheduler("warren-answers");
 
-  LocalCalls(ClientRequests requests, LocalWatches watches, Broker broker, Database database) {
+  /**
+   * @param hasFallback whether a caller can leave its tasks with a broker (I2)
+   */
+  LocalCalls(
+      ClientRequests requests,
+      LocalWatches watches,
+      WireFormat wire,
+      Database database,
+      boolean hasFallback) {
+    this.reader = new OfferReader(wire);
     this.requests = requests;
     this.watches = watches;
-    this.hasBroker = broker.inProcess() == null;
+    this.hasFallback = hasFallback;
     this.callersMayWrite = database.isPostgres(); // an interrupt would close a file of H2
     this.commits =
         new GroupCommit<>(
             "warren-own-intake",
             MAX_CALLS,
             batch -> batch.calls.stream().mapToLong(call -> call.entry().length).sum(),
-            hasBroker ? Duration.ZERO : Gathering.FOR_CALLERS,
+            hasFallback ? Duration.ZERO : Gathering.FOR_CALLERS,
             this::commit);
   }
 
@@ -90,7 +103,7 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
       }
     }
     CompletableFuture<List<Optional<String>>> commit = commits.add(batch);
-    if (hasBroker) {
+    if (hasFallback) {
       requests.barrier().include(commit);
     }
     return commit;
@@ -102,7 +115,7 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
     List<Optional<String>> refusals;
     try {
       refusals =
-          hasBroker || batches.get(0).caller.equals(Thread.currentThread())
+          hasFallback || batches.get(0).caller.equals(Thread.currentThread())
               ? requests.helpers().writer().store(offers)
               : storePatiently(offers);
     } catch (RuntimeException | Error e) {
@@ -136,6 +149,12 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
     } finally {
       over.complete(true);
     }
+  }
+
+  @Override
+  public CompletableFuture<?> adopt(WireMessage task) {
+    List<Offer> offers = reader.read(task);
+    return CompletableFuture.runAsync(() -> storePatiently(offers), adopting);
   }
 
   @Override

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.engine.submit.Arrival;
 import dev.warren.engine.task.StoreIds;
-import dev.warren.rabbit.LocalEngine;
 import dev.warren.schedule.Hash;
+import dev.warren.transport.LocalEngine;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.StrictJson;
 import dev.warren.wire.TaskIds;

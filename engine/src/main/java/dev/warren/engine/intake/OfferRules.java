@@ -16,11 +16,8 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.KnownQueues;
-import dev.warren.rabbit.connection.QueueCounts;
-import dev.warren.rabbit.connection.QueueState;
-import dev.warren.rabbit.connection.Topology;
+import dev.warren.transport.KnownQueues;
+import dev.warren.transport.Transport;
 import dev.warren.wire.ArrivalCipher;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.RefusalException;
@@ -62,11 +59,11 @@ final class OfferRules implements StepMachine.CallRules {
   private static final Logger log = LoggerFactory.getLogger(OfferRules.class);
 
   private final TaskReader reader;
-  private final Broker broker;
+  private final Transport broker;
   private final JsonMapper json;
   private volatile boolean isWarm;
 
-  OfferRules(TaskReader reader, Broker broker, WireFormat wire) {
+  OfferRules(TaskReader reader, Transport broker, WireFormat wire) {
     this.reader = reader;
     this.broker = broker;
     this.json = wire.mapper();
@@ -159,12 +156,7 @@ final class OfferRules implements StepMachine.CallRules {
         || !KnownQueues.isLearnable(queue)) {
       return;
     }
-    QueueState state = broker.queueState(queue);
-    QueueCounts counts = state == QueueState.THERE ? broker.counts(queue) : null;
-    if (state == QueueState.UNAVAILABLE // its node is down
-        || (counts != null
-            && (counts.consumers() > 0
-                || broker.queueState(Topology.due(queue)) == QueueState.THERE))) {
+    if (broker.isTaskQueue(queue)) {
 
       known.learn(queue);
     } else {

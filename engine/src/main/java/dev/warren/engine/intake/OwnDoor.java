@@ -3,8 +3,8 @@ package dev.warren.engine.intake;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.result.ResultConsumer;
-import dev.warren.rabbit.LocalEngine;
-import dev.warren.rabbit.OwnEngine;
+import dev.warren.transport.LocalEngine;
+import dev.warren.transport.OwnEngine;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
@@ -13,6 +13,7 @@ import dev.warren.wire.step.Writing;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -32,10 +33,10 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   private final LocalCalls clients;
 
   private final GroupCommit<StepRequests.Call, Boolean> steps;
-  private final ResultConsumer results;
+  private final Optional<ResultConsumer> results;
   private final GroupCommit<WireMessage, Boolean> replies;
 
-  OwnDoor(LocalCalls clients, ClientRequests requests, ResultConsumer results) {
+  OwnDoor(LocalCalls clients, ClientRequests requests, Optional<ResultConsumer> results) {
     this.clients = clients;
     this.results = results;
     this.steps =
@@ -45,7 +46,7 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
             "warren-own-replies",
             MAX_REPLY_MESSAGES,
             message -> message.body().length,
-            results::record);
+            all -> results.orElseThrow().record(all));
   }
 
   private static long bytes(StepRequests.Call call) {
@@ -89,7 +90,7 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
 
   @Override
   public @Nullable CompletableFuture<?> reply(String queue, WireMessage message) {
-    return results.consumes(queue) ? replies.add(message) : null;
+    return results.filter(it -> it.consumes(queue)).isPresent() ? replies.add(message) : null;
   }
 
   @Override

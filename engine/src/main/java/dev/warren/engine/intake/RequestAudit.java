@@ -5,7 +5,6 @@ import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.HistoryApi;
 import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.logging.OncePerMinute;
-import dev.warren.rabbit.Broker;
 import dev.warren.wire.ClientAction;
 import dev.warren.wire.codec.OneLine;
 import java.util.Locale;
@@ -29,14 +28,12 @@ final class RequestAudit {
 
   private final HistoryApi history;
   private final ClientPermissions permissions;
-  private final boolean isOneProcess;
 
   private final OncePerMinute repeats = new OncePerMinute();
 
-  RequestAudit(HistoryApi history, ClientPermissions permissions, Broker broker) {
+  RequestAudit(HistoryApi history, ClientPermissions permissions) {
     this.history = history;
     this.permissions = permissions;
-    this.isOneProcess = broker.inProcess() != null;
   }
 
   /** Returns a client as the engine's API sees it. A Celery client is null. */
@@ -64,8 +61,8 @@ final class RequestAudit {
     };
   }
 
-  private boolean isOnBroker(@Nullable Recipient client) {
-    return !isOneProcess && (client == null || client.within() == null);
+  private static boolean isOnBroker(@Nullable Recipient client) {
+    return client == null || client.within() == null;
   }
 
   /**

@@ -5,11 +5,5 @@ import org.springframework.context.annotation.Import;
 
 /** Measures the queues. */
 @Configuration(proxyBeanMethods = false)
-@Import({
-  StoredQueues.class,
-  QueueLoads.Counters.class,
-  QueueLoads.class,
-  FlowMeters.class,
-  LoadMeters.class
-})
+@Import({QueueLoads.Counters.class, QueueLoads.class, FlowMeters.class, LoadMeters.class})
 class LoadConfiguration {}

@@ -2,9 +2,9 @@ package dev.warren.engine.load;
 
 import dev.warren.QueueStatus;
 import dev.warren.concurrent.SerialScheduler;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.KnownQueues;
-import dev.warren.rabbit.connection.QueueInspection;
+import dev.warren.transport.KnownQueues;
+import dev.warren.transport.QueueCounts;
+import dev.warren.transport.Queues;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -37,7 +37,7 @@ final class LoadMeters implements AutoCloseable {
   private final Set<String> registered = ConcurrentHashMap.newKeySet();
   private final SerialScheduler thread = new SerialScheduler("warren-load-meters");
 
-  LoadMeters(MeterRegistry registry, QueueLoads loads, Broker broker, Clock clock) {
+  LoadMeters(MeterRegistry registry, QueueLoads loads, Queues broker, Clock clock) {
     this.registry = registry;
     this.loads = loads;
     this.clock = clock;
@@ -56,7 +56,7 @@ final class LoadMeters implements AutoCloseable {
         "messages with new tasks that wait for an engine",
         tags,
         "",
-        () -> read(loads.intake(), QueueInspection.Count::ready));
+        () -> read(loads.intake(), QueueCounts::ready));
   }
 
   /** Begins to read. */

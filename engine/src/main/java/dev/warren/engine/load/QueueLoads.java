@@ -11,8 +11,8 @@ import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.QueueShare;
 import dev.warren.engine.worker.Throughput;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.QueueInspection;
+import dev.warren.transport.QueueCounts;
+import dev.warren.transport.Queues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,9 +36,9 @@ public final class QueueLoads implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(QueueLoads.class);
   private static final double MILLIS = 1_000;
 
-  private final Broker broker;
+  private final Queues broker;
   private final Backlogs backlogs;
-  private final StoredQueues rows;
+  private final StoredBacklog rows;
   private final WorkerRegistry workers;
   private final CeleryWorkers celery;
   private final RemoteControl commands;
@@ -47,17 +47,17 @@ public final class QueueLoads implements AutoCloseable {
   private final Clock clock;
   private final RefreshedValue<Map<String, QueueStatus>> queues;
   private final RefreshedValue<Stored> stored;
-  private volatile QueueInspection.@Nullable Count intake; // written by the reader of queues
+  private volatile @Nullable QueueCounts intake; // written by the reader of queues
   private final Map<String, Growth> growth = new ConcurrentHashMap<>();
 
   /** What the database knows: the outbox by queue, and the oldest published task of each queue. */
   private record Stored(Map<String, Backlog> outbox, Map<String, Instant> oldest) {}
 
   /** What counts in the database: with a broker, and where instances claim. */
-  record Counters(Backlogs backlogs, StoredQueues rows) {}
+  record Counters(Backlogs backlogs, StoredBacklog rows) {}
 
   QueueLoads(
-      Broker broker,
+      Queues broker,
       Counters counters,
       WorkerRegistry workers,
       CeleryWorkers celery,
@@ -113,7 +113,7 @@ public final class QueueLoads implements AutoCloseable {
   }
 
   /** The last known counts of the intake; null if they are unknown. Never blocks. */
-  public QueueInspection.@Nullable Count intake() {
+  public @Nullable QueueCounts intake() {
     return queues.latest() == null ? null : intake;
   }
 
@@ -190,7 +190,7 @@ public final class QueueLoads implements AutoCloseable {
     return all;
   }
 
-  private QueueInspection.@Nullable Count readIntake() {
+  private @Nullable QueueCounts readIntake() {
     try {
       return broker.intakeCount();
     } catch (WarrenException e) {
@@ -204,19 +204,10 @@ public final class QueueLoads implements AutoCloseable {
     for (String queue : broker.knownQueues().names()) {
       backlogs.oldestPublished(queue).ifPresent(due -> oldest.put(queue, due));
     }
-    if (broker.claimers() == null) {
-      return new Stored(backlogs.byQueue(clock.instant()), oldest);
-    }
-    // Due rows are in their queue, and so in its status.
-    Map<String, Backlog> outside = new HashMap<>(backlogs.turns(clock.instant()));
-    rows.byQueue()
-        .forEach((queue, its) -> {
-          outside.merge(queue, new Backlog(0, its.soon(), its.later(), null), Backlog::plus);
-          if (its.oldest() != null) {
-            oldest.merge(queue, its.oldest(), BinaryOperator.minBy(Comparator.naturalOrder()));
-          }
-        });
-    return new Stored(outside, oldest);
+    BinaryOperator<Instant> earlier = BinaryOperator.minBy(Comparator.naturalOrder());
+    return new Stored(
+        rows.outside(clock.instant(), (queue, since) -> oldest.merge(queue, since, earlier)),
+        oldest);
   }
 
   private Reading reading(QueueStatus status, Stored database) {
@@ -224,7 +215,7 @@ public final class QueueLoads implements AutoCloseable {
     Backlog outbox = database.outbox().getOrDefault(queue, Backlog.NONE);
     boolean isVague =
         workers.live().stream().anyMatch(one -> one.event().isVague() && one.consumes(queue));
-    long unadmitted = broker.claimers() == null ? 0 : outbox.due();
+    long unadmitted = rows.inQueue(outbox);
     return new Reading(
         queue,
         new Waiting(

@@ -7,8 +7,8 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.Broker;
 import dev.warren.time.Deadline;
+import dev.warren.transport.Queues;
 import dev.warren.wire.step.Claimers;
 import java.time.Clock;
 import java.time.Duration;
@@ -16,14 +16,16 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * The queues of instances that claim their tasks: a stored task is in its queue while its row is
- * due. Adds those to {@link Broker#queueStatus}, which has the direct tasks. Thread-safe; blocks,
+ * due. Adds those to {@link Queues#queueStatus}, which has the direct tasks. Thread-safe; blocks,
  * and throws {@link dev.warren.engine.db.StoreUnavailableException}.
  */
-public final class StoredQueues implements AutoCloseable {
+public final class StoredQueues implements StoredBacklog, AutoCloseable {
 
   /** It needs no column that PostgreSQL's index of due tasks lacks. */
   private static final String COUNTS =
@@ -51,26 +53,30 @@ public final class StoredQueues implements AutoCloseable {
   private static final int REST = 30;
   private static final Duration MAX_REST = Duration.ofMinutes(1);
 
-  private final Broker broker;
+  private final Claimers claimers;
+  private final Backlogs backlogs;
   private final Database database;
   private final WorkerRegistry workers;
   private final Clock clock;
   private Map<String, Backlog> latest = Map.of(); // guarded by this
   private Deadline stale = Deadline.in(Duration.ZERO); // guarded by this
 
-  StoredQueues(Broker broker, Database database, WorkerRegistry workers, Clock clock) {
-    this.broker = broker;
+  public StoredQueues(
+      Claimers claimers,
+      Backlogs backlogs,
+      Database database,
+      WorkerRegistry workers,
+      Clock clock) {
+    this.claimers = claimers;
+    this.backlogs = backlogs;
     this.database = database;
     this.workers = workers;
     this.clock = clock;
-    Claimers claimers = broker.claimers();
-    if (claimers != null) {
-      claimers.addsToStatus(this::withStored);
-    }
+    claimers.addsToStatus(this::withStored);
   }
 
   /** Returns the tasks that no instance has claimed, by queue. */
-  Map<String, Backlog> byQueue() {
+  private Map<String, Backlog> byQueue() {
     return database.idle().cached("stored queues", this::count);
   }
 
@@ -100,7 +106,7 @@ public final class StoredQueues implements AutoCloseable {
 
   private QueueStatus withStored(QueueStatus direct) {
     String queue = direct.name();
-    Set<String> others = broker.otherWorkers().answers().keySet();
+    Set<String> others = claimers.others().answers().keySet();
     int slots =
         workers.live().stream()
             .filter(one -> one.isOnline() && others.contains(one.name()) && listens(one, queue))
@@ -124,11 +130,25 @@ public final class StoredQueues implements AutoCloseable {
             .noneMatch(paused -> paused.asString("").equals(queue));
   }
 
-  /**
-   * Returns the place of a task that is due, as one in its queue. Far back, it counts as the last.
-   *
-   * @param row what {@link Backlogs#place} says
-   */
+  /** Due rows are in their queue, and so in its status. */
+  @Override
+  public Map<String, Backlog> outside(Instant now, BiConsumer<String, Instant> oldest) {
+    Map<String, Backlog> outside = new HashMap<>(backlogs.turns(now));
+    byQueue()
+        .forEach((queue, its) -> {
+          outside.merge(queue, new Backlog(0, its.soon(), its.later(), null), Backlog::plus);
+          Optional.ofNullable(its.oldest()).ifPresent(since -> oldest.accept(queue, since));
+        });
+    return outside;
+  }
+
+  @Override
+  public long inQueue(Backlog outside) {
+    return outside.due();
+  }
+
+  /** Far back, a task counts as the last. */
+  @Override
   public TaskPlace place(StoredTask task, TaskPlace row, QueueStatus queue) {
     long ahead =
         row.isPublished() // an instance has claimed it
@@ -148,9 +168,6 @@ public final class StoredQueues implements AutoCloseable {
 
   @Override
   public void close() {
-    Claimers claimers = broker.claimers();
-    if (claimers != null) {
-      claimers.addsToStatus(direct -> direct);
-    }
+    claimers.addsToStatus(direct -> direct);
   }
 }

@@ -1,15 +1,12 @@
 package dev.warren.engine.observe;
 
-import dev.warren.control.ControlSender;
 import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ObserveProperties.Observe;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.TaskEventListener;
+import dev.warren.transport.ControlBus;
 import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,8 +38,8 @@ class ObserveConfiguration {
   }
 
   @Bean(destroyMethod = "close")
-  TaskEventListener<ObservedTask> taskEvents(
-      Broker broker,
+  @Nullable AutoCloseable taskEvents(
+      ControlBus control,
       WireFormat wire,
       TaskReads database,
       Observer observer,
@@ -53,19 +50,15 @@ class ObserveConfiguration {
     TaskEventReader reader =
         new TaskEventReader(
             wire.mapper(), worker -> onlyQueue(workers, worker), clock, observer::drop);
-    TaskEventListener<ObservedTask> listener =
-        new TaskEventListener<>(
-            broker,
+    return properties.observe() != Observe.TASKS
+        ? null
+        : control.listenToTasks(
             () -> QUEUE + database.storeId(),
             reader::read,
             events -> {
               observer.add(events);
               starts.add(events);
             });
-    if (properties.observe() == Observe.TASKS) {
-      listener.start();
-    }
-    return listener;
   }
 
   /** Celery's workers do not say which of their queues a task comes from. */
@@ -81,7 +74,7 @@ class ObserveConfiguration {
 
   @Bean(destroyMethod = "close")
   EventSwitch eventSwitch(
-      ControlSender control, WorkerRegistry workers, ObserveProperties properties) {
+      ControlBus control, WorkerRegistry workers, ObserveProperties properties) {
     EventSwitch eventSwitch = new EventSwitch(workers::live, control::send, System::nanoTime);
     if (properties.observe() == Observe.TASKS) {
       eventSwitch.start();

@@ -8,9 +8,9 @@ import dev.warren.engine.schedule.ScheduleHealth;
 import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.schedule.WorkerDeclarations;
 import dev.warren.engine.worker.KnownWorker;
-import dev.warren.rabbit.Broker;
 import dev.warren.time.Deadline;
 import dev.warren.time.Pace;
+import dev.warren.transport.Queues;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
@@ -130,7 +130,7 @@ public final class ProblemList implements AutoCloseable {
             known.add(
                 new FoundProblem(Cause.SCHEDULE_BROKEN, id, 1, fault.detail(), fault.since())));
     Map<String, String> stalled = new HashMap<>(database.jobs().stalled());
-    stalled.putAll(situations.broker().consuming().leaderless().problems());
+    stalled.putAll(situations.broker().problems());
     stalled.forEach((job, why) ->
         known.add(
             new FoundProblem(
@@ -220,7 +220,7 @@ public final class ProblemList implements AutoCloseable {
   private void askWorkers(Situation is, boolean hasSchedules) {
     Census counted = is.store().census();
     boolean isNeeded =
-        is.broker() == Broker.State.UP
+        is.broker() == Queues.State.UP
             && (hasSchedules || (counted != null && !counted.counts().isEmpty()));
     try {
       situations.tasks().refresh(isNeeded ? is.workers().all() : List.of());

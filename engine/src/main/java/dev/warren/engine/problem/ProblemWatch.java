@@ -11,8 +11,8 @@ import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerTasks;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.QueueInspection;
+import dev.warren.transport.QueueCounts;
+import dev.warren.transport.Queues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,9 +91,9 @@ final class ProblemWatch {
     }
 
     List<FoundProblem> problems() {
-      if (is.broker() == Broker.State.DOWN) {
+      if (is.broker() == Queues.State.DOWN) {
         present(Cause.BROKER_UNAVAILABLE, null, 1, "The broker is away");
-      } else if (is.broker() == Broker.State.BLOCKED) {
+      } else if (is.broker() == Queues.State.BLOCKED) {
         lasting(Cause.BROKER_BLOCKED, null, 1, "The broker is short of memory or disk", FULL);
       }
       String refusal = is.store().refusal();
@@ -114,7 +114,7 @@ final class ProblemWatch {
       return found.stream().sorted(Comparator.comparing(FoundProblem::cause)).toList();
     }
 
-    private void intake(QueueInspection.@Nullable Count intake) {
+    private void intake(@Nullable QueueCounts intake) {
       if (intake == null || intake.ready() == 0) {
         return;
       }
@@ -197,7 +197,7 @@ final class ProblemWatch {
     private void keep(String queue) {
       for (Cause cause : List.of(Cause.NO_WORKER, Cause.QUEUE_FULL, Cause.DEAD_LETTERS)) {
         String key = key(cause, queue);
-        Instant since = is.broker() == Broker.State.DOWN ? null : began.get(key);
+        Instant since = is.broker() == Queues.State.DOWN ? null : began.get(key);
         if (since != null) {
           stillThere.put(key, since);
         }
@@ -227,7 +227,7 @@ final class ProblemWatch {
         if (queue.pause() == null) {
           turns(queue.name(), turns.get(queue.name()));
         }
-        if (is.broker() == Broker.State.UP && waiting.containsKey(queue.name())) {
+        if (is.broker() == Queues.State.UP && waiting.containsKey(queue.name())) {
           names(queue, waiting.get(queue.name()));
         }
       }
@@ -266,7 +266,7 @@ final class ProblemWatch {
 
     private void workers() {
       List<KnownWorker> online = is.workers().online();
-      if (online.isEmpty() && is.workers().areHeard() && is.broker() == Broker.State.UP) {
+      if (online.isEmpty() && is.workers().areHeard() && is.broker() == Queues.State.UP) {
         // After an outage of the broker, workers need a moment to connect again.
         lasting(Cause.WORKERS_ABSENT, null, 1, "No worker reports", NO_WORKER);
       }

@@ -5,8 +5,8 @@ import dev.warren.engine.console.ProducerInstance;
 import dev.warren.engine.load.Backlog;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.worker.KnownWorker;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.QueueInspection;
+import dev.warren.transport.QueueCounts;
+import dev.warren.transport.Queues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Situation(
     Instant now,
-    Broker.State broker,
-    QueueInspection.@Nullable Count intake,
+    Queues.State broker,
+    @Nullable QueueCounts intake,
     List<QueueSituation> queues,
     Workers workers,
     Store store,

@@ -9,13 +9,13 @@ import dev.warren.engine.problem.Situation.QueueSituation;
 import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.engine.worker.WorkerTasks;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import java.time.Duration;
 import java.time.Instant;
 
 /** Collects what this engine knows. Thread-safe; never blocks. */
 record SituationReader(
-    Broker broker,
+    Queues broker,
     QueueLoads loads,
     PausedQueues paused,
     ObserveProperties observe,

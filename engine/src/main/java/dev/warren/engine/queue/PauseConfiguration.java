@@ -1,14 +1,15 @@
 package dev.warren.engine.queue;
 
-import dev.warren.control.PauseLog;
+import dev.warren.WarrenSettings;
 import dev.warren.engine.ReviewProperties;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.InitializingBean;
@@ -20,21 +21,26 @@ import org.springframework.context.annotation.Import;
 /** Assembles what pauses queues. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ReviewProperties.class)
-@Import({PauseLog.class, QueuePauses.class})
+@Import({QueuePauses.class})
 class PauseConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(PauseConfiguration.class);
 
-  /** Read once before anything is published. */
+  /** Read once before anything is published. An epoch begins if older messages may be stale. */
   @Bean
   PausedQueues pausedQueues(
-      Pauses store, QueueNames names, Broker broker, ReviewProperties review, Clock clock) {
+      Pauses store,
+      QueueNames names,
+      WarrenSettings settings,
+      Predicate<Pauses> beginsEpoch,
+      ReviewProperties review,
+      Clock clock) {
     PausedQueues paused = new PausedQueues(clock);
     Instant restoredAt = review.restoredAt();
     // With either setting, the start fails without the database.
     if (review.holdForReview() || (restoredAt != null && !store.hasEpochSince(restoredAt))) {
       Set<String> queues = new TreeSet<>(names.all());
-      queues.addAll(broker.settings().queues().keySet());
+      queues.addAll(settings.queues().keySet());
       store.holdForReview(queues, clock.instant());
       store.beginEpoch(clock.instant()); // last, because it records that the queues are held
       paused.set(store.all());
@@ -46,7 +52,7 @@ class PauseConfiguration {
       return paused;
     }
     try {
-      if (broker.inProcess() == null && store.wasInOneProcess()) {
+      if (beginsEpoch.test(store)) {
         store.beginEpoch(clock.instant());
       }
       paused.set(store.all());
@@ -72,7 +78,7 @@ class PauseConfiguration {
 
   @Bean(initMethod = "start", destroyMethod = "close")
   QueueDiscovery queueDiscovery(
-      Broker broker, QueueNames names, WorkerRegistry workers, Clock clock) {
+      Queues broker, QueueNames names, WorkerRegistry workers, Clock clock) {
     return new QueueDiscovery(broker, names, workers, clock);
   }
 }

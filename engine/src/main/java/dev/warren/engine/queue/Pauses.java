@@ -96,7 +96,7 @@ public final class Pauses {
   }
 
   /** Returns whether a broker in a process was the last to have the store's tasks. */
-  boolean wasInOneProcess() {
+  public boolean wasInOneProcess() {
     return database
         .standalone("select holder not like 'rabbitmq%' from engine_lease")
         .query(Boolean.class)

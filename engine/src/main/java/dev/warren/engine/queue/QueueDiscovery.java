@@ -4,10 +4,9 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.KnownQueues;
-import dev.warren.rabbit.connection.QueueState;
 import dev.warren.time.Deadline;
+import dev.warren.transport.KnownQueues;
+import dev.warren.transport.Queues;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
@@ -30,7 +29,7 @@ public final class QueueDiscovery implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(QueueDiscovery.class);
 
-  private final Broker broker;
+  private final Queues broker;
   private final KnownQueues known;
   private final QueueNames store;
   private final WorkerRegistry workers;
@@ -41,7 +40,7 @@ public final class QueueDiscovery implements AutoCloseable {
   private Deadline compare = Deadline.in(Duration.ZERO);
   private Deadline renew = Deadline.in(COMPARE_EVERY);
 
-  QueueDiscovery(Broker broker, QueueNames store, WorkerRegistry workers, Clock clock) {
+  QueueDiscovery(Queues broker, QueueNames store, WorkerRegistry workers, Clock clock) {
     this.broker = broker;
     this.known = broker.knownQueues();
     this.store = store;
@@ -71,10 +70,7 @@ public final class QueueDiscovery implements AutoCloseable {
     Set<String> learned = Set.copyOf(known.learned());
     try {
       if (isDue || !learned.equals(asked)) {
-        known.found(
-            learned.stream()
-                .filter(queue -> broker.queueState(queue) == QueueState.THERE)
-                .toList());
+        known.found(learned.stream().filter(broker::exists).toList());
         asked = learned;
       }
     } catch (BrokerUnavailableException e) {

@@ -2,11 +2,10 @@ package dev.warren.engine.queue;
 
 import dev.warren.WarrenException;
 import dev.warren.concurrent.SerialScheduler;
-import dev.warren.control.ControlSender;
-import dev.warren.control.PauseLog;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
+import dev.warren.transport.ControlBus;
 import dev.warren.wire.Precondition;
 import dev.warren.wire.celery.ControlRequest;
 import jakarta.annotation.PostConstruct;
@@ -35,8 +34,8 @@ import tools.jackson.databind.JsonNode;
  *   <li><b>Q3</b> Connected workers receive the change as a command.
  *   <li><b>Q4</b> Once an hour each pause is written again, because the stream has a bound.
  *   <li><b>Q5</b> A worker may miss a command, or be unknown here. So all workers get the latest
- *       change of each queue every {@link PauseLog#REPEATED_EVERY}. Celery's workers, which know no
- *       pause, get their command every 5 s until they obey.
+ *       change of each queue every {@link ControlBus#PAUSES_REPEATED_EVERY}. Celery's workers,
+ *       which know no pause, get their command every 5 s until they obey.
  * </ol>
  */
 public final class QueuePauses implements AutoCloseable {
@@ -49,10 +48,9 @@ public final class QueuePauses implements AutoCloseable {
 
   private final Pauses store;
   private final PausedQueues paused;
-  private final PauseLog stream;
   private final WorkerRegistry workers;
   private final RemoteControl commands;
-  private final ControlSender control;
+  private final ControlBus control;
   private volatile List<QueuePause> latest = List.of(); // outlasts an outage of the database
   private final SerialScheduler repeating = new SerialScheduler("warren-pauses-repeat");
   private final Clock clock;
@@ -61,15 +59,13 @@ public final class QueuePauses implements AutoCloseable {
   QueuePauses(
       Pauses store,
       PausedQueues paused,
-      PauseLog stream,
       WorkerRegistry workers,
       RemoteControl commands,
-      ControlSender control,
+      ControlBus control,
       Clock clock) {
     this.control = control;
     this.store = store;
     this.paused = paused;
-    this.stream = stream;
     this.workers = workers;
     this.commands = commands;
     this.clock = clock;
@@ -80,7 +76,7 @@ public final class QueuePauses implements AutoCloseable {
   void start() {
     thread.nowAndEvery(REFRESH, this::refresh);
     thread.nowAndEvery(UPKEEP, this::announceMissing);
-    repeating.nowAndEvery(PauseLog.REPEATED_EVERY, () -> latest.forEach(this::broadcast));
+    repeating.nowAndEvery(ControlBus.PAUSES_REPEATED_EVERY, () -> latest.forEach(this::broadcast));
     thread.nowAndEvery(
         REPEAT, () -> store.all().stream().filter(QueuePause::paused).forEach(this::write));
   }
@@ -198,7 +194,7 @@ public final class QueuePauses implements AutoCloseable {
   /** Writes a change for workers that are not connected; returns whether the broker has it. */
   boolean write(QueuePause pause) {
     try {
-      stream.write(ControlRequest.toAll(command(pause), arguments(pause), null), TIMEOUT);
+      control.keepPause(ControlRequest.toAll(command(pause), arguments(pause), null), TIMEOUT);
       store.announced(pause);
       return true;
     } catch (InterruptedException e) {

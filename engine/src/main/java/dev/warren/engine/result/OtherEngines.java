@@ -10,22 +10,20 @@ import org.jspecify.annotations.Nullable;
 /** Connects the callers that wait here to the ends that other engines record. Thread-safe. */
 @NullMarked
 public final class OtherEngines implements AutoCloseable {
-  private final Broker broker;
   private final WireFormat wire;
   private final TaskWatch watch;
   private final AfterCommit after;
   private @Nullable EngineNews news; // guarded by this
 
-  public OtherEngines(Broker broker, WireFormat wire, TaskWatch watch, AfterCommit after) {
-    this.broker = broker;
+  public OtherEngines(WireFormat wire, TaskWatch watch, AfterCommit after) {
     this.wire = wire;
     this.watch = watch;
     this.after = after;
   }
 
-  /** Joins the engines that share a queue of results. A broker in this process has no others. */
-  public synchronized void join(String resultQueue) {
-    if (news == null && broker.inProcess() == null) {
+  /** Joins the engines that share a queue of results. */
+  public synchronized void join(Broker broker, String resultQueue) {
+    if (news == null) {
       String store = resultQueue.substring(WireFormat.STORE_REPLIES.length());
       news = new EngineNews(broker, wire, store, watch::endedElsewhere);
       watch.whileAwaited(news::awaited);

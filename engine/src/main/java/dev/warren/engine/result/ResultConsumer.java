@@ -6,12 +6,10 @@ import dev.warren.concurrent.SerialScheduler;
 import dev.warren.control.LostTaskDetector;
 import dev.warren.engine.FailPoint;
 import dev.warren.rabbit.reply.ReplyBatches;
-import dev.warren.time.Deadline;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,12 +22,9 @@ import org.slf4j.LoggerFactory;
 public final class ResultConsumer implements AutoCloseable {
 
   private static final Duration PAUSE = Duration.ofMillis(500);
-  private static final Duration LONGEST_DRAIN = Duration.ofSeconds(10);
-  private static final Duration DRAIN_POLL = Duration.ofMillis(5);
   private static final Logger log = LoggerFactory.getLogger(ResultConsumer.class);
 
   private final ResultQueue queue;
-  private final boolean drains;
   private final Function<String, ReplyBatches> consumer;
   private final Function<ReplyBatches, LostTaskDetector> search;
   private final SerialScheduler starter = new SerialScheduler("warren-results-start");
@@ -40,15 +35,11 @@ public final class ResultConsumer implements AutoCloseable {
   /**
    * @param consumer creates the consumer of a queue
    * @param search creates the search for lost tasks
-   * @param drains whether to record the replies that wait before closing, because the broker would
-   *     lose them
    */
   public ResultConsumer(
       ResultQueue queue,
       Function<String, ReplyBatches> consumer,
-      Function<ReplyBatches, LostTaskDetector> search,
-      boolean drains) {
-    this.drains = drains;
+      Function<ReplyBatches, LostTaskDetector> search) {
     this.queue = queue;
     this.consumer = consumer;
     this.search = search;
@@ -140,20 +131,8 @@ public final class ResultConsumer implements AutoCloseable {
         lost.close();
       }
       if (results != null) {
-        drain(results);
         results.close();
       }
-    }
-  }
-
-  private void drain(ReplyBatches replies) {
-    Deadline end = Deadline.in(LONGEST_DRAIN);
-    try {
-      while (drains && !end.hasPassed() && replies.waiting() > 0) {
-        LockSupport.parkNanos(DRAIN_POLL.toNanos());
-      }
-    } catch (BrokerUnavailableException e) {
-      log.debug("The broker is closed; tasks without a result run again", e);
     }
   }
 }

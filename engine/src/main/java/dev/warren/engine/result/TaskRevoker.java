@@ -1,7 +1,7 @@
 package dev.warren.engine.result;
 
-import dev.warren.control.ControlSender;
 import dev.warren.engine.task.StoredTask;
+import dev.warren.wire.step.Life;
 import java.util.Collection;
 
 /** Asks all workers to skip or stop tasks. */
@@ -24,8 +24,6 @@ public interface TaskRevoker {
 
   private static String messageId(StoredTask task) {
     String id = task.idInMessage().toString();
-    return task.life() != null && task.mayHaveForerunner()
-        ? ControlSender.ofLife(id, task.life())
-        : id;
+    return task.life() != null && task.mayHaveForerunner() ? Life.ofRevoked(id, task.life()) : id;
   }
 }

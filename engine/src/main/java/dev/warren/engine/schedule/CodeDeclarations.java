@@ -8,7 +8,7 @@ import dev.warren.engine.schedule.StoredSchedule.Declaration;
 import dev.warren.engine.schedule.StoredSchedule.Progress;
 import dev.warren.engine.schedule.StoredSchedule.Status;
 import dev.warren.engine.task.TaskState;
-import dev.warren.rabbit.KnownQueues;
+import dev.warren.transport.KnownQueues;
 import dev.warren.wire.RefusalException;
 import java.time.Clock;
 import java.time.Duration;

@@ -9,12 +9,14 @@ import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.logging.OncePerMinute;
-import dev.warren.rabbit.Broker;
 import dev.warren.schedule.DurationText;
 import dev.warren.time.Deadline;
+import dev.warren.transport.Transport;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.codec.OneLine;
+import dev.warren.wire.step.Claimers;
+import dev.warren.wire.step.OtherWorkers;
 import jakarta.annotation.PostConstruct;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -56,7 +58,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   private final RemoteControl commands;
   private final CodeDeclarations declarations;
   private final boolean isEnabled;
-  private final Broker broker;
+  private final OtherWorkers others;
   private final String intake;
 
   private final Deadline discovery = Deadline.in(DISCOVERY);
@@ -98,13 +100,14 @@ public final class WorkerDeclarations implements AutoCloseable {
       RemoteControl commands,
       CodeDeclarations declarations,
       SchedulesProperties properties,
-      Broker broker) {
+      Transport broker,
+      Claimers claimers) {
     this.workers = workers;
     this.commands = commands;
     this.declarations = declarations;
     this.isEnabled = properties.fromCode();
     this.intake = broker.settings().intake();
-    this.broker = broker;
+    this.others = claimers.others();
     this.awaitsOwnWorker =
         isEnabled && broker.ownEngine().exists() && !broker.ownEngine().lacksWorker();
   }
@@ -181,7 +184,7 @@ public final class WorkerDeclarations implements AutoCloseable {
 
   private synchronized void check() {
     // Read before the workers, so that none is missed that was in the store by then.
-    Instant knownUntil = broker.claimers() == null ? Instant.MAX : broker.otherWorkers().readAt();
+    Instant knownUntil = others.readAt();
     Map<String, Set<String>> live = new HashMap<>(); // the queues of the workers with each hash
     List<KnownWorker> online =
         workers.all().stream().filter(KnownWorker::isOnline).filter(this::isOfThisStore).toList();
@@ -212,7 +215,7 @@ public final class WorkerDeclarations implements AutoCloseable {
     List<String> names = online.stream().map(KnownWorker::name).toList();
     List<KnownWorker> own = online.stream().filter(one -> commands.reaches(one.name())).toList();
     try {
-      if (haveAnswered(online) && names.containsAll(broker.otherWorkers().answers().keySet())) {
+      if (haveAnswered(online) && names.containsAll(others.answers().keySet())) {
         pauseRemoved(online, newest.keySet(), knownUntil);
       }
       if (!own.isEmpty() && haveAnswered(own)) {
@@ -224,7 +227,7 @@ public final class WorkerDeclarations implements AutoCloseable {
   }
 
   private void pauseRemoved(List<KnownWorker> online, Set<String> declared, Instant knownUntil) {
-    boolean isAlone = broker.inProcess() != null && !broker.otherWorkers().haveExisted();
+    boolean isAlone = !others.haveExisted();
     Set<Build> builds = new HashSet<>();
     online.forEach(worker -> builds.add(build(worker.event().warren("schedules"))));
     builds.removeIf(build -> build.application().isEmpty());
@@ -253,8 +256,8 @@ public final class WorkerDeclarations implements AutoCloseable {
   }
 
   private void share(String worker, @Nullable Declared declared) {
-    if (declared != null && broker.claimers() != null && commands.reaches(worker)) {
-      broker.otherWorkers().share(worker, COMMAND, declared.answer);
+    if (declared != null && commands.reaches(worker)) {
+      others.share(worker, COMMAND, declared.answer);
     }
   }
 

@@ -1,16 +1,14 @@
 package dev.warren.engine.submit;
 
-import dev.warren.QueueSettings;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.queue.PausedQueues;
-import dev.warren.rabbit.Broker;
 import dev.warren.time.Deadline;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.ToIntFunction;
 
 /**
  * Keeps the {@code max-length} of queues whose tasks pass no broker. It counts a queue's due rows,
@@ -26,14 +24,18 @@ public final class QueueBounds {
 
   private record Room(long tasks, Deadline valid) {}
 
-  private final Broker broker;
+  private final ToIntFunction<String> bounds;
   private final Database database;
   private final PausedQueues paused;
   private final Clock clock;
   private final Map<String, Room> rooms = new HashMap<>(); // by queue; guarded by this
 
-  public QueueBounds(Broker broker, Database database, PausedQueues paused, Clock clock) {
-    this.broker = broker;
+  /**
+   * @param bounds gives the bound of a queue, or 0 if this class keeps none for it
+   */
+  public QueueBounds(
+      ToIntFunction<String> bounds, Database database, PausedQueues paused, Clock clock) {
+    this.bounds = bounds;
     this.database = database;
     this.paused = paused;
     this.clock = clock;
@@ -41,7 +43,7 @@ public final class QueueBounds {
 
   /** Returns whether a new task of this queue needs {@link #takeRoom}. Never blocks. */
   boolean applyTo(String queue) {
-    return broker.claimers() != null && bound(queue) > 0 && !paused.isPaused(queue);
+    return bounds.applyAsInt(queue) > 0 && !paused.isPaused(queue);
   }
 
   /** Returns false if the queue is full. May block for the database. */
@@ -57,7 +59,7 @@ public final class QueueBounds {
   }
 
   private Room count(String queue) {
-    int bound = bound(queue);
+    int bound = bounds.applyAsInt(queue);
     long due =
         database
             .standalone(DUE)
@@ -67,10 +69,5 @@ public final class QueueBounds {
             .query(Long.class)
             .single();
     return new Room(bound - due, Deadline.in(due < bound ? WITH_ROOM : WHILE_FULL));
-  }
-
-  private int bound(String queue) {
-    QueueSettings settings = broker.settingsInEffect(queue);
-    return Objects.requireNonNullElse(settings.maxLength(), 0);
   }
 }

@@ -24,7 +24,7 @@ import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCapacity;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
@@ -84,7 +84,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
    * @param sendsMessages false if workers claim their tasks from the store
    */
   public record Route(
-      Supplier<Broker.State> broker, Predicate<String> isKept, boolean sendsMessages) {}
+      Supplier<Queues.State> broker, Predicate<String> isKept, boolean sendsMessages) {}
 
   private final Route route;
   private final TaskPublisher publisher;

@@ -1,7 +1,7 @@
 package dev.warren.engine.why;
 
 import dev.warren.concurrent.SerialScheduler;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;
@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 /** Remembers since when the broker is in its state, to the second. Thread-safe. */
 public final class BrokerWatch implements AutoCloseable {
 
-  private final Supplier<Broker.State> broker;
+  private final Supplier<Queues.State> broker;
   private final Clock clock;
   private final SerialScheduler thread = new SerialScheduler("warren-broker-watch");
-  private Broker.State state; // guarded by this
+  private Queues.State state; // guarded by this
   private Instant since; // guarded by this
 
-  BrokerWatch(Broker broker, Clock clock) {
+  BrokerWatch(Queues broker, Clock clock) {
     this.broker = broker::state;
     this.clock = clock;
     this.state = broker.state();
@@ -31,7 +31,7 @@ public final class BrokerWatch implements AutoCloseable {
 
   /** When the broker's current state began, as far as this producer knows. */
   synchronized Instant since() {
-    Broker.State now = broker.get();
+    Queues.State now = broker.get();
     if (now != state) {
       state = now;
       since = clock.instant();

@@ -4,7 +4,7 @@ import dev.warren.QueueStatus;
 import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.load.Backlogs;
-import dev.warren.engine.load.StoredQueues;
+import dev.warren.engine.load.StoredBacklog;
 import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.load.Work;
 import dev.warren.engine.queue.PausedQueues;
@@ -16,7 +16,7 @@ import dev.warren.engine.why.Facts.Silence;
 import dev.warren.engine.why.Facts.WorkerFacts;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,20 +39,20 @@ public final class FactFinder {
   private static final int MOST_LONG_TASKS = 3;
   private static final double MILLIS = 1_000;
 
-  private final Broker broker;
+  private final Queues broker;
   private final BrokerWatch watch;
   private final Backlogs backlogs;
-  private final StoredQueues rows;
+  private final StoredBacklog rows;
   private final PausedQueues paused;
   private final WorkerRegistry workers;
   private final RemoteControl commands;
   private final Clock clock;
 
   FactFinder(
-      Broker broker,
+      Queues broker,
       BrokerWatch watch,
       Backlogs backlogs,
-      StoredQueues rows,
+      StoredBacklog rows,
       PausedQueues paused,
       WorkerRegistry workers,
       RemoteControl commands,
@@ -89,16 +89,12 @@ public final class FactFinder {
   }
 
   private Facts find(StoredTask task, @Nullable String messageId) {
-    Broker.State state = broker.state();
+    Queues.State state = broker.state();
     TaskPlace place = backlogs.place(task.id(), task.queue()).orElse(null);
     boolean isParked = place == null && task.takesTurns() && !task.state().isFinished();
-    QueueStatus queue = state == Broker.State.DOWN ? null : status(task.queue());
+    QueueStatus queue = state == Queues.State.DOWN ? null : status(task.queue());
     boolean isDue = task.dueAt() == null || !task.dueAt().isAfter(clock.instant());
-    if (broker.claimers() != null
-        && place != null
-        && queue != null
-        && isDue
-        && task.state() != TaskState.STARTED) {
+    if (place != null && queue != null && isDue && task.state() != TaskState.STARTED) {
       place = rows.place(task, place, queue);
     }
     return new Facts(
@@ -106,7 +102,7 @@ public final class FactFinder {
         place,
         paused.find(task.queue()).orElse(null),
         new BrokerFacts(state, watch.since(), queue),
-        workers(task, messageId, queue, state != Broker.State.DOWN && !task.state().isFinished()),
+        workers(task, messageId, queue, state != Queues.State.DOWN && !task.state().isFinished()),
         clock.instant(),
         isParked ? backlogs.held(task, clock.instant()) : null);
   }

@@ -5,7 +5,7 @@ import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.load.TaskPlace;
 import dev.warren.engine.queue.QueuePause;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +34,7 @@ record Facts(
    * @param since when its state began, as far as this producer knows
    * @param queue the task's queue; null if it is missing, or if the broker is unavailable
    */
-  record BrokerFacts(Broker.State state, Instant since, @Nullable QueueStatus queue) {}
+  record BrokerFacts(Queues.State state, Instant since, @Nullable QueueStatus queue) {}
 
   /**
    * What the workers say.

@@ -8,7 +8,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.why.Facts.Silence;
 import dev.warren.engine.why.Facts.WorkerFacts;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import dev.warren.wire.step.LaterSteps;
 import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
@@ -178,11 +178,11 @@ final class Reasons {
   // --- from the broker ---------------------------------------------------------------------------
 
   private void broker() {
-    Broker.State state = facts.broker().state();
-    if (state == Broker.State.DOWN) {
+    Queues.State state = facts.broker().state();
+    if (state == Queues.State.DOWN) {
       add("broker-unavailable", "the broker is not connected")
           .with("since", facts.broker().since());
-    } else if (state == Broker.State.BLOCKED) {
+    } else if (state == Queues.State.BLOCKED) {
       add("broker-blocked", "the broker takes no messages, because it is short of memory or disk")
           .with("since", facts.broker().since());
     }
@@ -191,7 +191,7 @@ final class Reasons {
   /** Why the task is not published. Another reason may explain that already. */
   private void outbox(TaskPlace place) {
     QueueStatus queue = facts.broker().queue();
-    if (facts.broker().state() == Broker.State.UP && queue == null) {
+    if (facts.broker().state() == Queues.State.UP && queue == null) {
       add("queue-missing", "queue '%s' does not exist on the broker".formatted(task.queue()));
     } else if (queue != null && queue.isFull()) {
       add("queue-full", "the queue is full; the task follows when there is room")

@@ -1,19 +1,20 @@
 package dev.warren.engine.worker;
 
-import dev.warren.control.ControlSender;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.ObserveProperties;
 import dev.warren.engine.ObserveProperties.Observe;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.search.KnownSecrets;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.KnownQueues;
-import dev.warren.rabbit.WorkerEventListener;
+import dev.warren.transport.ControlBus;
+import dev.warren.transport.KnownQueues;
+import dev.warren.transport.Transport;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
+import dev.warren.wire.step.Claimers;
 import java.time.Clock;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -26,13 +27,18 @@ import tools.jackson.databind.json.JsonMapper;
 /** Listens to workers, and lets other parts of the producer send commands to them. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ObserveProperties.class)
-@Import({CeleryWorkers.class, RemoteControl.class})
+@Import({CeleryWorkers.class})
 class WorkersConfiguration {
 
   private static final Logger log = LoggerFactory.getLogger(WorkersConfiguration.class);
 
   @Bean
-  Throughput throughput(Broker broker) {
+  RemoteControl remoteControl(ControlBus control, Claimers claimers, Transport transport) {
+    return new RemoteControl(control, claimers, transport.clock());
+  }
+
+  @Bean
+  Throughput throughput(Transport broker) {
     return new Throughput(broker.knownQueues().names(), System::nanoTime);
   }
 
@@ -42,23 +48,19 @@ class WorkersConfiguration {
   }
 
   @Bean(destroyMethod = "close")
-  WorkerEventListener workerEvents(
-      Broker broker,
+  @Nullable AutoCloseable workerEvents(
+      Transport broker,
       WireFormat wire,
-      ControlSender control,
+      ControlBus control,
       WorkerRegistry registry,
       KnownSecrets secrets,
       Clock clock,
       ObserveProperties properties) {
-    WorkerEventListener listener =
-        new WorkerEventListener(
-            broker,
+    return properties.observe() == Observe.OFF
+        ? null
+        : control.listenToWorkers(
             () -> control.send(ControlRequest.toAll("heartbeat", Map.of(), null)),
             body -> add(registry, secrets, broker.knownQueues(), wire.mapper(), body, clock));
-    if (properties.observe() != Observe.OFF) {
-      listener.start();
-    }
-    return listener;
   }
 
   /** Anyone who may publish on the virtual host can send such a message. */

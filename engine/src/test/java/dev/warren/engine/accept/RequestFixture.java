@@ -6,7 +6,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskProperties;
 import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.request.RequestBinder;
-import dev.warren.rabbit.KnownQueues;
+import dev.warren.transport.KnownQueues;
 import dev.warren.wire.WireFormat;
 import jakarta.validation.Validation;
 import java.time.Clock;

@@ -32,7 +32,6 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStory;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.CheckpointFormat;
 import dev.warren.wire.step.FailedStep;

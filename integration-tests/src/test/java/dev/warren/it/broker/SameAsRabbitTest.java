@@ -9,7 +9,6 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.Turn;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

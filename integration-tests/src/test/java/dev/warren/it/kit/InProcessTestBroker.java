@@ -2,7 +2,6 @@ package dev.warren.it.kit;
 
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.rabbit.StandIns;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;

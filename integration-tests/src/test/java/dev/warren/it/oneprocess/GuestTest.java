@@ -14,7 +14,6 @@ import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.jdbc.WarrenJdbcAutoConfiguration;
 import dev.warren.producer.embed.WarrenConsoleAutoConfiguration;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.pool.PoolWorker;

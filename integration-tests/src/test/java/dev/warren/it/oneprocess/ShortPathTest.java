@@ -15,7 +15,6 @@ import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.StatementCounter;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
-import dev.warren.rabbit.inprocess.InProcessBroker;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;

@@ -20,9 +20,9 @@ import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.RequiredScope;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.deadletter.DeadLetter;
-import dev.warren.rabbit.deadletter.DeadLetters;
+import dev.warren.transport.DeadLetter;
+import dev.warren.transport.DeadLetters;
+import dev.warren.transport.Queues;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import io.swagger.v3.oas.annotations.Operation;
@@ -62,16 +62,17 @@ public final class DeadLetterController {
   private static final String TASK = "the task's name";
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
 
-  private final Broker broker;
+  private final Queues broker;
   private final DeadLetters deadLetters;
   private final ObjectBody body;
   private final DeadLettersApi stored;
 
-  DeadLetterController(Broker broker, ObjectBody body, DeadLettersApi stored) {
+  DeadLetterController(
+      Queues broker, DeadLetters deadLetters, ObjectBody body, DeadLettersApi stored) {
     this.stored = stored;
     this.broker = broker;
     this.body = body;
-    this.deadLetters = new DeadLetters(broker);
+    this.deadLetters = deadLetters;
   }
 
   /** The oldest dead letters of a queue. */
@@ -152,7 +153,7 @@ public final class DeadLetterController {
       @QueryParam(QueryParam.LIMIT) @Min(1) @Max(Parameters.LARGEST_PAGE) @Nullable Integer limit,
       Principal caller) {
     int most = Parameters.pageSize(limit);
-    List<DeadLetter> letters = at(queue, () -> deadLetters.list(queue, most, BRIEF));
+    List<DeadLetter> letters = at(queue, () -> deadLetters.list(queue, most, BRIEF, one -> true));
     return new DeadLetterListView(
         queue,
         letters.stream()

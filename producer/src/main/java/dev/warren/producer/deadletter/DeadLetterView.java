@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.warren.producer.security.Scope;
 import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.rabbit.deadletter.DeadLetter;
+import dev.warren.transport.DeadLetter;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Secrets;

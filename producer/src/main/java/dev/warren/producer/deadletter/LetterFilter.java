@@ -1,6 +1,6 @@
 package dev.warren.producer.deadletter;
 
-import dev.warren.rabbit.deadletter.DeadLetter;
+import dev.warren.transport.DeadLetter;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

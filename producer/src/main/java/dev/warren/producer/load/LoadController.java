@@ -5,7 +5,7 @@ import dev.warren.engine.load.QueueLoad;
 import dev.warren.producer.queue.QueueController;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Answers how many slots a queue needs, for autoscalers. */
 @RestController
 @RequestMapping(path = "/api/v1/queues/{name}/load", produces = MediaType.APPLICATION_JSON_VALUE)
-record LoadController(Broker broker, QueuesApi queues) {
+record LoadController(Queues broker, QueuesApi queues) {
 
   private static final Duration TARGET = Duration.ofMinutes(1);
   private static final Duration LONGEST_TARGET = Duration.ofHours(1);

@@ -5,7 +5,8 @@ import dev.warren.WarrenException.NoSuchQueueException;
 import dev.warren.engine.api.QueuesApi;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
+import dev.warren.transport.Transport;
 import dev.warren.wire.codec.OneLine;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
@@ -34,14 +35,14 @@ public final class QueueController {
    */
   private static final int MAX_QUESTIONS = 16;
 
-  private final Broker broker;
+  private final Transport broker;
   private final QueuesApi queues;
   private final Semaphore questions = new Semaphore(MAX_QUESTIONS);
 
   /**
    * @throws ConfigurationException if the name of a queue cannot occur in a path
    */
-  QueueController(Broker broker, QueuesApi queues) {
+  QueueController(Transport broker, QueuesApi queues) {
     this.broker = broker;
     this.queues = queues;
     broker.settings().queues().keySet().forEach(QueueController::requireAddressable);
@@ -70,7 +71,7 @@ public final class QueueController {
     return ask(() -> status(name));
   }
 
-  public static void requireKnown(Broker broker, String name) {
+  public static void requireKnown(Queues broker, String name) {
     if (!broker.knownQueues().accepts(name)) {
       throw new ProblemException(
           Problem.QUEUE_NOT_FOUND,

@@ -3,8 +3,8 @@ package dev.warren.producer.queue;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.api.WorkersApi;
-import dev.warren.rabbit.Broker;
 import dev.warren.time.Deadline;
+import dev.warren.transport.Queues;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
 import java.util.Map;
@@ -26,13 +26,13 @@ final class TaskNamesController {
   /** How long an answer is used again, so that callers cannot flood the workers with questions. */
   private static final Duration FRESH = Duration.ofSeconds(2);
 
-  private final Broker broker;
+  private final Queues broker;
   private final RemoteControl commands;
   private final WorkersApi workers;
   private @Nullable TaskNamesView latest; // guarded by this
   private Deadline stale = Deadline.in(Duration.ZERO); // guarded by this
 
-  TaskNamesController(Broker broker, RemoteControl commands, WorkersApi workers) {
+  TaskNamesController(Queues broker, RemoteControl commands, WorkersApi workers) {
     this.broker = broker;
     this.commands = commands;
     this.workers = workers;

@@ -4,7 +4,7 @@ import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.api.WorkersApi;
 import dev.warren.producer.web.Parameters;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import dev.warren.wire.codec.Json;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 /** Answers which arguments a task takes, as its workers describe them. */
 @RestController
 @RequestMapping(path = "/api/v1/task-names/parameters", produces = MediaType.APPLICATION_JSON_VALUE)
-record TaskParametersController(Broker broker, RemoteControl commands, WorkersApi workers) {
+record TaskParametersController(Queues broker, RemoteControl commands, WorkersApi workers) {
 
   private static final Duration QUESTION = Duration.ofSeconds(1);
 

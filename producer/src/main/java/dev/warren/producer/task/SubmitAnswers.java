@@ -12,7 +12,7 @@ import dev.warren.producer.web.IdempotencyKey;
 import dev.warren.producer.web.InflightBytes;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import dev.warren.wire.codec.Causes;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -48,10 +48,10 @@ final class SubmitAnswers {
   private static final int MOST_HELD = 64;
 
   private final Semaphore held = new Semaphore(MOST_HELD);
-  private final Broker broker;
+  private final Queues broker;
   private final InflightBytes inflight;
 
-  SubmitAnswers(Broker broker, InflightBytes inflight) {
+  SubmitAnswers(Queues broker, InflightBytes inflight) {
     this.inflight = inflight;
     this.broker = broker;
   }

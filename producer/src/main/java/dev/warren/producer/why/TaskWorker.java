@@ -7,7 +7,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.worker.WorkerAnswer;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Asks the worker of a running task about the task. Thread-safe; blocks for 2 s at most. */
 @Component
-record TaskWorker(Broker broker, RemoteControl commands) {
+record TaskWorker(Queues broker, RemoteControl commands) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

@@ -10,7 +10,7 @@ import dev.warren.producer.web.JsonBody;
 import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import dev.warren.wire.codec.OneLine;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 @RestController
 @RequestMapping(path = "/api/v1/workers", produces = MediaType.APPLICATION_JSON_VALUE)
 public record WorkerController(
-    Broker broker, WorkersApi workers, RemoteControl commands, ObjectBody body) {
+    Queues broker, WorkersApi workers, RemoteControl commands, ObjectBody body) {
 
   private static final Duration QUESTION = Duration.ofSeconds(1);
 

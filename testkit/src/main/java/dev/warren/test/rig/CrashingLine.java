@@ -4,7 +4,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
-import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.step.StepLine;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,182 +1,207 @@
 package dev.warren.test.rig;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
-import dev.warren.rabbit.connection.AmqpMessages;
-import dev.warren.rabbit.inprocess.Turnstile;
-import dev.warren.rabbit.inprocess.Turnstile.HeldMessage;
-import dev.warren.rabbit.publish.DelayHeaders;
-import dev.warren.wire.ChordMessage;
 import dev.warren.wire.TaskMessage;
-import dev.warren.wire.WireFormat;
-import dev.warren.wire.codec.WireMessage;
-import dev.warren.wire.step.Ticket;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Comparator;
+import dev.warren.wire.step.ClaimedTask;
+import dev.warren.wire.step.Claimer;
+import dev.warren.wire.step.GiveBack;
+import dev.warren.worker.batch.BatchRules;
+import dev.warren.worker.claim.EmbeddedSource;
+import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.job.Job;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.job.StoreRuns;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.runtime.WorkerRuntime;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the messages that the broker gives to the worker. One thread at a time. */
-final class Deliveries {
+/**
+ * Drives the two sources of the worker by hand: one task at a time, in the order of the calls. One
+ * thread at a time steps it.
+ */
+final class Deliveries implements Claimer {
+
+  /** A queue in memory, or the same one in the store. */
+  private record Lane(String queue, boolean isStored) {}
+
   private final Site site;
-  private final Turnstile turnstile;
-  private final WireFormat wire;
   private final Faults faults;
   private final Runs runs;
 
-  /**
-   * @param identity what all copies of the message share; empty for a duplicate
-   */
-  private record Passed(HeldMessage message, String id, List<@Nullable Object> identity) {}
+  /** The lanes of the calls that have not had their turn. */
+  private final Queue<Lane> calls = new ConcurrentLinkedQueue<>();
 
-  /** The messages that may come again, the latest first. */
-  private final Deque<Passed> once = new ArrayDeque<>();
+  /** The tasks that have run, and may come again; the latest first. */
+  private final Deque<Duplicate> duplicates = new ConcurrentLinkedDeque<>();
 
-  /** A second run sends its followers a second time. Those have run twice already. */
-  private final Set<List<@Nullable Object>> twice = new HashSet<>();
-
+  private volatile @Nullable WorkerRuntime worker; // set once
+  private volatile @Nullable String wanted; // the queue of the claim that is under way
+  private @Nullable String onlyTask; // its name, or null for any
   private long passed;
 
-  Deliveries(Site site, WireFormat wire, Faults faults, Runs runs) {
+  Deliveries(Site site, Faults faults, Runs runs) {
     this.site = site;
-    this.turnstile = site.broker.turnstile();
-    this.wire = wire;
     this.faults = faults;
     this.runs = runs;
   }
 
-  /**
-   * Grows with each task that has left its queue; not with a chord that only looks for its results.
-   */
+  void attach(WorkerRuntime runtime) {
+    worker = runtime;
+    source().stepByHand(this);
+    runtime.lifecycle().observe(this::settles);
+  }
+
+  private EmbeddedSource source() {
+    return (EmbeddedSource) Objects.requireNonNull(worker).source();
+  }
+
+  /** Notes a call, so that its task runs in its turn. */
+  void called(String queue, boolean isStored) {
+    calls.add(new Lane(queue, isStored));
+  }
+
+  /** Returns how many tasks the worker holds, or whose outcomes it writes. */
+  int held() {
+    WorkerRuntime runtime = worker;
+    return runtime == null
+        ? 0
+        : runtime.lifecycle().unsettled().unsettled().size()
+            + (source().stored().isWriting() ? Rig.SLOTS : 0);
+  }
+
+  /** Grows with each task that has left its queue. */
   long progress() {
     return passed + runs.begun();
   }
 
-  /** Delivers the task that has waited longest. Returns false if there is none. */
+  /** Begins the task that has waited longest. Returns false if there is none. */
   boolean passTask() {
-    return pass(turnstile.next(site::isConsumed).orElse(null), turnstile::pass);
-  }
-
-  /** Delivers the next call of the task whose batch gathers. Returns false if there is none. */
-  boolean passCallToBatch() {
-    return pass(
-        runs.gatheringTask()
-            .flatMap(task -> turnstile.nextOfTask(site::isConsumed, task))
-            .orElse(null),
-        turnstile::passBeyondPrefetch);
-  }
-
-  private boolean pass(
-      @Nullable HeldMessage next, BiConsumer<HeldMessage, BasicProperties> deliver) {
-    if (next == null) {
-      return false;
-    }
-    BasicProperties properties = next.properties();
-    WireMessage message = AmqpMessages.read(properties, next.body());
-    TaskMessage task = wire.readTask(message).value();
-    passed += task != null && ChordMessage.is(task) ? 0 : 1;
-    if (task != null) {
-      runs.requireNoLoop(task);
-    }
-    if (task != null && faults.deliversTwice()) {
-      List<@Nullable Object> identity =
-          Arrays.asList(
-              task.id(),
-              task.task(),
-              task.retries(),
-              Ticket.of(message.headers(), task.lostAttempts()),
-              Arrays.hashCode(next.body()));
-      if (twice.contains(identity)) {
-        turnstile.drop(next);
+    for (Lane lane = calls.poll(); lane != null; lane = calls.poll()) {
+      if (pass(lane, null)) {
         return true;
       }
-      once.push(new Passed(next, task.id(), identity));
     }
-    deliver.accept(next, properties);
+    return passAny(null);
+  }
+
+  /** Begins the next call of the task whose batch gathers. Returns false if there is none. */
+  boolean passCallToBatch() {
+    return runs.gatheringTask().filter(this::passAny).isPresent();
+  }
+
+  private boolean passAny(@Nullable String task) {
+    WorkerRuntime runtime = worker;
+    return runtime != null
+        && runtime.queueNames().stream()
+            .anyMatch(
+                queue -> pass(new Lane(queue, false), task) || pass(new Lane(queue, true), task));
+  }
+
+  private boolean pass(Lane lane, @Nullable String task) {
+    if (worker == null
+        || site.transport.isStopped
+        || !site.isConsumed(lane.queue)
+        || source().consuming().getOrDefault(lane.queue, 0) == 0) {
+      return false;
+    }
+    long before = passed;
+    if (!lane.isStored) {
+      passed +=
+          source().direct().step(lane.queue, call -> task == null || task.equals(call.task()))
+              ? 1
+              : 0;
+    } else if (!site.transport.filled.contains(lane.queue)) {
+      onlyTask = task;
+      wanted = lane.queue;
+      try {
+        site.engine.claim();
+      } finally {
+        wanted = null;
+      }
+    }
+    return passed > before;
+  }
+
+  @Override
+  public Offer offer() {
+    Offer all = source().stored().offer();
+    String queue = wanted;
+    return queue == null
+        ? all
+        : new Offer(
+            all.worker(),
+            Map.of(queue, 1),
+            all.names(),
+            all.plain(),
+            all.durable(),
+            all.plainCode(),
+            all.durableCode());
+  }
+
+  @Override
+  public Room reserve() {
+    return wanted == null ? Room.NONE : new Room(onlyTask == null ? 1 : BatchRules.LARGEST, false);
+  }
+
+  @Override
+  public Room reserve(int tasks) {
+    return Room.NONE;
+  }
+
+  /** For a batch, the engine has claimed many. All but the first call of its task go back. */
+  @Override
+  public void run(Room room, List<? extends ClaimedTask> claimed) {
+    List<ClaimedTask> others = new ArrayList<>(claimed);
+    claimed.stream()
+        .filter(one -> onlyTask == null || onlyTask.equals(one.read().task()))
+        .findFirst()
+        .ifPresent(first -> {
+          others.remove(first);
+          passed++;
+          source().stored().run(Room.NONE, List.of(first));
+        });
+    others.stream()
+        .map(one -> one.giveBack(GiveBack.UNBEGUN))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  private void settles(Job job, TaskMessage task, Outcome outcome) {
+    if (outcome instanceof Outcome.UnknownTask unknown) {
+      runs.unknown(task, unknown.error());
+    }
+    TaskRegistry registry = Objects.requireNonNull(worker).registry();
+    // A store refuses the claim of such a copy.
+    boolean claims =
+        StoreRuns.isStored(task)
+            && (registry.isDurable(task.task()) || registry.isOnce(task.task()));
+    if (runs.takeEnded(task.id()) && !claims && !(job instanceof Duplicate)) {
+      duplicates.push(new Duplicate(worker.lifecycle(), job, task));
+    }
+  }
+
+  /** Delivers a task again that has run. Returns false if there is none. */
+  boolean passDuplicate() {
+    Duplicate copy = duplicates.poll();
+    if (copy == null || !faults.deliversTwice()) {
+      return false;
+    }
+    JobLifecycle lifecycle = Objects.requireNonNull(worker).lifecycle();
+    lifecycle.unsettled().add(copy);
+    lifecycle.slots().threads().execute(() -> lifecycle.handle(copy));
     return true;
   }
 
-  /**
-   * Delivers a task again that has run. Returns false if there is none. The copy does not ask for a
-   * claim, as most messages on RabbitMQ do not; a task that is durable or has {@code once} claims
-   * anyway.
-   */
-  boolean passDuplicate() {
-    for (Passed first = once.poll(); first != null; first = once.poll()) {
-      if (runs.takeEnded(first.id) && !first.identity.isEmpty() && faults.deliversTwice()) {
-        twice.add(first.identity);
-        BasicProperties properties = first.message.properties();
-        Map<String, Object> headers = new HashMap<>(properties.getHeaders());
-        headers.remove(Ticket.CLAIM);
-        turnstile.pass(first.message, properties.builder().headers(headers).build());
-        once.push(new Passed(first.message, first.id, List.of()));
-        return true;
-      }
-    }
-    return false;
-  }
-
-  // --- delays ------------------------------------------------------------------------------------
-
-  /**
-   * The delayed messages that are due, the earliest first; and the chords that wait for results.
-   */
-  List<HeldMessage> dueDelays() {
-    return turnstile.waiting(Site::isDelayLevel).stream()
-        .filter(delayed -> !due(delayed).isAfter(site.now()))
-        .sorted(Comparator.comparing(this::due))
-        .toList();
-  }
-
-  /** Gives a delayed message to the worker's mover, as one whose time in the levels is over. */
-  void passDelayed(HeldMessage delayed) {
-    long now = site.clock.millis();
-    turnstile.pass(
-        delayed,
-        DelayHeaders.moved(
-            DelayHeaders.withHeaders(delayed.properties(), Map.of(DelayHeaders.DUE, now)),
-            0,
-            now,
-            now));
-  }
-
-  /** The next time at which a delayed message is due. */
-  Optional<Instant> nextDue() {
-    return turnstile.waiting(Site::isDelayLevel).stream()
-        .map(this::due)
-        .filter(site.now()::isBefore)
-        .min(Comparator.naturalOrder());
-  }
-
-  /**
-   * A chord looks for its results whenever all else is done, instead of every few seconds of a long
-   * wait.
-   */
-  private Instant due(HeldMessage delayed) {
-    BasicProperties properties = delayed.properties();
-    WireMessage message = AmqpMessages.read(properties, delayed.body());
-    TaskMessage chord =
-        ChordMessage.TASK.equals(WireFormat.taskName(message))
-            ? wire.readTask(message).value()
-            : null;
-    if (chord != null && (chord.eta() == null || !chord.eta().isAfter(site.now()))) {
-      return site.now();
-    }
-    return Instant.ofEpochMilli(
-        Objects.requireNonNullElse(DelayHeaders.number(properties, DelayHeaders.DUE), 0L));
-  }
-
   void clear() {
-    once.clear();
-    twice.clear();
+    calls.clear();
+    duplicates.clear();
   }
 }

@@ -2,7 +2,6 @@ package dev.warren.test.rig;
 
 import dev.warren.WarrenException;
 import dev.warren.concurrent.Threads;
-import dev.warren.rabbit.inprocess.Turnstile.HeldMessage;
 import dev.warren.time.Deadline;
 import java.time.Duration;
 import java.util.Deque;
@@ -86,7 +85,7 @@ final class Drain implements AutoCloseable {
     until(() -> false);
   }
 
-  /** Lets all messages arrive that are on their way, and begins no task. */
+  /** Lets all arrive that is on its way, and begins no task. */
   void settle() {
     until(() -> true);
   }
@@ -109,11 +108,11 @@ final class Drain implements AutoCloseable {
         if (endWaitThatIsDone(before)
             || deliveries.passCallToBatch()
             || runs.stepBatches()
-            || passTask()) {
+            || deliveries.passTask()) {
           patience = new Patience();
         } else if (!retriedAt.equals(List.of(deliveries.progress(), before))) {
           retriedAt = List.of(deliveries.progress(), before);
-          retry();
+          site.engine.retry();
         } else if ((isFeeding || !endWaitsInVain(before)) && !patience.pause()) {
           throw stuck("a map or a stream is sent");
         }
@@ -131,26 +130,32 @@ final class Drain implements AutoCloseable {
 
   private void awaitQuiet() throws InterruptedException {
     for (Patience patience = new Patience(); ; ) {
-      boolean hasOutboxRows = !site.broker.isStopped() && client.outboxes.hasRows();
+      boolean hasOutboxRows = !site.transport.isStopped && client.outboxes.hasRows();
       while (!isQuiet()) {
         if (!patience.pause()) {
-          throw stuck("all messages have arrived");
+          throw stuck("all outcomes have arrived");
         }
       }
-      if (!hasOutboxRows && !site.engine.step(1 + blocked()) && isQuiet()) {
+      if (!hasOutboxRows
+          && !site.transport.ring()
+          && !site.engine.step(1 + blocked())
+          && isQuiet()) {
         break;
       }
       if (!patience.pause()) {
         throw stuck(hasOutboxRows ? "the outbox is empty" : "the engine is idle");
       }
     }
-    runs.requireKnownTasks();
+    runs.requireNoMistake();
     client.requireNoRefusal();
   }
 
   private boolean isQuiet() {
     boolean awaitsCallbacks = waits.stream().noneMatch(Wait::isOfCallback);
-    return site.isQuiet(blocked(), () -> client.isBusy(awaitsCallbacks));
+    // Work passes from part to part without a gap, and this asks the parts in that order.
+    return deliveries.held() <= blocked()
+        && !site.engine.isBusy()
+        && !client.isBusy(awaitsCallbacks);
   }
 
   /** A task also counts if it rests while a second thread waits, which may do so on its behalf. */
@@ -178,19 +183,6 @@ final class Drain implements AutoCloseable {
       }
     }
     return false;
-  }
-
-  private boolean passTask() {
-    return !site.broker.isStopped() && deliveries.passTask();
-  }
-
-  private void retry() throws InterruptedException {
-    site.engine.retry();
-    for (HeldMessage delayed :
-        site.broker.isStopped() ? List.<HeldMessage>of() : deliveries.dueDelays()) {
-      deliveries.passDelayed(delayed);
-      Patience.await("a delayed task is in its queue", this::isQuiet);
-    }
   }
 
   /** Returns false if a task still runs that does not wait for the kit. */

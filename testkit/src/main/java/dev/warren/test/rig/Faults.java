@@ -1,8 +1,8 @@
 package dev.warren.test.rig;
 
 import dev.warren.wire.TaskMessage;
-import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.step.StepLine;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

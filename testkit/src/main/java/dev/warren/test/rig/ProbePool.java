@@ -50,17 +50,11 @@ final class ProbePool implements WorkerPool {
     String queue = queueName();
     if (Objects.requireNonNullElse(call.queue(), queue).equals(queue)
         && !rig.site.isConsumed(queue)
-        && !rig.broker().settings().queues().containsKey(queue)) {
+        && !rig.client.settings().queues().containsKey(queue)) {
       throw new AssertionError(
           "no worker consumes queue '%s'; if it is another application's, name it in warren.queues"
               .formatted(queue));
     }
-  }
-
-  /** Waits for the broker's answer, so that tasks run in the order of their calls. */
-  private <R> AsyncResult<R> sent(AsyncResult<R> handle) {
-    Patience.await("the broker has answered for task " + handle.id(), handle.acceptance()::isDone);
-    return started(handle);
   }
 
   /** Does not wait, because the feeder may wait for room. */
@@ -72,23 +66,23 @@ final class ProbePool implements WorkerPool {
   private <R> AsyncResult<R> started(AsyncResult<R> handle) {
     rig.runs.submitted(handle.id());
     rig.submitted();
-    boolean isRefused = rig.site.broker.isStopped();
+    boolean isRefused = rig.site.transport.isStopped;
     return new ProbeResult<>(
-        handle, rig.drain, () -> isRefused && rig.site.broker.isStopped(), () -> false);
+        handle, rig.drain, () -> isRefused && rig.site.transport.isStopped, () -> false);
   }
 
   @Override
   public <R> AsyncResult<R> applyAsync(TaskCall<R> given) {
     TaskCall<R> call = warren.interceptors().apply(given);
     record(call);
-    return sent(pool.applyAsync(call));
+    return started(pool.applyAsync(call));
   }
 
   @Override
   public <R> AsyncResult<R> applyAsync(Chain<R> given) {
     Chain<R> chain = warren.interceptors().apply(given);
     chain.links().forEach(link -> record(link.call()));
-    return sent(pool.applyAsync(chain));
+    return started(pool.applyAsync(chain));
   }
 
   @Override

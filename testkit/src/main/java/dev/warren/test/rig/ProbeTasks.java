@@ -73,7 +73,12 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
             all,
             entry -> {
               rig.underWay.outboxes.written(entry.id());
-              return goesAnotherWay.test(entry);
+              boolean isTaken = goesAnotherWay.test(entry);
+              if (!isTaken) {
+                rig.site.transport.requireUp();
+              }
+              rig.called(entry);
+              return isTaken;
             });
     ids.forEach(id -> rig.runs.submitted(id.toString()));
     rig.submitted();
@@ -83,6 +88,7 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   @Override
   public <T extends @Nullable Object, R> StoredMap<R> map(
       TaskCall<R> call, Iterable<T> items, int chunkSize) {
+    rig.site.transport.requireUp();
     Iterable<T> recorded =
         () ->
             StreamSupport.stream(items.spliterator(), false)
@@ -109,6 +115,7 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   @Override
   public Entry write(TaskCall<?> call) {
     Entry entry = intake.write(seen(call, true));
+    rig.called(entry);
     rig.underWay.outboxes.written(entry.id());
     rig.runs.submitted(entry.id().toString());
     Transactions.whenOver(isCommitted -> {
@@ -122,7 +129,9 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   @Override
   public CompletableFuture<Void> send(Entry entry) {
     CompletableFuture<Void> sent =
-        intake.send(entry).thenRun(() -> rig.underWay.storedUnseen(entry.id()));
+        CompletableFuture.runAsync(rig.site.transport::requireUp, Runnable::run)
+            .thenCompose(up -> intake.send(entry))
+            .thenRun(() -> rig.underWay.storedUnseen(entry.id()));
     Patience.await("the engine has stored task " + entry.id(), sent::isDone);
     rig.submitted();
     return sent;
@@ -171,6 +180,7 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   /** A test sees what its transactions have committed, so that it does not depend on chance. */
   @Override
   protected void beforeQuery(boolean isForChange) {
+    rig.site.transport.requireUp();
     if (!rig.drain.isInside()) {
       rig.drain.settle();
     }

@@ -10,7 +10,7 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
-import dev.warren.client.RabbitWarren;
+import dev.warren.client.EmbeddedWarren;
 import dev.warren.client.submit.Interceptors;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -20,7 +20,7 @@ import tools.jackson.core.type.TypeReference;
 /** The real client, whose calls are recorded and whose waits run tasks. Thread-safe. */
 final class ProbeWarren implements Warren {
   private final Rig rig;
-  private final RabbitWarren client;
+  private final EmbeddedWarren client;
   private final BiConsumer<TaskCall<?>, Boolean> recorder;
   private final StoredTasks stored;
 
@@ -60,7 +60,7 @@ final class ProbeWarren implements Warren {
 
   @Override
   public WorkerPool pool() {
-    return pool(client.broker().settings().defaultQueue());
+    return pool(client.settings().defaultQueue());
   }
 
   @Override

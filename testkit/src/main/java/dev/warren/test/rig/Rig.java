@@ -5,25 +5,25 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
-import dev.warren.client.RabbitWarren;
+import dev.warren.client.EmbeddedWarren;
+import dev.warren.client.stored.Intake;
 import dev.warren.concurrent.Threads;
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.engine.api.LimitsApi;
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.LocalEngine;
-import dev.warren.rabbit.inprocess.InProcessBroker.QueueView;
-import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.transport.Transport;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.declare.PlainTasks;
 import dev.warren.worker.execute.IsolationRouter;
-import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
+import dev.warren.worker.local.MemoryHub;
 import dev.warren.worker.runtime.WorkerRuntime;
+import dev.warren.worker.slot.Slots;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Clock;
 import java.time.Duration;
@@ -40,7 +40,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -57,14 +56,13 @@ public final class Rig implements AutoCloseable {
       Executors.newCachedThreadPool(Threads.named("warren-test"));
 
   final Site site;
-  final RabbitWarren client;
+  final EmbeddedWarren client;
   final UnderWay underWay;
   final Runs runs;
   final Drain drain;
   final StoredHandles handles = new StoredHandles(this);
 
   private final Faults faults = new Faults();
-  private final Broker broker;
   private final Deliveries deliveries;
   private final boolean isInline;
   private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -72,19 +70,18 @@ public final class Rig implements AutoCloseable {
   private volatile boolean isBorrowed; // set once
   private volatile CompletableFuture<@Nullable Void> brokerIsBack =
       CompletableFuture.completedFuture(null);
-  private volatile List<QueueView> beforeTheStop = List.of();
 
   private Rig(Site site, WireFormat wire, boolean isInline) {
     this.site = site;
     this.isInline = isInline;
-    wire.clock().follow(site.clock);
-    this.broker = new Broker(site.broker, site.ofTheEngine.settings(), "warren-test");
-    broker.start();
-    broker.ownEngine().onlyEngine(site.engine.bean(LocalEngine.class));
-    this.client = (RabbitWarren) RabbitWarren.on(broker, wire, WarrenTelemetry.NONE);
+    wire.clock().follow(clock());
+    this.client =
+        new EmbeddedWarren(site.transport, wire, WarrenTelemetry.NONE, UnaryOperator.identity());
+    client.fixChunks();
     this.underWay = new UnderWay(site, client);
     this.runs = new Runs(faults);
-    this.deliveries = new Deliveries(site, wire, faults, runs);
+    this.deliveries = new Deliveries(site, faults, runs);
+    site.transport.submitted = queue -> deliveries.called(queue, false);
     this.drain = new Drain(site, runs, deliveries, underWay);
   }
 
@@ -132,7 +129,7 @@ public final class Rig implements AutoCloseable {
         WorkerProperties.defaults().withConcurrency(SLOTS).withQueues(queues);
 
     return new WorkerRuntime(
-        broker,
+        site.transport,
         wire,
         tasks,
         properties,
@@ -154,8 +151,11 @@ public final class Rig implements AutoCloseable {
   /** Takes charge of a worker that has not started. */
   public void attach(WorkerRuntime runtime) {
     runtime.queueNames().forEach(site::consume);
-    runtime.surroundRuns(runs::run);
-    runs.attach(runtime.batches());
+    Slots slots = runtime.lifecycle().slots();
+    ((IsolationRouter) slots.executor()).runAllInThreads();
+    slots.surround(runs::run);
+    runs.attach(slots.batches());
+    deliveries.attach(runtime);
     worker = runtime;
   }
 
@@ -165,23 +165,13 @@ public final class Rig implements AutoCloseable {
     if (runtime != null && runtime.registry().names().isEmpty()) {
       site.consumeNothing();
     } else if (runtime != null) {
-      runtime.registry().countRatesBy(site.clock);
+      runtime.registry().countRatesBy(site.transport.clock());
       Patience.await(
           "the worker is ready",
-          () ->
-              runtime.health().reasonNotReady() == null
-                  && site.engine.knows(runtime.name())
-                  && isMovingDelays());
+          () -> runtime.health().reasonNotReady() == null && site.engine.knows(runtime.name()));
     }
     runApart(() ->
         Patience.await("the engine has the worker's schedules", site.engine::readDeclarations));
-  }
-
-  private boolean isMovingDelays() {
-    return site.broker.queues(Site::isDelayLevel).stream()
-            .filter(level -> level.consumers() > 0)
-            .count()
-        == DelayLevels.LEVELS;
   }
 
   /**
@@ -195,13 +185,18 @@ public final class Rig implements AutoCloseable {
     return new ProbeWarren(this, recorder, around);
   }
 
-  /** The application's connections. */
-  public Broker broker() {
-    return broker;
+  public Transport transport() {
+    return site.transport;
+  }
+
+  /** Notes a stored call, so that its task runs in its turn. */
+  void called(Intake.Entry entry) {
+    Optional.ofNullable(entry.parsed())
+        .ifPresent(call -> deliveries.called(call.path("queue").asString(""), true));
   }
 
   public Clock clock() {
-    return site.clock;
+    return site.transport.clock();
   }
 
   public Faults faults() {
@@ -240,9 +235,9 @@ public final class Rig implements AutoCloseable {
 
   /** Moves the time, and runs all that is due on the way. */
   public void advance(Duration time) {
-    Instant end = site.now().plus(time);
+    Instant end = site.transport.now().plus(time);
     drain.all();
-    while (site.now().isBefore(end)) {
+    while (site.transport.now().isBefore(end)) {
       runApart(() -> moveTowards(end));
       drain.all();
     }
@@ -253,8 +248,8 @@ public final class Rig implements AutoCloseable {
   }
 
   private void moveTowards(Instant end) {
-    site.moveTo(
-        Stream.of(site.engine.nextDue(), deliveries.nextDue())
+    site.transport.moveTo(
+        Stream.of(site.engine.nextDue(), site.transport.nextDue())
             .flatMap(Optional::stream)
             .reduce(end, (one, other) -> other.isBefore(one) ? other : one));
     site.engine.keepHouse();
@@ -301,24 +296,30 @@ public final class Rig implements AutoCloseable {
 
   /** From now on a queue rejects each task. */
   public void fillQueue(String queue) {
-    QueueSettings settings = broker.settings().queue(queue);
+    QueueSettings settings = client.settings().queue(queue);
     if (settings.maxLength() != null && !settings.isBounded()) {
       throw new IllegalArgumentException(
           "queue '%s' is never full, because its settings say that it has no bound; give it one for this test"
               .formatted(queue));
     }
-    site.broker.turnstile().fill(queue);
+    site.transport.filled.add(queue);
   }
 
-  /** Closes all connections, and accepts none until {@link #heal}. */
+  /** Lets nothing run, and refuses all calls, until {@link #heal}. */
   public void stopBroker() {
-    if (!site.broker.isStopped()) {
+    if (!site.transport.isStopped) {
       drain.settle();
-      beforeTheStop = site.workQueues();
       brokerIsBack = new CompletableFuture<>();
-      broker.ownEngine().onlyEngine(null); // calls fail as they would on RabbitMQ
-      site.broker.stop();
+      site.transport.isStopped = true;
     }
+  }
+
+  /** Ends all faults. */
+  public void heal() {
+    faults.heal();
+    site.transport.filled.clear();
+    site.transport.isStopped = false;
+    brokerIsBack.complete(null);
   }
 
   /** Completes once the broker is not stopped. */
@@ -326,29 +327,9 @@ public final class Rig implements AutoCloseable {
     return brokerIsBack;
   }
 
-  /** Ends all faults. */
-  public void heal() {
-    faults.heal();
-    site.broker.turnstile().makeRoom();
-    if (site.broker.isStopped()) {
-      site.broker.resume();
-      site.ofTheEngine.start();
-      broker.start();
-      Map<String, Integer> wanted =
-          beforeTheStop.stream().collect(Collectors.toMap(QueueView::name, QueueView::consumers));
-      Patience.await(
-          "all consumers are back",
-          () ->
-              site.workQueues().stream()
-                  .allMatch(queue -> queue.consumers() >= wanted.getOrDefault(queue.name(), 0)));
-      broker.ownEngine().onlyEngine(site.engine.bean(LocalEngine.class));
-      brokerIsBack.complete(null);
-    }
-  }
-
   // --- the end of a test -------------------------------------------------------------------------
 
-  /** Ends all faults, and drops the tasks that wait in the broker. */
+  /** Ends all faults, and drops the tasks that wait in memory. */
   public void empty() {
     heal();
     underWay.stopFeeds();
@@ -359,8 +340,10 @@ public final class Rig implements AutoCloseable {
             () ->
                 !runs.stepBatches()
                     && !underWay.outboxes.hasRows()
-                    && site.isQuiet(0, () -> underWay.isBusy(true))));
-    site.broker.turnstile().clear(queue -> false);
+                    && deliveries.held() == 0
+                    && !site.engine.isBusy()
+                    && !underWay.isBusy(true)));
+    ((MemoryHub) site.transport.workers()).clear();
   }
 
   /** Forgets all tasks, items and faults, and returns to the present. */
@@ -370,7 +353,7 @@ public final class Rig implements AutoCloseable {
     handles.clear();
     deliveries.clear();
     runs.clear();
-    site.returnToThePresent();
+    site.transport.returnToThePresent();
     runApart(site.engine::clear);
     begin();
   }
@@ -384,21 +367,19 @@ public final class Rig implements AutoCloseable {
     drain.close();
     if (!isBorrowed) {
       client.close();
-      broker.close();
       site.close();
       return;
     }
     try {
       empty();
-      broker.close();
-      Patience.await("the engine is idle", () -> site.isQuiet(0, () -> false));
-      runApart(site::giveBack);
+      runApart(() -> {
+        stopThreads();
+        site.giveBack();
+      });
     } catch (RuntimeException | Error e) {
-      broker.close();
+      HELPERS.execute(this::stopThreads);
       site.close();
       throw e;
-    } finally {
-      HELPERS.execute(this::stopThreads); // a graceful stop takes up to a second
     }
   }
 

@@ -1,12 +1,12 @@
 package dev.warren.test.rig;
 
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.slot.Batches;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,7 +32,7 @@ final class Runs {
   private final Map<String, Integer> depths = new ConcurrentHashMap<>();
   private final Set<String> ended = ConcurrentHashMap.newKeySet();
   private final AtomicLong begun = new AtomicLong();
-  private final AtomicReference<@Nullable String> unknown = new AtomicReference<>();
+  private final AtomicReference<@Nullable String> mistake = new AtomicReference<>();
 
   private volatile @Nullable Batches batches; // set once; null without a worker
 
@@ -41,6 +41,7 @@ final class Runs {
   }
 
   void attach(Batches ofTheWorker) {
+    ofTheWorker.stepByHand();
     batches = ofTheWorker;
   }
 
@@ -84,14 +85,12 @@ final class Runs {
 
   /** Surrounds each run of the worker. */
   Outcome run(TaskMessage task, Supplier<Outcome> code) {
+    noteLoop(task);
     Run run = batches != null && batches.gathers(task) ? null : enter(task);
     try {
       Outcome outcome = faults.run(task, code);
-      if (outcome.kind() == Outcome.Kind.UNKNOWN_TASK) {
-        unknown.set(
-            "task %s goes nowhere: %s"
-                .formatted(task.task(), Objects.requireNonNull(outcome.error()).message()));
-      } else if (outcome.kind() != Outcome.Kind.LOST && faults.deliversTwice()) {
+      if (!(outcome instanceof Outcome.Lost || outcome instanceof Outcome.UnknownTask)
+          && faults.deliversTwice()) {
         ended.add(task.id());
       }
       return outcome;
@@ -124,11 +123,16 @@ final class Runs {
     return ended.remove(id);
   }
 
+  /** Notes a task that no bean has. */
+  void unknown(TaskMessage task, TaskError why) {
+    mistake.set("task %s goes nowhere: %s".formatted(task.task(), why.message()));
+  }
+
   /**
-   * @throws AssertionError once for a task that no bean has
+   * @throws AssertionError once for a task that no bean has, or for a loop
    */
-  void requireKnownTasks() {
-    String why = unknown.getAndSet(null);
+  void requireNoMistake() {
+    String why = mistake.getAndSet(null);
     if (why != null) {
       throw new AssertionError(why);
     }
@@ -142,15 +146,13 @@ final class Runs {
     }
   }
 
-  /**
-   * @throws AssertionError if a task is the last of too many that have submitted each other
-   */
-  void requireNoLoop(TaskMessage task) {
+  /** Notes if a task is the last of too many that have submitted each other. */
+  private void noteLoop(TaskMessage task) {
     String parent = task.canvas().parentId();
     int inherited = parent == null ? 0 : depths.getOrDefault(parent, 0) + 1;
     int depth = depths.merge(task.id(), inherited, Math::max);
     if (depth > DEEPEST) {
-      throw new AssertionError(
+      mistake.set(
           "the drain does not end: task %s submits itself, directly or through others, %d times in a row"
               .formatted(task.task(), DEEPEST));
     }
@@ -164,6 +166,6 @@ final class Runs {
   void clear() {
     depths.clear();
     ended.clear();
-    unknown.set(null);
+    mistake.set(null);
   }
 }

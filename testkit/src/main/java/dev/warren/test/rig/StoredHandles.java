@@ -30,7 +30,7 @@ final class StoredHandles {
   }
 
   private boolean isEnding(AsyncResult<?> handle, boolean ifUnknown) {
-    return !rig.site.broker.isStopped()
+    return !rig.site.transport.isStopped
         && rig.site
             .engine
             .bean(QueriesApi.class)

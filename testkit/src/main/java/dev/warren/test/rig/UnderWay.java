@@ -1,7 +1,7 @@
 package dev.warren.test.rig;
 
 import dev.warren.AsyncResult;
-import dev.warren.client.RabbitWarren;
+import dev.warren.client.EmbeddedWarren;
 import dev.warren.client.result.MapResult;
 import dev.warren.client.submit.ItemStream;
 import dev.warren.engine.api.QueriesApi;
@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
-/** What the application's client has begun, and the broker does not show. Thread-safe. */
+/** What the application's client has begun in the background. Thread-safe. */
 final class UnderWay {
   /**
    * @param stop ends it
@@ -23,12 +23,12 @@ final class UnderWay {
       String queue, BooleanSupplier isFeeding, BooleanSupplier isOver, Runnable stop) {}
 
   private final Site site;
-  private final RabbitWarren client;
+  private final EmbeddedWarren client;
   private final Queue<Feed> feeds = new ConcurrentLinkedQueue<>();
   final OutboxGuard outboxes = new OutboxGuard();
   private final Queue<UUID> unanswered = new ConcurrentLinkedQueue<>();
 
-  UnderWay(Site site, RabbitWarren client) {
+  UnderWay(Site site, EmbeddedWarren client) {
     this.site = site;
     this.client = client;
   }
@@ -37,11 +37,9 @@ final class UnderWay {
     return client.callbacks().isInCallback();
   }
 
-  /** Whether it decodes a result, runs a callback, or publishes. */
+  /** Whether it decodes a result, or runs a callback. */
   boolean isBusy(boolean withCallbacks) {
-    return client.results().isBusy()
-        || (withCallbacks && client.callbacks().isBusy())
-        || client.broker().isSending();
+    return client.results().isBusy() || (withCallbacks && client.callbacks().isBusy());
   }
 
   /** Notes a map, a group or a chord, which is sent in the background. */
@@ -57,15 +55,15 @@ final class UnderWay {
   }
 
   /**
-   * Whether more tasks will reach the broker by themselves, or as soon as others have left their
+   * Whether more tasks will reach their queue by themselves, or as soon as others have left their
    * queue.
    */
   boolean isFeeding() {
     feeds.removeIf(feed -> feed.isOver.getAsBoolean());
-    return !site.broker.isStopped()
+    return !site.transport.isStopped
         && feeds.stream()
             .anyMatch(feed ->
-                feed.isFeeding.getAsBoolean() && !site.broker.turnstile().isFilled(feed.queue));
+                feed.isFeeding.getAsBoolean() && !site.transport.filled.contains(feed.queue));
   }
 
   /** Notes a stored task whose caller does not learn of a refusal. */

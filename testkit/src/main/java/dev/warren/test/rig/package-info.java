@@ -1,6 +1,6 @@
 /**
- * Runs the real client, engine and worker on a broker in this process, one task at a time and by a
- * test's time. Start with {@link dev.warren.test.rig.Rig}.
+ * Runs the real client, engine and worker of an application without RabbitMQ, one task at a time
+ * and by a test's time. Start with {@link dev.warren.test.rig.Rig}.
  *
  * <p>The broker's {@code Turnstile} holds tasks back, and {@code SteppedEngine} gives the engine's
  * loops a turn on request. {@code Drain} passes one task at a time, once no message is on its way.

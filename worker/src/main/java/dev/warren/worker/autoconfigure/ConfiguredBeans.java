@@ -2,7 +2,7 @@ package dev.warren.worker.autoconfigure;
 
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
-import dev.warren.worker.execute.DeclaredTask;
+import dev.warren.worker.declare.DeclaredTask;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

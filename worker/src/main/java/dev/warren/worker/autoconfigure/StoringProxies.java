@@ -5,7 +5,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.TransactionOutbox;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.execute.DeclaredTask;
+import dev.warren.worker.declare.DeclaredTask;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;

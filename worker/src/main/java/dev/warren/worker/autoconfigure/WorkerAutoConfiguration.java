@@ -6,24 +6,23 @@ import dev.warren.WarrenSettings;
 import dev.warren.autoconfigure.EarlyEngine;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.autoconfigure.WarrenAutoConfiguration;
-import dev.warren.client.RabbitWarren;
-import dev.warren.client.WarrenClient;
+import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
-import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.transport.Transport;
 import dev.warren.wire.ConsumedQueues;
 import dev.warren.wire.DeclaredTurns;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.declare.Initializer;
 import dev.warren.worker.execute.DeclaredSchedules;
-import dev.warren.worker.execute.Initializer;
 import dev.warren.worker.execute.IsolationRouter;
 import dev.warren.worker.execute.TaskExecutor;
-import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
+import dev.warren.worker.log.TaskLogs;
 import dev.warren.worker.process.ChildMain;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.ChildTasks;
@@ -35,6 +34,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -107,8 +107,8 @@ public class WorkerAutoConfiguration {
 
     @Bean
     ConsumedQueues warrenConsumedQueues(
-        Broker broker, WorkerProperties properties, ListableBeanFactory beans) {
-      String defaultQueue = broker.settings().defaultQueue();
+        Transport transport, WorkerProperties properties, ListableBeanFactory beans) {
+      String defaultQueue = transport.settings().defaultQueue();
       return new ConsumedQueues(
           TaskBeans.withQueues(properties, beans, defaultQueue).consumed(defaultQueue).stream()
               .map(ConsumedQueue::name)
@@ -117,7 +117,7 @@ public class WorkerAutoConfiguration {
 
     @Bean
     WorkerRuntime warrenWorkerRuntime(
-        Broker broker,
+        Transport transport,
         WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
@@ -126,13 +126,13 @@ public class WorkerAutoConfiguration {
         ObjectProvider<WarrenTelemetry> spans) {
       WorkerRuntime runtime =
           new WorkerRuntime(
-              broker,
+              transport,
               wire,
               registry,
-              TaskBeans.withQueues(properties, application, broker.settings().defaultQueue()),
+              TaskBeans.withQueues(properties, application, transport.settings().defaultQueue()),
               // Never virtual: tasks that compute would occupy the carriers of the web requests.
               new CustomizableThreadFactory("warren-slot-"),
-              timer -> executor(broker, wire, registry, properties, application, timer),
+              timer -> executor(transport, wire, registry, properties, application, timer),
               telemetry.getIfAvailable(() -> WorkerTelemetry.NONE),
               spans.getIfAvailable(() -> WarrenTelemetry.NONE));
       Map<String, String> identity = identity(application);
@@ -162,7 +162,7 @@ public class WorkerAutoConfiguration {
     }
 
     private static TaskExecutor executor(
-        Broker broker,
+        Transport transport,
         WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
@@ -171,24 +171,21 @@ public class WorkerAutoConfiguration {
       ThreadExecutor threads =
           new ThreadExecutor(
               registry, timer, TaskLogs.orWarning(properties.captureLogs()), properties.stackAt());
-      // A child would have neither the time nor the mocks of a test.
       return new IsolationRouter(
           registry,
           TaskRules.of(properties),
           threads,
-          () ->
-              broker.isStepped()
-                  ? threads
-                  : processes(broker.settings(), wire, registry, properties, beans)
-                      .alone(broker.inProcess() != null));
+          () -> processes(transport, wire, registry, properties, beans));
     }
 
     private static ProcessExecutor processes(
-        WarrenSettings settings,
+        Transport transport,
         WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
         ApplicationContext beans) {
+      WarrenSettings settings = transport.settings();
+      Supplier<String> socket = transport.childSocket();
       ApplicationOrigin application =
           beans.getBeanProvider(ApplicationOrigin.class).getIfAvailable();
       if (application == null) {
@@ -198,26 +195,22 @@ public class WorkerAutoConfiguration {
             null);
       }
       return new ProcessExecutor(
-          registry,
-          wire,
-          ChildSettings.of(
-              properties,
-              application.inherited(System.getenv().keySet()),
-              settings.maxMessageBytes()),
-          () ->
-              reachingParent(
-                  application
-                      .with(TaskBeans.NAMES, new TaskBeans(beans, registry).names())
-                      .orders(properties, settings.maxMessageBytes()),
-                  beans));
-    }
-
-    /** Without RabbitMQ, a child calls tasks and opens queues through its parent. */
-    private static ProcessOrders reachingParent(ProcessOrders orders, ApplicationContext beans) {
-      return beans.getBeanProvider(Warren.class).getIfUnique() instanceof RabbitWarren client
-              && client.broker().inProcess() != null
-          ? orders.withSystemProperty(WarrenClient.PARENT, client.workers().childSocket())
-          : orders;
+              registry,
+              wire,
+              ChildSettings.of(
+                  properties,
+                  application.inherited(System.getenv().keySet()),
+                  settings.maxMessageBytes()),
+              () -> {
+                ProcessOrders orders =
+                    application
+                        .with(TaskBeans.NAMES, new TaskBeans(beans, registry).names())
+                        .orders(properties, settings.maxMessageBytes());
+                return socket == null
+                    ? orders
+                    : orders.withSystemProperty(LocalWorkers.PARENT, socket.get());
+              })
+          .alone(socket != null);
     }
 
     @Bean

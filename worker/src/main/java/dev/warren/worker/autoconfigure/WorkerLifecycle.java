@@ -3,7 +3,7 @@ package dev.warren.worker.autoconfigure;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.process.ProcessOrders;
-import dev.warren.worker.execute.Initializer;
+import dev.warren.worker.declare.Initializer;
 import dev.warren.worker.process.Signals;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.nio.file.Path;

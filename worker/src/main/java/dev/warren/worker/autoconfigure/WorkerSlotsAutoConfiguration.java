@@ -1,6 +1,6 @@
 package dev.warren.worker.autoconfigure;
 
-import dev.warren.worker.consume.SlotCount;
+import dev.warren.worker.job.SlotCount;
 import dev.warren.worker.runtime.WorkerRuntime;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

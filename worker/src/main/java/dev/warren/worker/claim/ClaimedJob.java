@@ -1,282 +1,59 @@
 package dev.warren.worker.claim;
 
-import dev.warren.concurrent.Threads;
-import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
-import dev.warren.wire.codec.OneLine;
-import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.Turn;
+import dev.warren.wire.celery.Signature;
 import dev.warren.wire.step.ClaimedTask;
 import dev.warren.wire.step.GiveBack;
-import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
-import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.execute.ProgressReports;
-import dev.warren.worker.execute.StepLine;
-import dev.warren.worker.execute.StepRun;
-import dev.warren.worker.execute.TaskLogContext;
 import dev.warren.worker.execute.TaskRateLimit;
-import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.settle.DeclaredLimits;
-import dev.warren.worker.settle.HeldTask;
-import dev.warren.worker.slot.Batches;
-import dev.warren.worker.slot.Job;
-import dev.warren.worker.slot.JobRunner;
-import dev.warren.worker.slot.TaskReporter;
+import dev.warren.worker.job.OwnedJob;
+import dev.warren.worker.job.TaskReport;
+import dev.warren.worker.step.StepRun;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
-import java.util.UUID;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** One claimed task on its way through a slot. It is settled once. Thread-safe. */
-final class ClaimedJob implements Job, HeldTask {
-  private static final Logger log = LoggerFactory.getLogger(ClaimedJob.class);
+/** A stored task whose row this process has claimed. Thread-safe. */
+final class ClaimedJob extends OwnedJob {
+
   private static final Duration BEHIND_LAST_ATTEMPT = Duration.ofMillis(250);
+
+  /** An instance that knows the task ends this pause when it starts. */
+  private static final Duration MAX_UNKNOWN_PAUSE = Duration.ofMinutes(1);
 
   private final ClaimedTask claim;
   private final ClaimedTask.Facts facts;
-  private final ClaimParts parts;
-  private final ClaimSettlement settlement;
   private final StoreSource source;
-  private final AtomicBoolean hasOutcome = new AtomicBoolean();
-  private final CompletableFuture<Void> done = new CompletableFuture<>();
+  private volatile @Nullable TaskMessage task; // read once
+  private volatile int forgiven; // written by the thread that runs the task
+  private volatile boolean isFenced; // written by the engine
 
-  // Written by the thread that runs the task.
-  private volatile @Nullable TaskMessage task;
-  private volatile @Nullable Instant begunAt;
-  private volatile int forgiven;
-
-  private volatile boolean isLost; // written by the engine
-
-  ClaimedJob(ClaimedTask claim, ClaimParts parts, ClaimSettlement settlement, StoreSource source) {
+  ClaimedJob(ClaimedTask claim, StoreSource source) {
+    super(source.lifecycle);
     this.claim = claim;
     this.facts = claim.facts();
-    this.parts = parts;
-    this.settlement = settlement;
     this.source = source;
     this.forgiven = facts.forgiven();
   }
 
-  /** Runs the task in the calling slot, or settles it without a run. Never throws. */
-  void admit() {
-    try {
-      TaskMessage call = task();
-      TaskLogContext.put(call.id());
-      parts.reports().received(facts.queue(), call, call.headers());
-      Outcome refusal = refusal(call);
-      if (refusal != null) {
-        settle(refusal);
-      } else {
-        if (parts.jobs().batches().gathers(call)) {
-          source.gathers(call.task());
-        }
-        parts.jobs().run(this);
-      }
-    } catch (Throwable e) {
-      log.error("failed to handle a task", e);
-      failed(e);
-    } finally {
-      TaskLogContext.clear();
-    }
-  }
-
-  private @Nullable Outcome refusal(TaskMessage call) {
-    TaskRegistry registry = parts.jobs().registry();
-    if (call.expires() != null && !parts.context().clock().instant().isBefore(call.expires())) {
-      return Outcome.expired();
-    }
-    if (!registry.knows(call)) {
-      return registry.unknown(call);
-    }
-    if (losses() >= parts.context().properties().maxLostAttempts()) {
-      task = call.withLostAttempts(call.lostAttempts() - 1); // the attempt that was lost last
-      return facts.isCancelled()
-          ? Outcome.undoReplayFailed(TaskError.WORKER_LOST)
-          : settlement.afterLastLoss(call, Outcome.workerLost(call.lostAttempts() - forgiven));
-    }
-    return DeclaredLimits.refusalOfStored(call, registry.turnRule(call), facts.turn());
-  }
-
-  /** Returns the lost attempts that count towards the task's end. */
-  int losses() {
-    return task().lostAttempts() - forgiven;
-  }
-
-  private boolean isLastAttempt() {
-    return losses() >= parts.context().properties().maxLostAttempts() - 1;
-  }
-
   @Override
-  public void begin() {
-    if (!claim.isOwned() || !parts.queues().isServed(facts.queue())) {
-      giveBack();
-    } else if (isLastAttempt() && !settlement.beginLastAttempt(done)) {
-      defer(BEHIND_LAST_ATTEMPT);
-    } else if (parts.limit().begin()) {
-      claimAndRun(task());
-    } else {
-      giveBack();
-    }
-  }
-
-  private void claimAndRun(TaskMessage call) {
-    TaskLogContext.put(call, facts.queue());
-    TaskRegistry registry = parts.jobs().registry();
-    StepRun steps =
-        new StepRun(
-                UUID.fromString(call.id()),
-                facts.run(),
-                registry.wire(),
-                parts.context().telemetry(),
-                request -> ask(call, request),
-                () -> forgiven = call.lostAttempts())
-            .beginningIf(claim::isOwned);
-    Outcome refused =
-        steps.claim(
-            new StepRequest.RunClaim(
-                facts.ticket(),
-                call.lostAttempts(),
-                call.task(),
-                parts.context().properties().name(),
-                parts.context().clock().instant(),
-                Objects.requireNonNullElse(Life.of(call.headers()), Life.NONE),
-                registry.isDurable(call.task()) ? null : call.attempt(),
-                registry.codeOf(call.task()),
-                null,
-                null));
-    if (refused != null) {
-      settle(refused);
-      return;
-    }
-    TaskMessage counted = steps.counted(call);
-    try (WarrenTelemetry.Attempt span =
-        parts.reports().begin(facts.queue(), counted, facts.bytes(), 0)) {
-      run(
-          span.trace(counted),
-          steps,
-          ofTheCode -> {
-            Outcome ended = steps.ended(ofTheCode);
-            Outcome outcome = isLost ? Outcome.fenced() : ended;
-            TaskReporter.ended(span, outcome);
-            settle(outcome);
-          });
-    }
-  }
-
-  /** Code that returns after its interrupt may have left work undone, so nothing of it counts. */
-  private StepAnswer ask(TaskMessage call, StepRequest request) {
-    if (isLost) {
-      return StepAnswer.of(StepAnswer.Verdict.RELEASED);
-    }
-    StepAnswer started = request.verb() == StepRequest.Verb.CLAIM ? claim.started() : null;
-    return started != null ? started : parts.store().ask(null, call, request);
-  }
-
-  private void run(TaskMessage call, StepRun steps, Consumer<Outcome> end) {
-    Instant now = parts.context().clock().instant();
-    task = call;
-    begunAt = now;
-    Instant dueAt = facts.dueAt();
-    parts
-        .events()
-        .started(
-            facts.queue(),
-            call,
-            dueAt == null ? null : Duration.between(dueAt.isAfter(now) ? now : dueAt, now));
-    claim.onLost(() -> {
-      isLost = true;
-      parts.jobs().revocations().interrupt(call);
-    });
-    Outcome outcome;
-    parts.jobs().running().begin(this);
-    try (ProgressReports progress =
-        new ProgressReports(
-            reached -> claim.report(settlement.progress(this, reached)),
-            System::nanoTime,
-            (pause, action) ->
-                Threads.later(parts.context().timer(), pause.toMillis() + 1, action))) {
-      JobRunner.Listener listener =
-          new JobRunner.Listener(
-              progress,
-              () -> new Batches.Arrival(facts.bytes(), isLastAttempt(), null),
-              cut -> {},
-              end);
-      outcome = StepLine.during(steps, () -> parts.jobs().attempt(call, listener));
-    } finally {
-      parts.jobs().running().end();
-    }
-    if (outcome != null) {
-      end.accept(outcome);
-    }
-  }
-
-  void settle(Outcome outcome) {
-    settle(() -> settlement.settle(this, outcome));
-  }
-
-  private void settle(Supplier<CompletableFuture<?>> write) {
-    if (!hasOutcome.compareAndSet(false, true)) {
-      return;
-    }
-    source.hasOutcome();
-    CompletableFuture<?> written;
-    try {
-      written = write.get();
-    } catch (RuntimeException e) {
-      log.error("failed to settle a task; it counts as lost", e);
-      written = claim.giveBack(GiveBack.lost("its worker has failed to settle it: " + e));
-    }
-    var _ =
-        written.whenComplete((committed, failure) -> {
-          done.complete(null);
-          source.isSettled();
-        });
-  }
-
-  @Override
-  public void defer(Duration wait) {
-    parts.settling().signs().handled(facts.queue());
-    settle(() -> claim.giveBack(GiveBack.after(TaskRateLimit.spread(wait))));
-  }
-
-  @Override
-  public void giveBack() {
-    settle(() -> claim.giveBack(GiveBack.UNBEGUN));
-  }
-
-  @Override
-  public void failed(Throwable fault) {
-    settle(Outcome.failedAs(fault.getClass().getSimpleName(), OneLine.of(fault.toString())));
-  }
-
-  @Override
-  public void abandon() {
-    settle(() -> claim.giveBack(GiveBack.lost("it has called System.exit")));
-  }
-
-  ClaimedTask claim() {
-    return claim;
-  }
-
-  int bytes() {
-    return facts.bytes();
+  public String queue() {
+    return facts.queue();
   }
 
   @Override
   public TaskMessage task() {
-    TaskMessage call = task;
-    return call == null ? read() : call;
-  }
-
-  private synchronized TaskMessage read() {
     TaskMessage call = task;
     if (call == null) {
       call = claim.read();
@@ -286,47 +63,172 @@ final class ClaimedJob implements Job, HeldTask {
   }
 
   @Override
-  public String queue() {
-    return facts.queue();
+  public int bytes() {
+    return facts.bytes();
   }
 
   @Override
-  public String taskId() {
-    return task().id();
+  public Losses losses() {
+    return new Losses(task().lostAttempts(), task().lostAttempts() - forgiven, true);
   }
 
   @Override
-  public String taskName() {
-    return task().task();
+  public Turn turn() {
+    return facts.turn();
   }
 
   @Override
-  public WireMessage message() {
-    return parts.jobs().registry().wire().ofAnySize().writeAttempt(task());
+  public @Nullable Instant unknownSince() {
+    return claim.unknownSince();
   }
 
   @Override
-  public boolean isRedelivered() {
-    return task().lostAttempts() > 0;
+  public @Nullable Duration waited(Instant now) {
+    Instant dueAt = facts.dueAt();
+    return dueAt == null ? null : Duration.between(dueAt.isAfter(now) ? now : dueAt, now);
   }
 
   @Override
-  public boolean isOpen() {
-    return !hasOutcome.get();
+  public boolean isRevoked() {
+    return facts.isCancelled();
   }
 
   @Override
-  public @Nullable Instant begunAt() {
-    return begunAt;
+  public boolean awaitsUndo() {
+    return facts.isCancelled();
   }
 
   @Override
-  public boolean comesAgain() {
-    return false;
+  public boolean mayBegin() {
+    boolean isLastAttempt = losses().charged() >= lifecycle.properties().maxLostAttempts() - 1;
+    if (!claim.isOwned() || !source.queues.isServed(queue())) {
+      giveBack(GiveBack.UNBEGUN);
+    } else if (isLastAttempt && !source.beginLastAttempt(done())) {
+      giveBack(GiveBack.after(TaskRateLimit.spread(BEHIND_LAST_ATTEMPT)));
+    }
+    return isOpen();
   }
 
   @Override
-  public CompletableFuture<Void> done() {
-    return done;
+  public StepRun openRun(TaskMessage call) {
+    int losses = call.lostAttempts();
+    return source
+        .runs
+        .open(call, facts.run(), this::ask, () -> forgiven = losses)
+        .beginningIf(claim::isOwned)
+        .claimingFirst(source.runs.claim(call, facts.ticket(), losses, now(), null));
+  }
+
+  /** Code that returns after its interrupt may have left work undone, so nothing of it counts. */
+  private StepAnswer ask(StepRequest request) {
+    if (isFenced) {
+      return StepAnswer.of(StepAnswer.Verdict.RELEASED);
+    }
+    StepAnswer started = request.verb() == StepRequest.Verb.CLAIM ? claim.started() : null;
+    return started != null
+        ? started
+        : source.engine.ask(null, IntakeFormat.Operation.STEP, request);
+  }
+
+  @Override
+  public void begins(Runnable interrupt) {
+    claim.onLost(() -> {
+      isFenced = true;
+      interrupt.run();
+    });
+  }
+
+  @Override
+  public boolean isFenced() {
+    return isFenced;
+  }
+
+  @Override
+  public void report(TaskMessage call, TaskReport interim) {
+    claim.report(reply(call, interim, null));
+  }
+
+  @Override
+  public void complete(TaskMessage call, TaskReport last) {
+    ReplyMessage reply = reply(call, last, now());
+    // The job keeps its arguments until the commit.
+    end(() -> source.unwritten.add(reply.size() + bytes(), claim.end(reply)));
+  }
+
+  private ReplyMessage reply(TaskMessage call, TaskReport report, @Nullable Instant doneAt) {
+    return wire()
+        .encodeResult(
+            report.reply(
+                call, lifecycle.properties().name(), doneAt, facts.ticket().number(), null));
+  }
+
+  /** Direct tasks run in its place. The row stays this process's until the last one has replied. */
+  @Override
+  public void replace(TaskMessage call, List<Signature> steps) {
+    end(() -> {
+      claim.replaced();
+      source.direct.replace(queue(), call, steps, this::forward);
+      return CompletableFuture.completedFuture(true);
+    });
+  }
+
+  private void forward(ReplyMessage reply) {
+    if (reply.status().isTerminal()) {
+      source.awaitCommit(claim.end(wire().encodeResult(reply)));
+    } else {
+      claim.report(wire().encodeResult(reply));
+    }
+  }
+
+  @Override
+  public void retry(TaskMessage call, TaskMessage next, TaskReport why) {
+    throw new IllegalStateException("the store retries its tasks");
+  }
+
+  @Override
+  public void handOver(
+      TaskMessage call, Map<String, Object> headers, TaskReport waits, Consumer<String> refused) {
+    throw new IllegalStateException("the store has this task already");
+  }
+
+  @Override
+  public void defer(TaskMessage call, Duration wait) {
+    giveBack(GiveBack.after(wait));
+  }
+
+  @Override
+  public void deferUnknown(TaskMessage call, Instant since, Duration wait, TaskError why) {
+    Duration longer = Collections.min(List.of(Duration.between(since, now()), MAX_UNKNOWN_PAUSE));
+    giveBack(new GiveBack(GiveBack.Reason.UNBEGUN, Collections.max(List.of(wait, longer)), why));
+  }
+
+  @Override
+  public void giveBack(GiveBack why) {
+    end(() -> claim.giveBack(why));
+  }
+
+  @Override
+  public void forget() {
+    end(() -> {
+      claim.forget();
+      return CompletableFuture.completedFuture(true);
+    });
+  }
+
+  private void end(Supplier<CompletableFuture<?>> write) {
+    if (takeEnd()) {
+      source.hasOutcome();
+      var _ =
+          write
+              .get()
+              .whenComplete((committed, failure) -> {
+                done().complete(null);
+                source.isSettled();
+              });
+    }
+  }
+
+  private Instant now() {
+    return lifecycle.slots().clock().instant();
   }
 }

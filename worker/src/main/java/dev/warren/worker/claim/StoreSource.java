@@ -1,15 +1,20 @@
 package dev.warren.worker.claim;
 
+import dev.warren.client.stored.StepClient;
 import dev.warren.time.Deadline;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.ClaimedTask;
 import dev.warren.wire.step.Claimer;
 import dev.warren.wire.step.Claimers;
+import dev.warren.wire.step.GiveBack;
 import dev.warren.worker.ConsumedQueue;
-import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.settle.HeldTask;
-import dev.warren.worker.settle.UnwrittenBytes;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.job.StoreRuns;
+import dev.warren.worker.job.UnwrittenBytes;
+import dev.warren.worker.job.WorkerQueues;
+import dev.warren.worker.local.MemorySource;
+import dev.warren.worker.slot.Batches;
 import dev.warren.worker.slot.SlotThreads;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -17,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,29 +53,52 @@ public final class StoreSource implements Claimer {
 
   private record Names(Set<String> all, Set<String> plain, Set<String> durable, Deadline valid) {}
 
+  final JobLifecycle lifecycle;
+  final WorkerQueues queues;
+  final StoreRuns runs;
+  final StepClient engine;
+  final MemorySource direct;
+  final UnwrittenBytes unwritten = new UnwrittenBytes();
   private final Claimers engines;
-  private final ClaimParts parts;
-  private final ClaimSettlement settlement;
   private final ClaimPrefetch prefetch = new ClaimPrefetch();
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicLong waitingBytes = new AtomicLong();
-  private final UnwrittenBytes unwritten = new UnwrittenBytes();
   private final AtomicInteger withoutOutcome = new AtomicInteger();
   private final AtomicInteger unsettled = new AtomicInteger();
   private volatile int reserved; // written under this lock
   private volatile int gathered; // how many calls the batches want; written by the slots
   private volatile @Nullable Names names;
   private volatile boolean isStopped;
+  private volatile Claimer known = this; // set at the start
 
-  public StoreSource(Claimers engines, ClaimParts parts) {
+  private CompletableFuture<?> lastAttempt =
+      CompletableFuture.completedFuture(true); // guarded by this
+
+  /**
+   * @param direct the source of the direct tasks that share the slots
+   */
+  public StoreSource(
+      Claimers engines,
+      JobLifecycle lifecycle,
+      WorkerQueues queues,
+      StoreRuns runs,
+      StepClient engine,
+      MemorySource direct) {
     this.engines = engines;
-    this.parts = parts;
-    this.settlement = new ClaimSettlement(parts, unwritten);
+    this.lifecycle = lifecycle;
+    this.queues = queues;
+    this.runs = runs;
+    this.engine = engine;
+    this.direct = direct;
   }
 
-  public void start() {
-    parts.jobs().threads().onFree(this::announceRoom);
-    engines.add(this);
+  /**
+   * @param claimer this source, or a test that decides when it claims
+   */
+  public void start(Claimer claimer) {
+    known = claimer;
+    lifecycle.slots().threads().onFree(this::announceRoom);
+    engines.add(claimer);
   }
 
   @Override
@@ -80,24 +109,24 @@ public final class StoreSource implements Claimer {
       names = known;
     }
     Map<String, Integer> weights = new LinkedHashMap<>();
-    for (ConsumedQueue queue : parts.queues().all()) {
-      if (parts.queues().isServed(queue.name())) {
+    for (ConsumedQueue queue : queues.all()) {
+      if (queues.isServed(queue.name())) {
         weights.put(queue.name(), queue.weight());
       }
     }
     return new Offer(
-        parts.context().properties().name(),
+        lifecycle.properties().name(),
         weights,
         known.all,
         known.plain,
         known.durable,
-        parts.jobs().registry().code(false),
-        parts.jobs().registry().code(true));
+        lifecycle.slots().registry().code(false),
+        lifecycle.slots().registry().code(true));
   }
 
   /** A task may wait for the limits of its name, or behind a task that takes several slots. */
   private Names readNames() {
-    TaskRegistry registry = parts.jobs().registry();
+    TaskRegistry registry = lifecycle.slots().registry();
     Set<String> all = registry.names();
     List<TaskMessage> calls =
         all.stream().map(name -> TaskMessage.of(name, name, List.of(), Map.of())).toList();
@@ -137,7 +166,7 @@ public final class StoreSource implements Claimer {
   private int ahead() {
     return waitingBytes.get() > MAX_WAITING_BYTES
         ? 0
-        : prefetch.size(parts.jobs().threads().size());
+        : prefetch.size(lifecycle.slots().threads().size());
   }
 
   /** The call of a batched task leaves its slot before it has an outcome. */
@@ -147,7 +176,7 @@ public final class StoreSource implements Claimer {
         || unsettled.get() - withoutOutcome.get() > MAX_UNCOMMITTED) {
       return 0;
     }
-    SlotThreads threads = parts.jobs().threads();
+    SlotThreads threads = lifecycle.slots().threads();
     return Math.min(threads.free(), threads.size() + gathered - withoutOutcome.get())
         + ahead
         - reserved;
@@ -158,13 +187,13 @@ public final class StoreSource implements Claimer {
   }
 
   private boolean needsTurn() { // S3
-    SlotThreads threads = parts.jobs().threads();
+    SlotThreads threads = lifecycle.slots().threads();
     return !isStopped
         && !unwritten.isFull()
         && reserved == 0
         && waiting.isEmpty()
         && threads.free() <= 0
-        && parts.jobs().running().hasDeliveries();
+        && direct.isBusy();
   }
 
   private void announceRoom() {
@@ -179,16 +208,16 @@ public final class StoreSource implements Claimer {
     Deadline patience = Deadline.in(room.beginsAtOnce() ? MAX_WAIT : MAX_WAIT_FOR_TURN);
     synchronized (this) {
       for (ClaimedTask task : tasks) {
-        ClaimedJob job = new ClaimedJob(task, parts, settlement, this);
+        ClaimedJob job = new ClaimedJob(task, this);
         withoutOutcome.incrementAndGet();
         unsettled.incrementAndGet();
-        parts.settling().unsettled().add(job);
+        lifecycle.unsettled().add(job);
         if (isStopped) {
-          job.giveBack();
+          job.giveBack(GiveBack.UNBEGUN);
         } else {
           waitingBytes.addAndGet(task.facts().bytes());
           waiting.add(new Waiting(job, patience));
-          parts.jobs().threads().execute(this::takeNext);
+          lifecycle.slots().threads().execute(this::takeNext);
         }
       }
       reserved -= room.tasks();
@@ -203,7 +232,10 @@ public final class StoreSource implements Claimer {
       return;
     }
     long began = System.nanoTime();
-    job.admit();
+    lifecycle.guarded(job, () -> makeRoomForBatch(job.task()));
+    if (job.isOpen()) {
+      lifecycle.handle(job);
+    }
     prefetch.ran(System.nanoTime() - began);
   }
 
@@ -213,11 +245,6 @@ public final class StoreSource implements Claimer {
     }
     waitingBytes.addAndGet(-one.job.bytes());
     return one.job;
-  }
-
-  /** Lets as many calls be claimed as the batches of a task can take. */
-  void gathers(String task) {
-    gathered = parts.jobs().batches().wanted(parts.jobs().threads().size(), task);
   }
 
   void hasOutcome() {
@@ -238,30 +265,50 @@ public final class StoreSource implements Claimer {
     }
   }
 
-  private int giveBackWaiting() {
+  /** Gives back the tasks that have not begun, and returns their number. */
+  public int giveBackWaiting() {
     int count = 0;
     for (ClaimedJob job = left(waiting.poll()); job != null; job = left(waiting.poll())) {
-      job.giveBack();
+      job.giveBack(GiveBack.UNBEGUN);
       count++;
     }
     return count;
   }
 
-  /** Takes no more tasks, and gives back those that have not begun. Returns their number. */
-  public int stop() {
+  /** Lets as many calls be claimed as the batches of a task can take. */
+  private void makeRoomForBatch(TaskMessage task) {
+    Batches batches = lifecycle.slots().batches();
+    if (batches.gathers(task)) {
+      gathered = batches.wanted(lifecycle.slots().threads().size(), task.task());
+    }
+  }
+
+  /**
+   * Lets one last attempt run at a time, so that a task which keeps crashing its process fails
+   * alone. Returns false if another one is not settled.
+   */
+  synchronized boolean beginLastAttempt(CompletableFuture<?> settled) {
+    boolean isFree = lastAttempt.isDone();
+    lastAttempt = isFree ? settled : lastAttempt;
+    return isFree;
+  }
+
+  /** Counts a write that belongs to no open job. */
+  void awaitCommit(CompletableFuture<?> write) {
+    unsettled.incrementAndGet();
+    var _ = write.whenComplete((committed, failure) -> isSettled());
+  }
+
+  /** Returns whether an outcome waits for the store. */
+  public boolean isWriting() {
+    return unsettled.get() > withoutOutcome.get();
+  }
+
+  /** Takes no more tasks. */
+  public void stop() {
     synchronized (this) {
       isStopped = true;
     }
-    engines.remove(this);
-    return giveBackWaiting();
-  }
-
-  /** Gives back the tasks that ignore their interrupt. */
-  public void giveBackRunning() {
-    for (HeldTask task : parts.jobs().running().all()) {
-      if (task instanceof ClaimedJob job) {
-        job.settle(Outcome.abandoned());
-      }
-    }
+    engines.remove(known);
   }
 }

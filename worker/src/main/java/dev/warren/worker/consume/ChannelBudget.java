@@ -1,5 +1,6 @@
 package dev.warren.worker.consume;
 
+import dev.warren.worker.job.SlotCount;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -206,7 +206,7 @@ final class ConsumerChannel {
   }
 
   /** Runs on the channel's own thread. */
-  private final class QueueConsumer extends DefaultConsumer implements Delivery.Source {
+  private final class QueueConsumer extends DefaultConsumer implements Delivery.Receiver {
     private final String source;
     private final int prefetch;
     private final boolean isDue;
@@ -234,8 +234,13 @@ final class ConsumerChannel {
       }
       long arrival = ARRIVALS.incrementAndGet();
       Delivery delivery =
-          new Delivery(channel, ledger, envelope, properties, body, owner.queue(), isDue, arrival);
-      delivery.cameFrom(this);
+          new Delivery(
+              channel,
+              ledger,
+              envelope,
+              properties,
+              body,
+              new Delivery.Origin(owner.queue(), isDue, arrival, this, owner.pauses));
       inUse.incrementAndGet();
       delivery.done().thenRun(ConsumerChannel.this::unused);
       deliveries.accept(delivery);

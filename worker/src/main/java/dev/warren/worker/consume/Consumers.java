@@ -3,10 +3,12 @@ package dev.warren.worker.consume;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.delivery.WaitingDeliveries;
+import dev.warren.worker.job.SlotCount;
+import dev.warren.worker.job.UnsettledJobs;
+import dev.warren.worker.job.WorkerQueues;
 import dev.warren.worker.settle.Delivery;
-import dev.warren.worker.settle.UnsettledDeliveries;
-import dev.warren.worker.slot.SlotPool;
-import java.time.Duration;
+import dev.warren.worker.settle.PauseDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +26,8 @@ import java.util.stream.Collectors;
 public final class Consumers {
 
   private final Broker broker;
-  private final SlotPool slots;
-  private final UnsettledDeliveries unsettled;
+  private final WaitingDeliveries slots;
+  private final UnsettledJobs unsettled;
   private final Acknowledgements acks;
   private final WorkerQueues queues; // changed under this lock
   private boolean started; // guarded by this
@@ -48,15 +50,14 @@ public final class Consumers {
    */
   public Consumers(
       Broker broker,
-      SlotPool slots,
-      UnsettledDeliveries unsettled,
+      WaitingDeliveries slots,
+      UnsettledJobs unsettled,
       WorkerQueues queues,
+      Predicate<String> isShared,
+      PauseDetector pauses,
       int count) {
     this.broker = broker;
-    this.acks =
-        broker.inProcess() == null
-            ? new Acknowledgements("warren-acks")
-            : new Acknowledgements("warren-acks", Duration.ZERO);
+    this.acks = new Acknowledgements("warren-acks");
     this.slots = slots;
     this.unsettled = unsettled;
     this.queues = queues;
@@ -65,12 +66,18 @@ public final class Consumers {
             count,
             channels,
             queue ->
-                SlotConsumer.ofSlot(broker, acks, queue, queues.prefetch(queue), this::receive));
+                SlotConsumer.ofSlot(
+                    broker,
+                    acks,
+                    queue,
+                    queues.prefetch(queue, isShared.test(queue)),
+                    pauses,
+                    this::receive));
     this.ahead =
         new PrefetchConsumers(
             retiring,
             (queue, prefetches) ->
-                SlotConsumer.ahead(broker, acks, queue, prefetches, this::receive));
+                SlotConsumer.ahead(broker, acks, queue, prefetches, pauses, this::receive));
     queues.all().forEach(queue -> perSlot.add(queue.name()));
     fill();
   }
@@ -269,11 +276,6 @@ public final class Consumers {
       queues.resume(queue);
       consumeUnlessPaused(queue);
     }
-  }
-
-  /** Whether a queue is paused here, whether or not this worker consumes it otherwise. */
-  public synchronized boolean isPaused(String queue) {
-    return queues.isPaused(queue);
   }
 
   /** The queues that this worker consumes. */

@@ -10,6 +10,7 @@ import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.worker.settle.Delivery;
+import dev.warren.worker.settle.PauseDetector;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ final class SlotConsumer {
   private volatile Map<String, Integer> prefetches; // by the name of the consumed queue
   private final Acknowledgements acks;
   private final Consumer<Delivery> deliveries;
+  final PauseDetector pauses;
   private final BrokerLink.Opener opener = this::open;
   private volatile @Nullable ConsumerChannel channel; // written by the link's thread
 
@@ -59,12 +61,14 @@ final class SlotConsumer {
       String queue,
       boolean isAhead,
       Map<String, Integer> prefetches,
+      PauseDetector pauses,
       Consumer<Delivery> deliveries) {
     this.acks = acks;
     this.broker = broker;
     this.queue = queue;
     this.isAhead = isAhead;
     this.prefetches = prefetches;
+    this.pauses = pauses;
     this.deliveries = deliveries;
   }
 
@@ -80,11 +84,12 @@ final class SlotConsumer {
       Acknowledgements acks,
       String queue,
       int prefetch,
+      PauseDetector pauses,
       Consumer<Delivery> deliveries) {
     Map<String, Integer> prefetches = new LinkedHashMap<>();
     prefetches.put(Topology.due(queue), 1);
     prefetches.put(queue, prefetch);
-    return new SlotConsumer(broker, acks, queue, false, prefetches, deliveries);
+    return new SlotConsumer(broker, acks, queue, false, prefetches, pauses, deliveries);
   }
 
   /** Creates a consumer that prefetches for all slots: so many tasks of each queue. */
@@ -93,8 +98,9 @@ final class SlotConsumer {
       Acknowledgements acks,
       String queue,
       Map<String, Integer> prefetches,
+      PauseDetector pauses,
       Consumer<Delivery> deliveries) {
-    return new SlotConsumer(broker, acks, queue, true, prefetches, deliveries);
+    return new SlotConsumer(broker, acks, queue, true, prefetches, pauses, deliveries);
   }
 
   void start() {

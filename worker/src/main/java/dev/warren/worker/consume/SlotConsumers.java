@@ -1,5 +1,6 @@
 package dev.warren.worker.consume;
 
+import dev.warren.worker.job.SlotCount;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,16 @@
 package dev.warren.worker.control;
 
+import dev.warren.WarrenException.EncodingException;
+import dev.warren.transport.ControlBus;
+import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.ControlReply;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.celery.LamportClock;
 import dev.warren.wire.codec.OneLine;
+import dev.warren.wire.codec.WireMessage;
+import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.event.Events;
+import dev.warren.worker.slot.Slots;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +28,7 @@ import org.slf4j.event.Level;
  *
  * @see <a href="https://github.com/celery/celery/blob/main/celery/worker/control.py">control.py</a>
  */
-public final class CommandDispatcher {
+public final class CommandDispatcher implements ControlBus.Listener {
 
   /** A command. */
   @FunctionalInterface
@@ -40,28 +48,64 @@ public final class CommandDispatcher {
   private final Map<String, Command> questions = new LinkedHashMap<>();
   private final Map<String, Command> changes = new LinkedHashMap<>();
   private final AllowedCommands allowed;
-  private final ControlAnswers answers;
   private final Executor background;
+  private final ControlSubjects subjects;
+  private final ControlBus bus;
+  private final WireFormat wire;
+  private final ControlCommands control;
+  private final WorkerPauses pauses;
 
   /**
+   * @param clock orders the events and answers of this worker, as Celery's clock does
    * @param background runs commands that block for the broker
+   * @param shutdown begins the graceful shutdown of the worker
    */
   public CommandDispatcher(
+      ControlSubjects subjects,
+      ControlBus bus,
+      WireFormat wire,
+      Events events,
+      String defaultQueue,
       LamportClock clock,
-      InspectCommands questions,
-      ControlCommands changes,
-      AllowedCommands allowed,
-      ControlAnswers answers,
-      Executor background) {
+      Executor background,
+      Runnable shutdown) {
+    this.subjects = subjects;
+    this.bus = bus;
+    this.wire = wire;
     this.clock = clock;
-    this.allowed = allowed;
-    this.answers = answers;
     this.background = background;
-    questions.addTo(this.questions);
-    changes.addTo(this.changes);
+    WorkerProperties properties = subjects.lifecycle().properties();
+    Slots slots = subjects.lifecycle().slots();
+    this.allowed = new AllowedCommands(properties.control().allow());
+    this.pauses =
+        new WorkerPauses(
+            subjects.source(), subjects.queues(), slots.clock(), slots.timer(), background);
+    this.control =
+        new ControlCommands(subjects, events, subjects.lifecycle().events(), pauses, shutdown);
+    control.addTo(changes);
+    RequestInfo info = new RequestInfo(wire, subjects.registry().secrets(), properties.name());
+    WorkerStats stats = new WorkerStats(subjects, defaultQueue, clock);
+    new InspectCommands(subjects, info, stats, properties.name(), events, clock, allowed)
+        .addTo(questions);
+  }
+
+  @Override
+  public String name() {
+    return subjects.lifecycle().properties().name();
+  }
+
+  @Override
+  public void replay(ControlRequest command) {
+    control.repeat(command);
+  }
+
+  @Override
+  public @Nullable Runnable afterPauses() {
+    return allowed.containsPauses() ? pauses::enforce : null;
   }
 
   /** Executes a command, and answers if the client wants a reply. Does not block. */
+  @Override
   public void execute(ControlRequest command) {
     clock.adjust(command.clock());
     String method = command.method();
@@ -123,8 +167,19 @@ public final class CommandDispatcher {
   }
 
   private void answer(ControlRequest command, @Nullable Object value) {
-    if (command.replyTo() != null) {
-      answers.send(command.replyTo(), value);
+    ControlRequest.ReplyTo to = command.replyTo();
+    if (to == null || (to.exchange().isEmpty() && !subjects.source().mayReplyTo(to.routingKey()))) {
+      return;
     }
+    WireMessage written;
+    try {
+      written = wire.writeControlReply(new ControlReply(to.ticket(), name(), value));
+    } catch (EncodingException tooLarge) {
+      Object error = error(String.valueOf(tooLarge.getMessage()));
+      written = wire.writeControlReply(new ControlReply(to.ticket(), name(), error));
+    }
+    Map<String, @Nullable Object> headers = new LinkedHashMap<>(written.headers());
+    headers.put("clock", clock.forward());
+    bus.answer(to, written.withHeaders(headers));
   }
 }

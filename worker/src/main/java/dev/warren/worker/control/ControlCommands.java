@@ -8,13 +8,11 @@ import dev.warren.wire.celery.PythonText;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.ConsumedQueue;
-import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.settle.Replies;
+import dev.warren.worker.job.Source;
 import dev.warren.worker.slot.Revocations;
-import dev.warren.worker.slot.TaskClaims;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,12 +42,10 @@ public final class ControlCommands {
 
   private final Revocations revocations;
   private final TaskRegistry registry;
-  private final Consumers consumers;
-  private final Replies replies;
+  private final Source source;
   private final Events events;
   private final TaskEvents taskEvents;
   private final WorkerPauses pauses;
-  private final TaskClaims claims;
   private final RunCommands runs;
   private final Runnable shutdown;
 
@@ -64,13 +60,11 @@ public final class ControlCommands {
       Runnable shutdown) {
     this.revocations = subjects.revocations();
     this.registry = subjects.registry();
-    this.consumers = subjects.consumers();
-    this.replies = subjects.replies();
-    this.runs = new RunCommands(subjects.running(), subjects.executor());
+    this.source = subjects.source();
+    this.runs = new RunCommands(subjects.lifecycle().running(), subjects.executor());
     this.events = events;
     this.taskEvents = taskEvents;
     this.pauses = pauses;
-    this.claims = subjects.claims();
     this.shutdown = shutdown;
   }
 
@@ -211,7 +205,7 @@ public final class ControlCommands {
   }
 
   private Object resize(int more, String done) {
-    log.info("this worker has {} slots now, by a command", consumers.resize(more));
+    log.info("this worker has {} slots now, by a command", source.resize(more));
     return ok(done);
   }
 
@@ -225,8 +219,7 @@ public final class ControlCommands {
     if (!AmqpMessages.fitsShortString(Topology.delay(queue)) || queue.startsWith("amq.")) {
       throw new IllegalArgumentException("that cannot be a task queue: " + OneLine.of(queue));
     }
-    replies.forbid(queue);
-    if (!consumers.add(new ConsumedQueue(queue, 1))) {
+    if (!source.add(new ConsumedQueue(queue, 1))) {
       return ok("already consuming from '" + queue + "'");
     }
     log.info("this worker takes tasks from '{}', too, by a command", OneLine.of(queue));
@@ -235,7 +228,7 @@ public final class ControlCommands {
 
   private Object cancelConsumer(CommandArguments arguments) {
     String queue = arguments.text("queue");
-    if (consumers.cancel(queue)) {
+    if (source.cancel(queue)) {
       log.info("this worker takes no more tasks from '{}', by a command", OneLine.of(queue));
     }
     return ok("no longer consuming from " + queue);
@@ -249,7 +242,7 @@ public final class ControlCommands {
   }
 
   private void note(WorkerPauses.Change change) {
-    claims.noteVersion(change.queue(), change.version());
+    source.noteVersion(change.queue(), change.version());
     pauses.note(change);
   }
 

@@ -1,19 +1,20 @@
 package dev.warren.worker.control;
 
-import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.event.Events;
-import dev.warren.worker.execute.TaskParameter;
-import dev.warren.worker.settle.UnsettledDeliveries;
+import dev.warren.worker.job.HeldTask;
+import dev.warren.worker.job.UnsettledJobs;
+import dev.warren.worker.reflect.TaskParameter;
 import dev.warren.worker.slot.Revocations;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that only read, with the same answers as Celery's. */
@@ -34,7 +35,7 @@ public final class InspectCommands {
 
   private final ControlSubjects subjects;
   private final Revocations revocations;
-  private final UnsettledDeliveries unsettled;
+  private final UnsettledJobs unsettled;
   private final RequestInfo info;
   private final WorkerStats stats;
   private final String worker;
@@ -55,7 +56,7 @@ public final class InspectCommands {
       AllowedCommands allowed) {
     this.subjects = subjects;
     this.revocations = subjects.revocations();
-    this.unsettled = subjects.held().unsettled();
+    this.unsettled = subjects.lifecycle().unsettled();
     this.info = info;
     this.stats = stats;
     this.worker = worker;
@@ -117,40 +118,49 @@ public final class InspectCommands {
   // --- tasks -------------------------------------------------------------------------------------
 
   private List<Map<String, @Nullable Object>> active() {
-    return subjects.running().all().stream().map(info::of).toList();
+    return subjects.lifecycle().running().all().stream()
+        .map(run -> info.of(run.job().held(), run.startedAt()))
+        .toList();
   }
 
   /** The tasks that wait for a slot. */
   private List<Map<String, @Nullable Object>> reserved() {
+    Map<HeldTask, Instant> running = running();
     return unsettled.unsettled().stream()
-        .filter(delivery -> delivery.begunAt() == null && delivery.isOpen())
-        .map(info::of)
+        .filter(task -> !running.containsKey(task) && task.isOpen())
+        .map(task -> info.of(task, null))
         .toList();
+  }
+
+  private Map<HeldTask, Instant> running() {
+    Map<HeldTask, Instant> since = new IdentityHashMap<>();
+    subjects
+        .lifecycle()
+        .running()
+        .all()
+        .forEach(run -> since.put(run.job().held(), run.startedAt()));
+    return since;
   }
 
   /** The tasks that are not due yet and that this worker holds; the broker holds all others. */
   private List<Map<String, @Nullable Object>> scheduled() {
-    return Stream.concat(
-            subjects.held().mover().waiting(MOST_SCHEDULED).stream()
-                .filter(message -> message.headers().get("eta") != null)
-                .map(message -> info.scheduled(message, DelayQueues.queue(message))),
-            subjects.held().shared().waiting().stream()
-                .filter(one -> one.message().headers().get("eta") != null)
-                .limit(MOST_SCHEDULED)
-                .map(one -> info.scheduled(one.message(), one.queue())))
+    return subjects.source().delayed(MOST_SCHEDULED).stream()
+        .filter(one -> one.message().headers().get("eta") != null)
+        .map(one -> info.scheduled(one.message(), one.queue()))
         .toList();
   }
 
   /** Celery's answer for the tasks that are held, and one more entry for Warren's clients. */
   private Object queryTask(CommandArguments arguments) {
-    Map<String, Integer> consuming = subjects.consumers().consuming();
+    Map<String, Integer> consuming = subjects.source().consuming();
     Set<String> asked = new HashSet<>(arguments.texts("ids"));
     Set<String> running = revocations.running();
+    Map<HeldTask, Instant> since = running();
     Map<String, Object> answer = new LinkedHashMap<>();
-    boolean isMoving = subjects.held().mover().isMoving();
-    for (String id : subjects.held().among(asked)) {
+    boolean isMoving = subjects.source().movesDelays();
+    for (String id : subjects.source().heldOf(asked)) {
       String state = running.contains(id) ? "active" : "reserved";
-      answer.put(id, List.of(state, infoOf(id)));
+      answer.put(id, List.of(state, infoOf(id, since)));
     }
     if (arguments.flag(WARREN)) {
       answer.put(
@@ -159,10 +169,10 @@ public final class InspectCommands {
     return answer;
   }
 
-  private Map<String, ? extends @Nullable Object> infoOf(String id) {
+  private Map<String, ? extends @Nullable Object> infoOf(String id, Map<HeldTask, Instant> since) {
     return unsettled
         .find(id)
-        .<Map<String, ? extends @Nullable Object>>map(info::of)
+        .<Map<String, ? extends @Nullable Object>>map(task -> info.of(task, since.get(task)))
         .orElse(Map.of("id", id, "hostname", worker));
   }
 
@@ -187,7 +197,7 @@ public final class InspectCommands {
   // --- queues ------------------------------------------------------------------------------------
 
   private List<Map<String, @Nullable Object>> activeQueues() {
-    return subjects.consumers().queues().stream().map(InspectCommands::queue).toList();
+    return subjects.queues().served().stream().map(InspectCommands::queue).toList();
   }
 
   /** Describes a queue as Celery does, with an exchange of the same name. */

@@ -4,7 +4,7 @@ import dev.warren.wire.SecretCalls;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
-import dev.warren.worker.settle.HeldTask;
+import dev.warren.worker.job.HeldTask;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +32,8 @@ public final class RequestInfo {
     this.worker = worker;
   }
 
-  Map<String, @Nullable Object> of(HeldTask delivery) {
-    return of(delivery.message(), delivery.queue(), delivery.isRedelivered(), delivery.begunAt());
+  Map<String, @Nullable Object> of(HeldTask delivery, @Nullable Instant begunAt) {
+    return of(delivery.message(), delivery.queue(), delivery.isRedelivered(), begunAt);
   }
 
   /** A task that is not due yet: Celery's entry of {@code inspect scheduled}. */

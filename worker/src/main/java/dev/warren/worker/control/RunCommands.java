@@ -2,7 +2,7 @@ package dev.warren.worker.control;
 
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.ThreadStack;
-import dev.warren.worker.slot.RunningTasks;
+import dev.warren.worker.job.RunningTasks;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

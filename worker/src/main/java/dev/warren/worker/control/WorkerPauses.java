@@ -1,6 +1,7 @@
 package dev.warren.worker.control;
 
-import dev.warren.worker.consume.Consumers;
+import dev.warren.worker.job.Source;
+import dev.warren.worker.job.WorkerQueues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +37,8 @@ public final class WorkerPauses {
   private static final Duration LONGEST = Duration.ofDays(3_650);
   private static final long MILLIS = 1_000;
 
-  private final Consumers consumers;
+  private final Source source;
+  private final WorkerQueues queues;
   private final Clock clock;
   private final ScheduledExecutorService timer;
   private final Executor background;
@@ -79,8 +81,13 @@ public final class WorkerPauses {
    * @param background runs what blocks for the broker
    */
   public WorkerPauses(
-      Consumers consumers, Clock clock, ScheduledExecutorService timer, Executor background) {
-    this.consumers = consumers;
+      Source source,
+      WorkerQueues queues,
+      Clock clock,
+      ScheduledExecutorService timer,
+      Executor background) {
+    this.source = source;
+    this.queues = queues;
     this.clock = clock;
     this.timer = timer;
     this.background = background;
@@ -110,13 +117,13 @@ public final class WorkerPauses {
     }
     Instant now = clock.instant();
     for (Change change : changes) {
-      boolean isPaused = consumers.isPaused(change.queue());
+      boolean isPaused = queues.isPaused(change.queue());
       if (change.pausesAt(now) && !isPaused) {
         log.info("queue '{}' is paused: no more of its tasks begin here", change.queue());
-        consumers.pause(change.queue());
+        source.pause(change.queue());
       } else if (!change.pausesAt(now) && isPaused) {
         log.info("queue '{}' is resumed", change.queue());
-        consumers.resume(change.queue());
+        source.resume(change.queue());
       }
     }
   }

@@ -1,13 +1,13 @@
 package dev.warren.worker.control;
 
 import dev.warren.logging.HostName;
-import dev.warren.rabbit.Broker;
 import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.WorkerProperties;
-import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.event.HostFacts;
 import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskExecutor;
+import dev.warren.worker.job.Source;
+import dev.warren.worker.job.WorkerQueues;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -23,25 +23,21 @@ public final class WorkerStats {
   private static final double NANOS_OF_A_SECOND = 1e9;
   private static final long MILLIS = 1_000;
 
-  private final Broker broker;
+  private final String defaultQueue;
   private final WorkerProperties properties;
-  private final Consumers consumers;
+  private final Source source;
+  private final WorkerQueues queues;
   private final TaskExecutor executor;
   private final TaskEvents tasks;
   private final LamportClock clock;
 
-  public WorkerStats(
-      Broker broker,
-      WorkerProperties properties,
-      Consumers consumers,
-      TaskExecutor executor,
-      TaskEvents tasks,
-      LamportClock clock) {
-    this.broker = broker;
-    this.properties = properties;
-    this.consumers = consumers;
-    this.executor = executor;
-    this.tasks = tasks;
+  public WorkerStats(ControlSubjects subjects, String defaultQueue, LamportClock clock) {
+    this.defaultQueue = defaultQueue;
+    this.properties = subjects.lifecycle().properties();
+    this.source = subjects.source();
+    this.queues = subjects.queues();
+    this.executor = subjects.executor();
+    this.tasks = subjects.lifecycle().events();
     this.clock = clock;
   }
 
@@ -53,7 +49,7 @@ public final class WorkerStats {
     stats.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / MILLIS);
     stats.put("pool", pool());
     stats.put("broker", broker());
-    stats.put("prefetch_count", consumers.slotCount().all() * consumers.queues().size());
+    stats.put("prefetch_count", source.slotCount().all() * queues.served().size());
     stats.put("rusage", usage());
     stats.putAll(HostFacts.software());
     return stats;
@@ -63,8 +59,8 @@ public final class WorkerStats {
     List<Long> children = executor.processes();
     Map<String, Object> pool = new LinkedHashMap<>();
     pool.put("implementation", "warren:" + properties.isolation().name().toLowerCase(Locale.ROOT));
-    pool.put("max-concurrency", consumers.slotCount().all());
-    pool.put("slots-with-channels", consumers.slotCount().usable());
+    pool.put("max-concurrency", source.slotCount().all());
+    pool.put("slots-with-channels", source.slotCount().usable());
     pool.put("processes", children.isEmpty() ? List.of(ProcessHandle.current().pid()) : children);
     pool.put(
         "max-tasks-per-child",
@@ -82,7 +78,7 @@ public final class WorkerStats {
 
   /** The address of the broker, without credentials. */
   private Map<String, Object> broker() {
-    Map<String, String> connection = broker.connectionProperties();
+    Map<String, String> connection = source.connection();
     String addresses = connection.getOrDefault("spring.rabbitmq.addresses", "");
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("hostname", addresses);
@@ -112,7 +108,7 @@ public final class WorkerStats {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("warren.worker.name", properties.name());
     fields.put("warren.worker.concurrency", properties.concurrency());
-    fields.put("warren.worker.queues", consumers.queues());
+    fields.put("warren.worker.queues", queues.served());
     fields.put("warren.worker.isolation", properties.isolation().name().toLowerCase(Locale.ROOT));
     fields.put("warren.worker.drain-timeout", text(properties.drainTimeout()));
     fields.put("warren.worker.unknown-task-ttl", text(properties.unknownTaskTtl()));
@@ -142,10 +138,10 @@ public final class WorkerStats {
     fields.put("include", List.of());
     fields.put("result_backend", "rpc://");
     fields.put("result_serializer", "json");
-    fields.put("task_default_queue", broker.settings().defaultQueue());
+    fields.put("task_default_queue", defaultQueue);
     fields.put("task_serializer", "json");
     fields.put("timezone", properties.celery().timeZone().getId());
-    fields.put("worker_concurrency", consumers.slotCount().all());
+    fields.put("worker_concurrency", source.slotCount().all());
     fields.put("worker_hijack_root_logger", false);
     fields.put("worker_log_color", false);
     fields.put("worker_send_task_events", properties.events());

@@ -1,8 +1,8 @@
 package dev.warren.worker.event;
 
-import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.event.EventSender;
-import dev.warren.rabbit.event.EventSender.Event;
+import dev.warren.event.EventSender;
+import dev.warren.event.EventSender.Event;
+import dev.warren.transport.ControlBus;
 import dev.warren.wire.celery.LamportClock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -26,13 +26,13 @@ public final class Events implements AutoCloseable {
    * @param load the worker's own figures, for its heartbeat
    */
   public Events(
-      Broker broker,
+      ControlBus bus,
       JsonMapper mapper,
       String worker,
       LamportClock clock,
       Supplier<Map<String, Object>> load) {
     this.load = load;
-    this.sender = new EventSender(broker, mapper, worker, clock, event("worker-online"));
+    this.sender = new EventSender(bus.eventOutlet(), mapper, worker, clock, event("worker-online"));
   }
 
   private Event event(String type) {
@@ -65,7 +65,7 @@ public final class Events implements AutoCloseable {
   }
 
   /** Sends an event of a task within half a second, or drops it. */
-  void ofTask(String type, Map<String, @Nullable Object> fields) {
+  public void ofTask(String type, Map<String, @Nullable Object> fields) {
     sender.ofTask(type, fields);
   }
 

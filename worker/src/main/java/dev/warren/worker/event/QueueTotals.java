@@ -1,6 +1,6 @@
 package dev.warren.worker.event;
 
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +31,7 @@ public final class QueueTotals {
 
   /** Counts an attempt that ran for this long. */
   void ended(String queue, Outcome outcome, Duration ran) {
-    if (outcome.kind() != Outcome.Kind.ABANDONED) {
+    if (!(outcome instanceof Outcome.Abandoned)) {
       byQueue.merge(queue, new Totals(1, ran), Totals::plus);
     }
   }

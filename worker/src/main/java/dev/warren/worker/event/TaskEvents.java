@@ -4,7 +4,7 @@ import dev.warren.collection.BoundedMaps;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.PythonText;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Clock;
 import java.time.Duration;
@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public final class TaskEvents {
   private static final int MOST_RECEIVED = 10_000;
   private static final double NANOS_OF_A_SECOND = 1e9;
 
-  private final Events events;
+  private final BiConsumer<String, Map<String, @Nullable Object>> events;
   private final Clock clock;
   private final WorkerTelemetry telemetry;
   private final Map<String, LongAdder> begun = new ConcurrentHashMap<>();
@@ -46,10 +47,15 @@ public final class TaskEvents {
   private volatile boolean enabled;
 
   /**
+   * @param events gets the type and the fields of each event
    * @param enabled whether events are enabled at the start
    * @param telemetry receives the same, whether or not events are enabled
    */
-  public TaskEvents(Events events, Clock clock, boolean enabled, WorkerTelemetry telemetry) {
+  public TaskEvents(
+      BiConsumer<String, Map<String, @Nullable Object>> events,
+      Clock clock,
+      boolean enabled,
+      WorkerTelemetry telemetry) {
     this.events = events;
     this.clock = clock;
     this.telemetry = telemetry;
@@ -116,7 +122,7 @@ public final class TaskEvents {
     fields.put("routing_key", queue);
     fields.put("eta", text(task.eta()));
     fields.put("expires", text(task.expires()));
-    events.ofTask("task-received", fields);
+    events.accept("task-received", fields);
   }
 
   private static @Nullable String text(@Nullable Instant timestamp) {
@@ -138,7 +144,7 @@ public final class TaskEvents {
     telemetry.started(queue, task, waited);
     begun.computeIfAbsent(task.task(), name -> new LongAdder()).increment();
     if (enabled) {
-      events.ofTask("task-started", of(task.id()));
+      events.accept("task-started", of(task.id()));
     }
   }
 
@@ -158,22 +164,23 @@ public final class TaskEvents {
       return;
     }
     Map<String, @Nullable Object> fields = of(task.id());
-    switch (outcome.kind()) {
-      case SUCCEEDED -> {
-        fields.put("result", PythonText.of(outcome.value(), LONGEST));
+    switch (outcome) {
+      case Outcome.Succeeded(Object result, var _) -> {
+        fields.put("result", PythonText.of(result, LONGEST));
         fields.put("runtime", seconds(startedAt));
-        events.ofTask("task-succeeded", fields);
+        events.accept("task-succeeded", fields);
       }
-      case EXPIRED, REVOKED -> {
+      case Outcome.Expired _, Outcome.Revoked _ -> {
         fields.put("terminated", startedAt != null);
         fields.put("signum", null);
-        fields.put("expired", outcome.kind() == Outcome.Kind.EXPIRED);
-        events.ofTask("task-revoked", fields);
+        fields.put("expired", outcome instanceof Outcome.Expired);
+        events.accept("task-revoked", fields);
       }
-      case RETRY -> events.ofTask("task-retried", withError(fields, outcome.error()));
-      case ABANDONED -> rejected(task.id(), true);
-      case REPLACED, SUSPENDED -> {} // as in Celery: the next task has the same id
-      default -> events.ofTask("task-failed", withError(fields, outcome.error()));
+      case Outcome.Retry _ -> events.accept("task-retried", withError(fields, outcome.error()));
+      case Outcome.Abandoned _ -> rejected(task.id(), true);
+      case Outcome.Replaced _,
+          Outcome.Suspended _ -> {} // as in Celery: the next task has the same id
+      default -> events.accept("task-failed", withError(fields, outcome.error()));
     }
   }
 
@@ -214,7 +221,7 @@ public final class TaskEvents {
     if (enabled) {
       Map<String, @Nullable Object> fields = of(id);
       fields.put("requeue", requeued);
-      events.ofTask("task-rejected", fields);
+      events.accept("task-rejected", fields);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.warren.worker.execute;
 
 import dev.warren.wire.codec.HintedJson;
+import dev.warren.worker.outcome.TaskArgumentException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,14 @@ import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.RetryLater;
 import dev.warren.worker.Snooze;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.batch.BatchMessage;
+import dev.warren.worker.batch.BatchRules;
+import dev.warren.worker.chunk.ChunkCheckpoint;
+import dev.warren.worker.chunk.ChunkResults;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.outcome.RetryPolicy;
+import dev.warren.worker.outcome.SecretTexts;
+import dev.warren.worker.outcome.TaskArgumentException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -163,7 +171,7 @@ record BatchTask(
       }
       if (item.sharesFailure
           && item.failure instanceof RetryLater
-          && outcome.retryAfter() != null) {
+          && outcome instanceof Outcome.Retry) {
         retried.add(from + i);
       } else {
         ahead.put(from + i, outcome);
@@ -184,7 +192,7 @@ record BatchTask(
         || !ChunkMessage.isStored(chunk)) {
       return null;
     }
-    Outcome failed = Outcome.failed(thrown);
+    Outcome.Failed failed = Outcome.failed(thrown);
     if (thrown instanceof Snooze snooze) {
       return item.sharesFailure ? null : failed.snoozed(snooze);
     }

@@ -2,6 +2,11 @@ package dev.warren.worker.execute;
 
 import dev.warren.client.submit.SendGuard;
 import dev.warren.worker.DoNotRetry;
+import dev.warren.worker.step.DurableRules;
+import dev.warren.worker.step.OnceTransactions;
+import dev.warren.worker.step.RunningSteps;
+import dev.warren.worker.step.StepJournal;
+import dev.warren.worker.step.StepLine;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

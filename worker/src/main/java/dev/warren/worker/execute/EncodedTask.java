@@ -11,6 +11,8 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.worker.outcome.SecretTexts;
+import dev.warren.worker.outcome.TaskArgumentException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

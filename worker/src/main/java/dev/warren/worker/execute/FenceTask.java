@@ -1,6 +1,9 @@
 package dev.warren.worker.execute;
 
 import dev.warren.wire.Payloads;
+import dev.warren.wire.step.PlanFormat;
+import dev.warren.worker.outcome.TaskArgumentException;
+import dev.warren.worker.step.OnceTransactions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

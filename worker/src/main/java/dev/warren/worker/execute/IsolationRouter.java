@@ -5,6 +5,11 @@ import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
+import dev.warren.worker.chunk.ChunkRun;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.outcome.RetryPolicy;
+import dev.warren.worker.step.StepLine;
+import dev.warren.worker.step.StepRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +58,11 @@ public final class IsolationRouter implements TaskExecutor {
     return new IsolationRouter(registry, rules, executor, () -> executor);
   }
 
+  /** Starts no child, which would have neither the time nor the mocks of a test. */
+  public synchronized void runAllInThreads() {
+    processes = threads;
+  }
+
   private synchronized TaskExecutor processExecutor() {
     TaskExecutor made = processes;
     if (made == null) {
@@ -87,13 +97,13 @@ public final class IsolationRouter implements TaskExecutor {
     TaskRules rules = registry.rules(task).or(byDefault);
     TaskExecutor executor = rules.isolation() == Isolation.PROCESS ? processExecutor() : threads;
     Outcome outcome = executor.run(rules.limiting(task), revoked, reports, stuck, chunk);
-    if (!outcome.isTimeLimitExceeded()) {
+    if (!(outcome instanceof Outcome.Failed failed && failed.hasTimeLimitError())) {
       return outcome;
     }
     boolean hasAdvanced =
         (chunk != null && chunk.hasFinishedItems())
             || (StepLine.current() instanceof StepRun run && run.hasAdvanced());
-    return outcome.retried(
+    return failed.retried(
         rules.retries(), new TimeoutException(), hasAdvanced ? RetryBudget.renewed(task) : task);
   }
 

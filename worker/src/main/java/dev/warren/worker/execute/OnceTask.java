@@ -4,8 +4,9 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.worker.step.OnceTransactions;
+import dev.warren.worker.step.StepLine;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -39,11 +39,11 @@ record OnceTask(
         () -> {
           byte[] result = written(args, kwargs, context, scope);
           context.output().succeeded(); // a refusal must come before the commit
-          requireClaim(line);
+          StepLine.requireClaim(line);
           context.requireCounting(!context.isPart());
           return result;
         };
-    Callable<byte[]> guarded = repeatedOnlyWithClaim(line, work);
+    Callable<byte[]> guarded = StepLine.repeatedOnlyWithClaim(line, work);
     Predicate<byte[]> isStale =
         stored ->
             scope != null && !wire.mapper().readTree(stored).path(1).asString(scope).equals(scope);
@@ -53,23 +53,6 @@ record OnceTask(
             : transactions.run(place.part(), place.first() + context.item(), guarded, isStale);
     JsonNode value = stored(wire.mapper().readTree(result).get(0));
     return value.isNull() ? null : value;
-  }
-
-  /** A transaction is repeated if its connection is lost, which a run's successor may have done. */
-  static Callable<byte[]> repeatedOnlyWithClaim(@Nullable StepLine line, Callable<byte[]> work) {
-    AtomicBoolean hasBegun = new AtomicBoolean();
-    return () -> {
-      if (hasBegun.getAndSet(true)) {
-        requireClaim(line);
-      }
-      return work.call();
-    };
-  }
-
-  private static void requireClaim(@Nullable StepLine line) throws InterruptedException {
-    if (line != null && line.ask(Verb.COMMIT).verdict() != Verdict.GO_ON) {
-      throw RunningTask.givenUp();
-    }
   }
 
   private JsonNode stored(JsonNode encoded) {

@@ -16,6 +16,11 @@ import dev.warren.wire.step.Unfinished;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.Rehearsal.Effect;
 import dev.warren.worker.Rehearsal.Finding;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.step.CodeDoesNotFit;
+import dev.warren.worker.step.RehearsalLine;
+import dev.warren.worker.step.RehearsalLine.Judgement;
+import dev.warren.worker.step.StepLine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,15 +50,8 @@ public final class Rehearser {
   /** Code outside steps takes no time to speak of. */
   private static final Duration LONGEST_REPLAY = Duration.ofSeconds(30);
 
-  /**
-   * What would become of a task.
-   *
-   * @param effect null if the store has not answered
-   */
-  record Verdict(@Nullable Effect effect, String cause) {}
-
   /** The replays of one shape. If they differ, each task of it is replayed. */
-  private record Shape(int replays, @Nullable Verdict verdict, boolean isMixed) {}
+  private record Shape(int replays, @Nullable Judgement verdict, boolean isMixed) {}
 
   private final TaskRegistry registry;
   private final WireFormat wire;
@@ -114,7 +112,7 @@ public final class Rehearser {
             .toList());
   }
 
-  private void rehearse(Unfinished.Call call, Supplier<@Nullable Verdict> trial) {
+  private void rehearse(Unfinished.Call call, Supplier<@Nullable Judgement> trial) {
     boolean isKnown = registry.rulesOf(call.task()) != null;
     if (!isKnown
         && (call.task().startsWith("celery.")
@@ -124,34 +122,35 @@ public final class Rehearser {
       return; // Warren's own, or that of another application on this queue
     }
     tasks++;
-    Verdict verdict =
+    Judgement verdict =
         isKnown
             ? trial.get()
-            : new Verdict(
+            : new Judgement(
                 call.shape() == null ? Effect.FAILED : Effect.HELD,
                 "this build has no task of that name");
     if (verdict == null) {
       return;
     }
-    if (verdict.effect == null) {
+    if (verdict.effect() == null) {
       throw new WarrenException.EngineUnavailableException(
-          "the rehearsal is incomplete: " + verdict.cause);
+          "the rehearsal is incomplete: " + verdict.cause());
     }
     Effect effect =
-        call.isFailing() && verdict.effect.isHarm() && verdict.effect != Effect.WARNED
+        call.isFailing() && verdict.effect().isHarm() && verdict.effect() != Effect.WARNED
             ? Effect.UNREPAIRED
-            : verdict.effect;
+            : verdict.effect();
     String kind = call.task() + effect;
-    String key = kind + verdict.cause.replaceAll("\\p{XDigit}*\\d[\\p{XDigit}-]*|\"[^\"]*\"", "");
+    String key = kind + verdict.cause().replaceAll("\\p{XDigit}*\\d[\\p{XDigit}-]*|\"[^\"]*\"", "");
     boolean hasRoom = findings.size() < MOST_FINDINGS || findings.containsKey(key);
     findings.merge(
         hasRoom ? key : kind,
-        new Finding(call.task(), effect, hasRoom ? verdict.cause : "further causes", 1, call.id()),
+        new Finding(
+            call.task(), effect, hasRoom ? verdict.cause() : "further causes", 1, call.id()),
         (first, next) ->
             new Finding(first.task(), effect, first.cause(), first.count() + 1, first.example()));
   }
 
-  private @Nullable Verdict tried(Unfinished.Call call) {
+  private @Nullable Judgement tried(Unfinished.Call call) {
     RehearsalLine line = new RehearsalLine(call, wire, engine::read);
     String text =
         !call.arguments().isEmpty()
@@ -162,12 +161,13 @@ public final class Rehearser {
     }
     String shape = call.shape();
     TaskMessage task = message(call, text);
-    Verdict binding = bind(call, task, false);
-    if (task == null || shape == null || (binding != null && binding.effect != Effect.WARNED)) {
+    Judgement binding = bind(call, task, false);
+    if (task == null || shape == null || (binding != null && binding.effect() != Effect.WARNED)) {
       return binding; // otherwise the replay finds a dropped field again
     }
     if (!registry.isDurable(call.task())) {
-      return new Verdict(Effect.WARNED, "it is no longer durable, so all its code would run again");
+      return new Judgement(
+          Effect.WARNED, "it is no longer durable, so all its code would run again");
     }
     Shape known = shapes.get(shape);
     if (known != null && !known.isMixed && known.replays >= OF_A_SHAPE && replayed >= ALL_UNTIL) {
@@ -175,7 +175,7 @@ public final class Rehearser {
       return known.verdict;
     }
     replayed++;
-    Verdict verdict = replayAndCheck(call, task, line);
+    Judgement verdict = replayAndCheck(call, task, line);
 
     if (known != null || shapes.size() < MOST_SHAPES) {
       shapes.put(
@@ -191,21 +191,21 @@ public final class Rehearser {
   }
 
   /** Returns what is wrong with the arguments of a call; null if they fit. */
-  private @Nullable Verdict bind(
+  private @Nullable Judgement bind(
       Unfinished.Call call, @Nullable TaskMessage task, boolean takesResult) {
     List<String> risks = new ArrayList<>();
     String misfit =
         task == null ? "its arguments cannot be read" : registry.misfit(task, takesResult, risks);
     if (misfit != null) {
-      return new Verdict(
+      return new Judgement(
           call.shape() != null || registry.isDurable(call.task()) ? Effect.HELD : Effect.FAILED,
           misfit);
     }
-    return risks.isEmpty() ? null : new Verdict(Effect.WARNED, risks.get(0));
+    return risks.isEmpty() ? null : new Judgement(Effect.WARNED, risks.get(0));
   }
 
-  private static @Nullable Effect effect(@Nullable Verdict verdict) {
-    return verdict == null ? null : verdict.effect;
+  private static @Nullable Effect effect(@Nullable Judgement verdict) {
+    return verdict == null ? null : verdict.effect();
   }
 
   /** The task as it would come from the broker. */
@@ -232,10 +232,10 @@ public final class Rehearser {
   }
 
   /** A task that replays well may still have lost a field, its signal or its undo. */
-  private @Nullable Verdict replayAndCheck(
+  private @Nullable Judgement replayAndCheck(
       Unfinished.Call call, TaskMessage task, RehearsalLine line) {
     List<String> risks = new ArrayList<>();
-    Verdict verdict =
+    Judgement verdict =
         DroppedFields.during(
                 field -> risks.add(field.message()), () -> Optional.ofNullable(replay(task, line)))
             .orElse(null);
@@ -253,7 +253,7 @@ public final class Rehearser {
         .map(undo -> misfit(call, undo))
         .filter(Objects::nonNull)
         .forEach(risks::add);
-    return risks.isEmpty() ? null : new Verdict(Effect.WARNED, risks.get(0));
+    return risks.isEmpty() ? null : new Judgement(Effect.WARNED, risks.get(0));
   }
 
   /** Why this build could not run an undo call; null if it could, or if others run it. */
@@ -270,30 +270,31 @@ public final class Rehearser {
                 entry.has("kwargs") ? entry.get("kwargs") : "{}");
     var call =
         new Unfinished.Call(of.id(), name, arguments, of.headers(), null, false, null, List.of());
-    Verdict why =
+    Judgement why =
         registry.rulesOf(name) == null
-            ? new Verdict(Effect.FAILED, "this build has no such task")
+            ? new Judgement(Effect.FAILED, "this build has no such task")
             : bind(call, message(call, arguments), false);
     return why == null
         ? null
-        : "its undo '%s' could not call %s: %s".formatted(undo.name(), name, why.cause);
+        : "its undo '%s' could not call %s: %s".formatted(undo.name(), name, why.cause());
   }
 
-  private @Nullable Verdict replay(TaskMessage task, RehearsalLine line) {
+  private @Nullable Judgement replay(TaskMessage task, RehearsalLine line) {
     Outcome outcome = StepLine.during(line, () -> executor.run(task, () -> false, progress -> {}));
-    TaskError error = outcome.error();
-    if (line.verdict() != null || error == null || line.hasReachedItsEnd()) {
+    if (line.verdict() != null
+        || !(outcome instanceof Outcome.Unsuccessful failed)
+        || line.hasReachedItsEnd()) {
       return line.verdict();
     }
+    TaskError error = failed.error();
     String cause =
         error.type().equals(CodeDoesNotFit.class.getSimpleName())
             ? error.message()
             : error.type() + ": " + error.message();
-    boolean isHeld =
-        outcome.isHeld()
-            || (registry.isDurable(task.task()) && EndNote.in(outcome.value()) == null);
-    return new Verdict(
-        outcome.isTimeLimitExceeded() ? Effect.UNKNOWN : isHeld ? Effect.HELD : Effect.FAILED,
-        OneLine.of(cause));
+    EndNote note = failed.failure().end();
+    boolean isHeld = note == EndNote.HELD || (registry.isDurable(task.task()) && note == null);
+    boolean isLate = outcome instanceof Outcome.Failed && outcome.hasTimeLimitError();
+    return new Judgement(
+        isLate ? Effect.UNKNOWN : isHeld ? Effect.HELD : Effect.FAILED, OneLine.of(cause));
   }
 }

@@ -19,7 +19,12 @@ import dev.warren.worker.Race;
 import dev.warren.worker.Retry;
 import dev.warren.worker.Steps;
 import dev.warren.worker.Subtask;
-import dev.warren.worker.TaskContext;
+import dev.warren.worker.chunk.ChunkLog;
+import dev.warren.worker.step.OpenTransaction;
+import dev.warren.worker.step.StepHost;
+import dev.warren.worker.step.StepJournal;
+import dev.warren.worker.step.StepLine;
+import dev.warren.worker.step.TaskOutput;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -38,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
 /** A task's context, created in the thread that runs the task. Thread-safe. */
-final class RunningTask implements TaskContext {
+public final class RunningTask implements StepHost {
 
   private static final Steps NO_STEPS = new Steps() {};
 
@@ -129,29 +134,33 @@ final class RunningTask implements TaskContext {
   }
 
   /** Creates the context for a task without a caller, with the task's name as its id. */
-  static RunningTask uncalled(String task) {
+  public static RunningTask uncalled(String task) {
     TaskMessage message = TaskMessage.of(task, task, List.of(), Map.of());
     return new RunningTask(message, null, progress -> {}, new Watch(() -> false), true);
   }
 
   /** Returns whether the run is cancelled, stopped, or past its hard time limit. */
-  boolean isGivenUp() {
+  @Override
+  public boolean isGivenUp() {
     return !watch.counts.test(false);
   }
 
-  boolean isStopped() {
+  @Override
+  public boolean isStopped() {
     return watch.isStopped.getAsBoolean();
   }
 
   /** Returns whether the run is cancelled, and neither stopped nor past its hard time limit. */
-  boolean isOnlyCancelled() {
+  @Override
+  public boolean isOnlyCancelled() {
     return isGivenUp() && !isStopped() && !watch.isTimedOut.getAsBoolean();
   }
 
   /** Throws unless this worker still wants the run. */
-  void requireCounting(boolean isLastCommit) throws InterruptedException {
+  @Override
+  public void requireCounting(boolean isLastCommit) throws InterruptedException {
     if (!watch.counts.test(isLastCommit)) {
-      throw givenUp();
+      throw StepLine.givenUp();
     }
   }
 
@@ -159,7 +168,8 @@ final class RunningTask implements TaskContext {
    * Code that returns after such an interrupt may have left its work undone, so its value does not
    * count.
    */
-  void requireNotStopped() throws InterruptedException {
+  @Override
+  public void requireNotStopped() throws InterruptedException {
     if (isStopped()) {
       throw new InterruptedException("the worker stops, and the task runs again");
     }
@@ -176,16 +186,13 @@ final class RunningTask implements TaskContext {
     }
   }
 
-  static InterruptedException givenUp() {
-    return new InterruptedException("this run was given up, so its transaction is rolled back");
-  }
-
   /** Whether this is the context of a chunk's items, or of an initializer. */
   boolean isPart() {
     return isPart;
   }
 
-  TaskMessage message() {
+  @Override
+  public TaskMessage message() {
     return task;
   }
 
@@ -377,7 +384,8 @@ final class RunningTask implements TaskContext {
   }
 
   /** What this run has reported last; null if nothing. */
-  @Nullable Progress latestProgress() {
+  @Override
+  public @Nullable Progress latestProgress() {
     return progress;
   }
 
@@ -396,7 +404,8 @@ final class RunningTask implements TaskContext {
     return output.appender(stream);
   }
 
-  TaskOutput output() {
+  @Override
+  public TaskOutput output() {
     return output;
   }
 
@@ -428,7 +437,8 @@ final class RunningTask implements TaskContext {
   }
 
   /** Whether the task was cancelled, has passed a time limit, or its worker stops. */
-  boolean isAskedToEnd() {
+  @Override
+  public boolean isAskedToEnd() {
     return watch.askedToEnd.getAsBoolean();
   }
 

@@ -4,6 +4,8 @@ import dev.warren.Progress;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
+import dev.warren.worker.chunk.ChunkRun;
+import dev.warren.worker.outcome.Outcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.worker.outcome.TaskArgumentException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -20,6 +20,17 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.CeleryProperties;
 import dev.warren.worker.TaskInterceptor;
+import dev.warren.worker.batch.BatchRules;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.outcome.PythonNames;
+import dev.warren.worker.outcome.SecretTexts;
+import dev.warren.worker.outcome.TaskArgumentException;
+import dev.warren.worker.outcome.ThrownError;
+import dev.warren.worker.reflect.BeanMethod;
+import dev.warren.worker.reflect.BuildId;
+import dev.warren.worker.reflect.TaskParameter;
+import dev.warren.worker.step.DurableRules;
+import dev.warren.worker.step.OnceTransactions;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -115,7 +126,7 @@ public final class TaskRegistry {
     return this;
   }
 
-  int defaultRetries() {
+  public int defaultRetries() {
     return defaultRetries;
   }
 
@@ -190,7 +201,7 @@ public final class TaskRegistry {
   }
 
   /** Records that an interface declares a registered method, so that Java reads its result. */
-  void makeTyped(List<String> names) {
+  public void makeTyped(List<String> names) {
     names.forEach(name -> Objects.requireNonNull(methods.get(name)).makeTyped());
   }
 
@@ -199,14 +210,14 @@ public final class TaskRegistry {
   }
 
   /** Lets a registered method run many calls at once. */
-  void makeBatch(String name, int size, Duration maxWait, int maxBytes) {
+  public void makeBatch(String name, int size, Duration maxWait, int maxBytes) {
     TaskMethod method = Objects.requireNonNull(methods.get(name));
     batches.put(name, new BatchRules(size, maxWait, maxBytes, method.keyParameters()));
     handlers.put(name, BatchTask.innermost(method));
   }
 
   /** The types of the arguments that a registered method takes of one call. */
-  List<JavaType> argumentTypes(String name) {
+  public List<JavaType> argumentTypes(String name) {
     return Objects.requireNonNull(methods.get(name)).argumentTypes();
   }
 
@@ -215,7 +226,7 @@ public final class TaskRegistry {
     return batches.get(name);
   }
 
-  void takesSlots(String name, int count) {
+  public void takesSlots(String name, int count) {
     slots.put(name, count);
   }
 
@@ -225,7 +236,7 @@ public final class TaskRegistry {
   }
 
   /** Whether a codec hides even short arguments from the engine. */
-  boolean hidesArguments() {
+  public boolean hidesArguments() {
     return payloads.encodesAll();
   }
 
@@ -251,7 +262,7 @@ public final class TaskRegistry {
    *
    * @param once the transactions of its steps that take effect once; throws if there are none
    */
-  void makeDurable(
+  public void makeDurable(
       String name, DurableRules its, Class<?> owner, Supplier<OnceTransactions.OfTask> once) {
     durable.put(name, its);
     build.add(owner);
@@ -549,7 +560,7 @@ public final class TaskRegistry {
                 : "");
   }
 
-  @Nullable Object call(
+  public @Nullable Object call(
       String name, List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context)
       throws Throwable {
     return handler(name).call(args, kwargs, context);

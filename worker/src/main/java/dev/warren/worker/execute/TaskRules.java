@@ -4,6 +4,7 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.outcome.RetryPolicy;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ public record TaskRules(
   }
 
   /** These rules with a number of retries, and the default waits. */
-  TaskRules retrying(int times) {
+  public TaskRules retrying(int times) {
     return times == 0
         ? this
         : new TaskRules(isolation, softTimeLimit, timeLimit, retries.atMost(times), quota);

@@ -12,7 +12,19 @@ import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Causes;
 import dev.warren.worker.Snooze;
+import dev.warren.worker.chunk.ChunkCheckpoint;
+import dev.warren.worker.chunk.ChunkLog;
+import dev.warren.worker.chunk.ChunkResults;
+import dev.warren.worker.chunk.ChunkRun;
 import dev.warren.worker.current.CurrentTask;
+import dev.warren.worker.log.TaskLog;
+import dev.warren.worker.log.TaskLogContext;
+import dev.warren.worker.log.TaskLogs;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.outcome.SecretTexts;
+import dev.warren.worker.step.OnceDeferredException;
+import dev.warren.worker.step.StepJournal;
+import dev.warren.worker.step.StepLine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -144,13 +156,13 @@ public final class ThreadExecutor implements TaskExecutor {
       String id = calls.ids().get(results.size());
       TaskLogContext.next(id);
       Outcome outcome = call.apply(run.asCall(id, calls.task(), arguments.get()));
-      if (outcome.kind() != Outcome.Kind.SUCCEEDED) {
+      if (!(outcome instanceof Outcome.Succeeded(Object result, var _))) {
         return outcome;
       }
       try {
-        results.add(outcome.value());
+        results.add(result);
       } catch (ChunkResults.EarlyEnd e) {
-        return e.outcome(null);
+        return e.outcome();
       }
     }
     return stopping && results.size() == 0 && results.value() == null
@@ -191,22 +203,20 @@ public final class ThreadExecutor implements TaskExecutor {
       }
       context.output().succeeded();
       Duration exceeded = limits.hard();
-      return exceeded == null
-          ? Outcome.succeeded(forCaller(task, value))
-          : Outcome.timeLimitExceeded(exceeded, null);
+      return exceeded == null ? succeeded(task, value) : Outcome.timeLimitExceeded(exceeded, null);
     } catch (UnknownTaskException e) {
       return Outcome.unknownTask(String.valueOf(e.getMessage()));
     } catch (ReplacedException e) {
       return e.isRolledBack()
           ? Outcome.failed(new IllegalStateException(ROLLED_BACK))
-          : Outcome.replaced(e.steps());
+          : new Outcome.Replaced(e.steps());
     } catch (UndecodableException e) {
       return e.outcome();
     } catch (OnceDeferredException e) {
       e.endSuperseded(StepLine.current());
       return e.outcome();
     } catch (ChunkResults.EarlyEnd e) {
-      return e.outcome(null);
+      return e.outcome();
 
     } catch (Throwable thrown) {
       return failed(context, thrown, limits, revoked);
@@ -244,10 +254,13 @@ public final class ThreadExecutor implements TaskExecutor {
         return Outcome.terminated(); // whatever has ended the run, its undo replay follows
       }
       Outcome ended = ended(task, thrown, limits, () -> isRevoked);
-      Outcome decided = steps != null && isOwnFailure(ended) ? steps.outcome(ended) : null;
+      if (!(ended instanceof Outcome.Failed failed)) {
+        return ended;
+      }
+      Outcome decided = steps != null && !failed.hasTimeLimitError() ? steps.outcome(failed) : null;
       boolean hasAdvanced = context.hasFinishedItems() || (steps != null && steps.hasAdvanced());
       TaskMessage counted = hasAdvanced ? RetryBudget.renewed(task) : task;
-      return decided != null ? decided : snoozedOrRetried(ended, thrown, counted);
+      return decided != null ? decided : snoozedOrRetried(failed, thrown, counted);
     } catch (Throwable broken) {
       return Outcome.failed(thrown);
     }
@@ -274,20 +287,16 @@ public final class ThreadExecutor implements TaskExecutor {
     return failure(task, thrown);
   }
 
-  private Outcome failure(TaskMessage task, Throwable thrown) {
-    Outcome failed = Outcome.failed(thrown);
+  private Outcome.Failed failure(TaskMessage task, Throwable thrown) {
+    Outcome.Failed failed = Outcome.failed(thrown);
     return hasJavaCaller(task) ? failed : failed.inPython(thrown, registry.pythonNames());
   }
 
-  private Outcome snoozedOrRetried(Outcome ended, Throwable thrown, TaskMessage task) {
+  private Outcome snoozedOrRetried(Outcome.Failed ended, Throwable thrown, TaskMessage task) {
     boolean maySnooze = !ChunkMessage.is(task.task()) || ChunkMessage.isItemized(task);
-    return thrown instanceof Snooze snooze && maySnooze && isOwnFailure(ended)
+    return thrown instanceof Snooze snooze && maySnooze && !ended.hasTimeLimitError()
         ? ended.snoozed(snooze)
         : ended.retried(registry.rules(task).retries(), thrown, task);
-  }
-
-  private static boolean isOwnFailure(Outcome ended) {
-    return ended.kind() == Outcome.Kind.FAILED && !ended.isTimeLimitExceeded();
   }
 
   /** The outcome of one call of a batch, by that call's own retries. */
@@ -295,7 +304,7 @@ public final class ThreadExecutor implements TaskExecutor {
     TaskMessage call = item.context.message();
     Throwable thrown = item.failure;
     if (thrown == null) {
-      return Outcome.succeeded(forCaller(call, item.value));
+      return succeeded(call, item.value);
     }
     if (thrown instanceof UnknownTaskException unknown) {
       return Outcome.unknownTask(String.valueOf(unknown.getMessage()));
@@ -306,11 +315,11 @@ public final class ThreadExecutor implements TaskExecutor {
     return snoozedOrRetried(failure(call, thrown), thrown, call);
   }
 
-  private @Nullable Object forCaller(TaskMessage task, @Nullable Object value) {
+  private Outcome succeeded(TaskMessage task, @Nullable Object value) {
     if (value instanceof BatchTask.Ends batch) {
-      return new BatchMessage.Outcomes(batch.items().stream().map(this::outcome).toList());
+      return new Outcome.Batch(batch.items().stream().map(this::outcome).toList());
     }
-    return hasCeleryCaller(task) ? registry.pythonValues().of(value) : value;
+    return Outcome.succeeded(hasCeleryCaller(task) ? registry.pythonValues().of(value) : value);
   }
 
   /** Whether the result goes to a program that is not Warren. */

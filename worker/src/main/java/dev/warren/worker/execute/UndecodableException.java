@@ -3,6 +3,8 @@ package dev.warren.worker.execute;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.TaskError;
+import dev.warren.worker.outcome.Failure;
+import dev.warren.worker.outcome.Outcome;
 
 /**
  * A task has not run, because a codec cannot decode one of its arguments. No task can throw this,
@@ -21,7 +23,7 @@ final class UndecodableException extends RuntimeException {
 
   /** The task waits while a service is away. Otherwise it fails. */
   Outcome outcome() {
-    Outcome.Kind kind = mayPass ? Outcome.Kind.NOT_STARTED : Outcome.Kind.GAVE_UP;
-    return Outcome.of(kind, TaskError.NOT_DECODABLE, String.valueOf(getMessage()));
+    Failure failure = new Failure(TaskError.NOT_DECODABLE, String.valueOf(getMessage()));
+    return mayPass ? new Outcome.NotStarted(failure) : new Outcome.GaveUp(failure);
   }
 }

@@ -1,4 +1,4 @@
-/** Runs tasks: from a task to an {@link dev.warren.worker.execute.Outcome}. Knows no broker. */
+/** Runs tasks: from a task to an {@link dev.warren.worker.outcome.Outcome}. Knows no broker. */
 @NullMarked
 package dev.warren.worker.execute;
 

@@ -4,8 +4,8 @@ import dev.warren.ProcessPoolSettings;
 import dev.warren.ReferencedMethod;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolBrokenException;
-import dev.warren.client.WarrenClient;
 import dev.warren.concurrent.Threads;
+import dev.warren.process.LocalWorkers;
 import dev.warren.process.MethodFile;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.ProcessOrders;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalPool implements OwnProcesses {
   private static final AtomicInteger POOLS = new AtomicInteger();
 
-  private final MemorySource source;
+  private final MemoryHub source;
   private final WorkerProcessPool.Listener listener;
   private final ProcessExecutor executor;
   private final MemoryWorker worker;
@@ -53,7 +53,7 @@ final class LocalPool implements OwnProcesses {
   private final AtomicReference<@Nullable WarrenException> broken = new AtomicReference<>();
 
   LocalPool(
-      MemorySource source,
+      MemoryHub source,
       String queueName,
       ProcessPoolSettings settings,
       ProcessOrders given,
@@ -71,7 +71,7 @@ final class LocalPool implements OwnProcesses {
     ProcessOrders orders =
         methods
             .in(classes.orders(given, properties, wire.maxMessageBytes()))
-            .withSystemProperty(WarrenClient.PARENT, source.childSocket());
+            .withSystemProperty(LocalWorkers.PARENT, source.childSocket());
     ChildSettings children =
         ChildSettings.of(properties, PlainChild.inheritedVariables(), wire.maxMessageBytes());
     this.executor = new ProcessExecutor(registry, wire, children, () -> orders);

@@ -12,7 +12,8 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.WireMessage;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.job.TaskReport;
+import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.settle.ChordResults;
 import dev.warren.worker.settle.Continuation;
 import dev.warren.worker.settle.Replacement;
@@ -23,10 +24,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,13 +48,14 @@ final class LocalReplies {
     int expected = Integer.MAX_VALUE;
   }
 
-  private final MemorySource source;
+  private final MemoryHub source;
   private final WireFormat wire;
   private final ScheduledExecutorService timer;
   private final Map<String, Consumer<ReplyMessage>> listeners = new ConcurrentHashMap<>();
+  private final Map<String, Consumer<ReplyMessage>> stores = new ConcurrentHashMap<>(); // by task
   private final Map<String, Chord> chords = new HashMap<>(); // by their queues; guarded by itself
 
-  LocalReplies(MemorySource source, WireFormat wire, ScheduledExecutorService timer) {
+  LocalReplies(MemoryHub source, WireFormat wire, ScheduledExecutorService timer) {
     this.source = source;
     this.wire = wire;
     this.timer = timer;
@@ -61,6 +63,11 @@ final class LocalReplies {
 
   void listen(String address, Consumer<ReplyMessage> listener) {
     listeners.put(address, listener);
+  }
+
+  /** Takes the replies to a stored task that direct tasks have replaced, up to the last one. */
+  void replyToStore(String task, Consumer<ReplyMessage> store) {
+    stores.put(task, store);
   }
 
   void forget(String address) {
@@ -72,6 +79,10 @@ final class LocalReplies {
     Consumer<ReplyMessage> listener = address == null ? null : listeners.get(address);
     if (listener != null) {
       listener.accept(reply);
+    } else if (address != null && address.startsWith(WireFormat.STORE_REPLIES)) {
+      Consumer<ReplyMessage> store =
+          reply.status().isTerminal() ? stores.remove(reply.taskId()) : stores.get(reply.taskId());
+      Optional.ofNullable(store).ifPresent(it -> it.accept(reply));
     } else if (address != null && ChordReplies.isOne(address) && reply.status().isTerminal()) {
       update(address, chord -> chord.results.put(reply.taskId(), reply));
     }
@@ -83,7 +94,7 @@ final class LocalReplies {
       send(task.replyTo(), reply);
       return;
     }
-    Continuation next = new Continuation(task, queue, Instant.now(), false);
+    Continuation next = new Continuation(task, queue, source.host().clock().instant(), false);
     if (reply.status() == TaskStatus.SUCCESS) {
       start(queue, task, () -> next.afterSuccess(reply.result()));
     } else {
@@ -98,8 +109,12 @@ final class LocalReplies {
   }
 
   /** Ends a task without a run. */
-  void fail(String queue, TaskMessage task, Outcome outcome) {
-    end(queue, task, failure(task.id(), TaskStatus.FAILURE, outcome.error()));
+  private void fail(String queue, TaskMessage task, String type, String why) {
+    end(
+        queue,
+        task,
+        TaskReport.failed(type, why, null)
+            .reply(task, "", source.host().clock().instant(), null, null));
   }
 
   static ReplyMessage failure(String id, TaskStatus status, @Nullable TaskError error) {
@@ -107,8 +122,8 @@ final class LocalReplies {
   }
 
   /** Starts the tasks that run in place of one. */
-  void replace(String queue, TaskMessage task, @Nullable Object steps) {
-    Continuation next = new Continuation(task, queue, Instant.now(), false);
+  void replace(String queue, TaskMessage task, List<Signature> steps) {
+    Continuation next = new Continuation(task, queue, source.host().clock().instant(), false);
     start(queue, task, () -> next.inPlace(Replacement.of(task, steps, wire.mapper())));
   }
 
@@ -127,7 +142,7 @@ final class LocalReplies {
     } catch (InterruptedException | WarrenException e) {
       log.warn("A task that follows task {} cannot be sent: {}", ended.id(), e.getMessage());
       String type = e instanceof EncodingException ? "ArgumentsNotEncodable" : "NotSent";
-      fail(queue, ended, Outcome.failedAs(type, String.valueOf(e.getMessage())));
+      fail(queue, ended, type, String.valueOf(e.getMessage()));
     }
   }
 
@@ -136,12 +151,11 @@ final class LocalReplies {
   /** Keeps the callback of a chord until its tasks have ended, or its time is over. */
   void awaitResults(String queue, TaskMessage task) {
     ChordMessage message = Objects.requireNonNull(ChordMessage.read(task).value());
-    Duration left = Duration.between(Instant.now(), message.until());
+    Duration left = Duration.between(source.host().clock().instant(), message.until());
     Future<?> timeout =
-        timer.schedule(
-            () -> update(message.queue(), chord -> chord.expected = 0),
-            TimeUnit.NANOSECONDS.convert(left),
-            TimeUnit.NANOSECONDS);
+        source
+            .host()
+            .after(left, () -> update(message.queue(), chord -> chord.expected = 0), timer);
     update(
         message.queue(),
         chord -> {
@@ -179,9 +193,9 @@ final class LocalReplies {
             : results.failure();
     Signature callback = chord.callback();
     if (failure != null) {
-      fail(queue, task, Outcome.chordFailed(failure));
+      fail(queue, task, "ChordError", Outcome.bounded(failure));
     } else if (callback == null) {
-      Continuation next = new Continuation(task, queue, Instant.now(), false);
+      Continuation next = new Continuation(task, queue, source.host().clock().instant(), false);
       start(queue, task, () -> next.afterSuccess(chord.arranged(results.values())));
     } else {
       List<@Nullable Object> args = new ArrayList<>(List.of(results.values()));

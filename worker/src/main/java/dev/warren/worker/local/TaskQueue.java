@@ -10,11 +10,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +30,22 @@ final class TaskQueue {
    *
    * @param bytes the size of its arguments
    * @param unknownSince when a worker first did not know it, or null
+   * @param dueNanos since when it waits for a slot, by {@link System#nanoTime}
    */
-  record Entry(TaskQueue queue, TaskMessage task, int bytes, @Nullable Instant unknownSince) {
+  record Entry(
+      TaskQueue queue, TaskMessage task, int bytes, @Nullable Instant unknownSince, long dueNanos) {
+
+    Entry(TaskQueue queue, TaskMessage task, int bytes) {
+      this(queue, task, bytes, null, System.nanoTime());
+    }
+
+    /** Returns this entry as one that is due from now on. */
+    Entry due() {
+      return new Entry(queue, task, bytes, unknownSince, System.nanoTime());
+    }
+
     Entry with(TaskMessage changed) {
-      return new Entry(queue, changed, bytes, unknownSince);
+      return new Entry(queue, changed, bytes, unknownSince, dueNanos);
     }
 
     /** Returns whether nothing but its id and its arguments tells it from other calls. */
@@ -49,7 +64,7 @@ final class TaskQueue {
   final String name;
   final @Nullable Integer bound;
   final Map<String, @Nullable Object> delivery;
-  final List<MemoryWorker> workers = new CopyOnWriteArrayList<>();
+  final CopyOnWriteArrayList<MemorySource> workers = new CopyOnWriteArrayList<>();
 
   /** The tasks that wait for a time, with what brings each. */
   final IdentityHashMap<Entry, Future<?>> delayed = new IdentityHashMap<>();
@@ -118,6 +133,22 @@ final class TaskQueue {
   Entry remove() {
     size -= due.isEmpty() ? 1 : 0;
     return front().removeFirst();
+  }
+
+  /** Removes the first task that is wanted; null if there is none. */
+  @Nullable Entry remove(Predicate<TaskMessage> isWanted) {
+    for (Deque<Entry> line :
+        Stream.concat(Stream.of(due), byPriority.reversed().stream()).toList()) {
+      for (Iterator<Entry> entries = line.iterator(); entries.hasNext(); ) {
+        Entry entry = entries.next();
+        if (isWanted.test(entry.task)) {
+          entries.remove();
+          size = byPriority.stream().mapToInt(Deque::size).sum();
+          return entry;
+        }
+      }
+    }
+    return null;
   }
 
   private Deque<Entry> front() {

@@ -7,6 +7,7 @@ import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WarrenSettings;
 import dev.warren.concurrent.Threads;
+import dev.warren.process.LocalWorkers;
 import dev.warren.process.TaskPort;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.time.Deadline;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +52,7 @@ final class TaskQueues {
   private static final long UNSERVED_MILLIS = 3_000;
 
   private final WarrenSettings settings;
+  private final LocalWorkers.Host host;
   private final ScheduledExecutorService timer;
 
   // guarded by this
@@ -59,8 +62,9 @@ final class TaskQueues {
   private int waitingCallers;
   private boolean isClosed;
 
-  TaskQueues(WarrenSettings settings, ScheduledExecutorService timer) {
+  TaskQueues(WarrenSettings settings, LocalWorkers.Host host, ScheduledExecutorService timer) {
     this.settings = settings;
+    this.host = host;
     this.timer = timer;
   }
 
@@ -75,12 +79,19 @@ final class TaskQueues {
     if (queue == null && Topology.isPoolQueue(name)) {
       throw new NoSuchQueueException(name);
     }
+    if (queue == null) {
+      host.requireQueue(name);
+    }
     return queue == null ? declare(name) : queue;
   }
 
   /** Removes a queue, and returns its tasks. */
   synchronized List<TaskQueue.Entry> delete(TaskQueue queue) {
     queues.remove(queue.name);
+    return drain(queue);
+  }
+
+  private synchronized List<TaskQueue.Entry> drain(TaskQueue queue) {
     List.copyOf(queue.delayed.keySet()).forEach(this::endDelay);
     List<TaskQueue.Entry> left = new ArrayList<>();
     while (queue.peek() != null) {
@@ -91,7 +102,7 @@ final class TaskQueues {
 
   synchronized QueueStatus status(String name) {
     TaskQueue queue = find(name);
-    int slots = queue.workers.stream().mapToInt(MemoryWorker::concurrency).sum();
+    int slots = queue.workers.stream().mapToInt(MemorySource::concurrency).sum();
     return new QueueStatus(name, queue.size(), queue.bound, slots, queue.due(), 0);
   }
 
@@ -106,9 +117,9 @@ final class TaskQueues {
       if (isClosed || queue.isFull() || bytes > MAX_BYTES) {
         awaitRoom(queue, waitsForRoom);
       }
-      add(new TaskQueue.Entry(queue, task, size, null), false);
+      add(new TaskQueue.Entry(queue, task, size), false);
     }
-    queue.workers.forEach(MemoryWorker::wake);
+    queue.workers.forEach(MemorySource::wake);
   }
 
   private void awaitRoom(TaskQueue queue, boolean waitsForRoom) throws InterruptedException {
@@ -137,16 +148,16 @@ final class TaskQueues {
     TaskQueue queue;
     synchronized (this) {
       queue = find(name);
-      add(new TaskQueue.Entry(queue, task, size, null), true);
+      add(new TaskQueue.Entry(queue, task, size), true);
     }
-    queue.workers.forEach(MemoryWorker::wake);
+    queue.workers.forEach(MemorySource::wake);
   }
 
   private void add(TaskQueue.Entry entry, boolean isDue) {
     TaskQueue queue = entry.queue();
     Instant eta = entry.task().eta();
-    if (eta != null && eta.isAfter(Instant.now())) {
-      delay(entry, Duration.between(Instant.now(), eta));
+    if (eta != null && eta.isAfter(host.clock().instant())) {
+      delay(entry, Duration.between(host.clock().instant(), eta));
       return;
     }
     bytes += entry.bytes();
@@ -163,7 +174,7 @@ final class TaskQueues {
   private synchronized void warnIfUnserved(TaskQueue queue) {
     if (queue.workers.isEmpty() && queue.peek() != null) {
       log.warn(
-          "Tasks wait in queue '{}', which no worker of this process consumes. Give it one, with Warren.local(tasks) or Worker.builder(warren), or use warren.pool(4, MyTasks.class)",
+          "Tasks wait in queue '{}', which no worker of this process consumes. Give it one, with Warren.local(tasks), Worker.builder(warren), or warren.worker.queues in Spring; resume the queue if it is paused; or use warren.pool(4, MyTasks.class)",
           queue.name);
     } else {
       watched.remove(queue);
@@ -173,11 +184,7 @@ final class TaskQueues {
   /** Brings a task again after a wait, ahead of new ones. */
   synchronized void delay(TaskQueue.Entry entry, Duration wait) {
     try {
-      long nanos = TimeUnit.NANOSECONDS.convert(wait);
-      entry
-          .queue()
-          .delayed
-          .put(entry, timer.schedule(() -> endDelay(entry), nanos, TimeUnit.NANOSECONDS));
+      entry.queue().delayed.put(entry, host.after(wait, () -> endDelay(entry), timer));
     } catch (RejectedExecutionException closed) {
       log.trace("Task {} is dropped with its Warren", entry.task().id());
     }
@@ -188,8 +195,8 @@ final class TaskQueues {
     if (alarm != null) {
       alarm.cancel(false);
       bytes += entry.bytes();
-      entry.queue().addDue(entry);
-      entry.queue().workers.forEach(MemoryWorker::wake);
+      entry.queue().addDue(entry.due());
+      entry.queue().workers.forEach(MemorySource::wake);
     }
   }
 
@@ -214,7 +221,7 @@ final class TaskQueues {
         queue.addFirst(entries.get(i));
       }
     }
-    queue.workers.forEach(MemoryWorker::wake);
+    queue.workers.forEach(MemorySource::wake);
   }
 
   // --- taking ------------------------------------------------------------------------------------
@@ -244,6 +251,23 @@ final class TaskQueues {
     }
     queue.taken++;
     return List.copyOf(run);
+  }
+
+  /** As {@link #take}, for the first task that is wanted. Returns null if there is none. */
+  synchronized TaskQueue.@Nullable Entry takeFirst(
+      TaskQueue queue, Predicate<TaskMessage> isWanted) {
+    TaskQueue.Entry entry = queue.remove(isWanted);
+    if (entry != null) {
+      bytes -= entry.bytes();
+      queue.taken++;
+      notifyAll();
+    }
+    return entry;
+  }
+
+  /** Drops all tasks that wait. */
+  synchronized void clear() {
+    List.copyOf(queues.values()).forEach(this::drain);
   }
 
   private static boolean joins(TaskQueue.Entry next, TaskQueue.Entry first, long bytes) {

@@ -3,7 +3,7 @@ package dev.warren.worker.plain;
 import dev.warren.Warren;
 import dev.warren.process.LocalWorkers;
 import dev.warren.wire.WireFormat;
-import dev.warren.worker.local.MemorySource;
+import dev.warren.worker.local.MemoryHub;
 import dev.warren.worker.process.ParentLink;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalWorkersFactory implements LocalWorkers.Factory {
   @Override
   public LocalWorkers create(LocalWorkers.Client client) {
-    return new MemorySource(client);
+    return new MemoryHub(client);
   }
 
   @Override

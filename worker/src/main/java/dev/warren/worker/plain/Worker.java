@@ -7,9 +7,9 @@ import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
 import dev.warren.client.LocalWarren;
-import dev.warren.client.WarrenClient;
 import dev.warren.concurrent.Threads;
 import dev.warren.logging.DefaultLogging;
+import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
@@ -21,17 +21,17 @@ import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskInterceptor;
 import dev.warren.worker.WorkerProperties;
-import dev.warren.worker.execute.DeclaredTask;
-import dev.warren.worker.execute.Initializer;
+import dev.warren.worker.declare.DeclaredTask;
+import dev.warren.worker.declare.Initializer;
+import dev.warren.worker.declare.PlainTasks;
 import dev.warren.worker.execute.IsolationRouter;
-import dev.warren.worker.execute.PlainTasks;
 import dev.warren.worker.execute.TaskExecutor;
-import dev.warren.worker.execute.TaskLogs;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
-import dev.warren.worker.local.MemorySource;
+import dev.warren.worker.local.MemoryHub;
 import dev.warren.worker.local.MemoryWorker;
+import dev.warren.worker.log.TaskLogs;
 import dev.warren.worker.process.ChildSettings;
 import dev.warren.worker.process.PlainChild;
 import dev.warren.worker.process.ProcessExecutor;
@@ -239,7 +239,7 @@ public final class Worker implements AutoCloseable {
               parts.own.initializerArgs())
           .run();
       if (owner != null) {
-        return inMemory(parts, (MemorySource) owner.workers());
+        return inMemory(parts, (MemoryHub) owner.workers());
       }
       return onRabbit(
           parts,
@@ -278,7 +278,7 @@ public final class Worker implements AutoCloseable {
       return new Parts(registry, withQueues(tasks), child);
     }
 
-    private Worker inMemory(Parts parts, MemorySource source) {
+    private Worker inMemory(Parts parts, MemoryHub source) {
       MemoryWorker worker =
           new MemoryWorker(
               source, parts.registry, parts.own, timer -> executor(parts, timer, source));
@@ -377,7 +377,7 @@ public final class Worker implements AutoCloseable {
      * @param source serves the calls of children; null on RabbitMQ
      */
     private static TaskExecutor executor(
-        Parts parts, ScheduledExecutorService timer, @Nullable MemorySource source) {
+        Parts parts, ScheduledExecutorService timer, @Nullable MemoryHub source) {
       TaskRegistry registry = parts.registry;
       WorkerProperties own = parts.own;
       int maxBytes = registry.wire().maxMessageBytes();
@@ -386,7 +386,7 @@ public final class Worker implements AutoCloseable {
             ProcessOrders plain = parts.child.orders(own, maxBytes, Map.of());
             return source == null
                 ? plain
-                : plain.withSystemProperty(WarrenClient.PARENT, source.childSocket());
+                : plain.withSystemProperty(LocalWorkers.PARENT, source.childSocket());
           };
       ChildSettings children = ChildSettings.of(own, PlainChild.inheritedVariables(), maxBytes);
       return new IsolationRouter(

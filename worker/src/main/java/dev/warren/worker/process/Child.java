@@ -1,7 +1,7 @@
 package dev.warren.worker.process;
 
 import dev.warren.Progress;
-import dev.warren.worker.execute.ChunkLog;
+import dev.warren.worker.chunk.ChunkLog;
 import dev.warren.worker.process.Frame.Type;
 import java.io.Closeable;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.warren.concurrent.Threads;
 import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
 import dev.warren.wire.LocalShares;
-import dev.warren.worker.execute.ChunkLog;
+import dev.warren.worker.chunk.ChunkLog;
 import dev.warren.worker.execute.SlotNumber;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

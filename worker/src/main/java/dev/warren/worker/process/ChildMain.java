@@ -4,7 +4,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.logging.DefaultLogging;
 import dev.warren.process.ProcessOrders;
 import dev.warren.wire.codec.Causes;
-import dev.warren.worker.execute.ChunkLog;
+import dev.warren.worker.chunk.ChunkLog;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

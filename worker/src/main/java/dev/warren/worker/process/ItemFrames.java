@@ -5,7 +5,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.PackedValues;
 import dev.warren.worker.execute.DeliveryInfo;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,6 +66,6 @@ final class ItemFrames {
 
   Outcome outcome(Frame done) {
     PackedValues last = done.content().length == 0 ? null : frames.read(done).values();
-    return new Outcome(Outcome.Kind.SUCCEEDED, last, null);
+    return Outcome.succeeded(last);
   }
 }

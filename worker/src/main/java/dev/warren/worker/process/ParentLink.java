@@ -3,7 +3,6 @@ package dev.warren.worker.process;
 import dev.warren.QueueSettings;
 import dev.warren.QueueStatus;
 import dev.warren.WarrenException;
-import dev.warren.client.WarrenClient;
 import dev.warren.concurrent.Threads;
 import dev.warren.process.LocalWorkers;
 import dev.warren.process.TaskPort;
@@ -63,7 +62,7 @@ public final class ParentLink implements LocalWorkers.Parent {
 
   /** Returns a link to the parent of this process; null if it has none that serves it. */
   public static @Nullable ParentLink of(WireFormat wire) {
-    String path = System.getProperty(WarrenClient.PARENT);
+    String path = System.getProperty(LocalWorkers.PARENT);
     return path == null ? null : new ParentLink(path, wire);
   }
 

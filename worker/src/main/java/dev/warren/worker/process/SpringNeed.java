@@ -1,8 +1,8 @@
 package dev.warren.worker.process;
 
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.worker.execute.DeclaredTask;
-import dev.warren.worker.execute.PlainTasks;
+import dev.warren.worker.declare.DeclaredTask;
+import dev.warren.worker.declare.PlainTasks;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.worker.execute.CommitWindow;
-import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.step.StepLine;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Relays the requests of a durable task in a child to its worker, which asks the store. */

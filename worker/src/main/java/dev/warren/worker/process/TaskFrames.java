@@ -6,17 +6,19 @@ import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.ReplyMessage;
-import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.PackedValues;
 import dev.warren.wire.codec.WireMessage;
-import dev.warren.worker.execute.BatchMessage;
-import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.batch.BatchMessage;
+import dev.warren.worker.outcome.ChunkOutcome;
+import dev.warren.worker.outcome.Failure;
+import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.process.Frame.Type;
+import dev.warren.worker.step.StepLine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +28,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +49,29 @@ final class TaskFrames {
   /** The maximum size of a log as JSON, which may need six bytes for a character. */
   private static final int LOG_BYTES = 256 * 1024;
 
-  private static final long NO_WAIT = -1;
+  /** The outcomes that have nothing but a failure. */
+  private static final Map<Class<?>, Function<Failure, Outcome>> FAILURES =
+      Map.of(
+          Outcome.Failed.class, Outcome.Failed::new,
+          Outcome.GaveUp.class, Outcome.GaveUp::new,
+          Outcome.UnknownTask.class, Outcome.UnknownTask::new,
+          Outcome.Revoked.class, Outcome.Revoked::new,
+          Outcome.Abandoned.class, Outcome.Abandoned::new,
+          Outcome.NotStarted.class, Outcome.NotStarted::new);
+
+  /** A frame names its outcome by the place in this list. */
+  private static final List<Class<?>> CASES =
+      List.of(
+          Outcome.Succeeded.class,
+          Outcome.Batch.class,
+          Outcome.Replaced.class,
+          Outcome.Retry.class,
+          Outcome.Failed.class,
+          Outcome.GaveUp.class,
+          Outcome.UnknownTask.class,
+          Outcome.Revoked.class,
+          Outcome.Abandoned.class,
+          Outcome.NotStarted.class);
 
   /** The head of an outcome: its kind, the wait before a retry, and the length of the log. */
   private static final int HEAD_BYTES = 1 + Long.BYTES + Integer.BYTES;
@@ -147,9 +173,7 @@ final class TaskFrames {
 
   /** The answer to a task that cannot be decoded. */
   Frame unread(Decoded<TaskMessage> task) {
-    TaskError error = new TaskError("UnreadableTask", String.valueOf(task.detail()), null);
-    byte[] body = wire.writeReply(failure("unread", null, error), "").body();
-    return done(new Outcome(Outcome.Kind.FAILED, null, error), body);
+    return failed("unread", Outcome.failedAs("UnreadableTask", String.valueOf(task.detail())));
   }
 
   /**
@@ -157,46 +181,58 @@ final class TaskFrames {
    * a failure with that reason.
    */
   Frame done(TaskMessage task, Outcome outcome) {
-    if (outcome.kind() == Outcome.Kind.SUCCEEDED
-        && ChunkMessage.isItemized(task)
-        && outcome.log().isEmpty()) {
-      return items.done((PackedValues) outcome.value());
+    try {
+      return switch (outcome) {
+        case Outcome.Succeeded(Object result, List<LogLine> log) ->
+            ChunkMessage.isItemized(task) && log.isEmpty()
+                ? items.done((PackedValues) result)
+                // In a list, because a reply nests the value equally deep.
+                : done(outcome, wire.writeItem(Arrays.asList(result)).body());
+        case Outcome.Batch(List<Outcome> each) -> batch(task, each);
+        case Outcome.Replaced(List<Signature> steps) -> done(outcome, wire.writeItem(steps).body());
+        case Outcome.Unsuccessful it -> failed(task.id(), it);
+        case Outcome.Suspended _, ChunkOutcome _ ->
+            throw new IllegalStateException("only a worker has this outcome: " + outcome);
+      };
+    } catch (EncodingException e) {
+      String type =
+          outcome instanceof Outcome.Replaced ? "ArgumentsNotEncodable" : "ResultNotEncodable";
+      return done(
+          task, Outcome.failedAs(type, String.valueOf(e.getMessage())).withLog(outcome.log()));
     }
-    List<TaskMessage> calls = BatchMessage.callsIn(task.args());
-    if (calls != null && outcome.value() instanceof BatchMessage.Outcomes each) {
-      byte[] all =
-          joined(
-              IntStream.range(0, calls.size())
-                  .mapToObj(i -> done(calls.get(i), each.ofCalls().get(i)))
-                  .toList());
-      return all.length <= wire.maxMessageBytes()
-          ? done(outcome, all)
-          : done(task, Outcome.failedAs("ResultNotEncodable", "the results fit no frame"));
-    }
-    if (outcome.kind() == Outcome.Kind.SUCCEEDED) {
-      try {
-        // In a list, because a reply nests the value equally deep.
-        return done(outcome, wire.writeItem(Arrays.asList(outcome.value())).body());
-      } catch (EncodingException e) {
-        TaskError error = new TaskError("ResultNotEncodable", String.valueOf(e.getMessage()), null);
-        return done(
-            task, new Outcome(Outcome.Kind.FAILED, outcome.value(), error).withLog(outcome.log()));
-      }
-    }
-    ReplyMessage reply = failure(task.id(), outcome.value(), outcome.error());
-    return done(outcome, wire.writeReplyOrFailure(reply, task.id()).body());
   }
 
-  private static ReplyMessage failure(
-      String id, @Nullable Object partial, @Nullable TaskError error) {
-    return new ReplyMessage(id, TaskStatus.FAILURE, partial, error, null, 0, null, null);
+  private Frame batch(TaskMessage task, List<Outcome> each) {
+    List<TaskMessage> calls = Objects.requireNonNull(BatchMessage.callsIn(task.args()));
+    byte[] all =
+        joined(
+            IntStream.range(0, calls.size())
+                .mapToObj(i -> done(calls.get(i), each.get(i)))
+                .toList());
+    return all.length <= wire.maxMessageBytes()
+        ? done(new Outcome.Batch(each), all)
+        : done(task, Outcome.failedAs("ResultNotEncodable", "the results fit no frame"));
+  }
+
+  private Frame failed(String id, Outcome.Unsuccessful outcome) {
+    ReplyMessage reply =
+        new ReplyMessage(
+            id,
+            TaskStatus.FAILURE,
+            outcome.failure().details(),
+            outcome.error(),
+            null,
+            0,
+            null,
+            null);
+    return done(outcome, wire.writeReplyOrFailure(reply, id).body());
   }
 
   private Frame done(Outcome outcome, byte[] body) {
-    Duration wait = outcome.retryAfter();
+    long wait = outcome instanceof Outcome.Retry retry ? retry.after().toNanos() : 0;
     byte[] log = outcome.log().isEmpty() ? new byte[0] : lines(outcome.log()).content();
     ByteBuffer content = ByteBuffer.allocate(HEAD_BYTES + log.length + body.length);
-    content.put((byte) outcome.kind().ordinal()).putLong(wait == null ? NO_WAIT : wait.toNanos());
+    content.put((byte) CASES.indexOf(outcome.getClass())).putLong(wait);
     return new Frame(Type.DONE, content.putInt(log.length).put(log).put(body).array());
   }
 
@@ -206,33 +242,43 @@ final class TaskFrames {
       return items.outcome(done);
     }
     ByteBuffer content = ByteBuffer.wrap(done.content());
-    Outcome.Kind kind = Outcome.Kind.values()[content.get()];
-    long wait = content.getLong();
+    Class<?> type = CASES.get(content.get());
+    Duration wait = Duration.ofNanos(content.getLong());
     byte[] lines = new byte[content.getInt()];
     content.get(lines);
     List<LogLine> log = lines(new Frame(Type.LINES, lines));
-    List<TaskMessage> calls = BatchMessage.callsIn(task.args());
-    if (kind == Outcome.Kind.SUCCEEDED && calls != null) {
+    if (type == Outcome.Succeeded.class) {
+      return new Outcome.Succeeded(value(task, content), log);
+    }
+    if (type == Outcome.Batch.class) {
       List<Frame> parts = parts(Type.DONE, content);
       List<Outcome> each = new ArrayList<>();
-      for (TaskMessage call : calls) {
+      for (TaskMessage call : Objects.requireNonNull(BatchMessage.callsIn(task.args()))) {
         each.add(outcome(call, parts.get(each.size())));
       }
-      return new Outcome(kind, new BatchMessage.Outcomes(each), null);
-    }
-    if (kind == Outcome.Kind.SUCCEEDED) {
-      return new Outcome(kind, value(task, content), null).withLog(log);
+      return new Outcome.Batch(each);
     }
     byte[] body = new byte[content.remaining()];
     content.get(body);
-    Decoded<ReplyMessage> reply =
-        wire.readReply(new WireMessage("application/json", "utf-8", null, null, Map.of(), body));
-    if (reply.value() == null) {
-      throw new IOException("not an outcome: " + reply.detail());
+    if (type == Outcome.Replaced.class) {
+      return new Outcome.Replaced(
+          wire.mapper()
+              .readTree(body)
+              .valueStream()
+              .map(step -> Objects.requireNonNull(WireFormat.readSignature(step).value()))
+              .toList());
     }
-    ReplyMessage value = reply.value();
-    return new Outcome(
-        kind, value.result(), value.error(), wait == NO_WAIT ? null : Duration.ofNanos(wait), log);
+    Decoded<ReplyMessage> decoded =
+        wire.readReply(new WireMessage("application/json", "utf-8", null, null, Map.of(), body));
+    ReplyMessage reply = decoded.value();
+    if (reply == null || reply.error() == null) {
+      throw new IOException("not an outcome: " + decoded.detail());
+    }
+    Failure failure = Failure.read(reply.error(), reply.result());
+    return (type == Outcome.Retry.class
+            ? new Outcome.Retry(failure, wait)
+            : Objects.requireNonNull(FAILURES.get(type)).apply(failure))
+        .withLog(log);
   }
 
   /**

@@ -5,7 +5,7 @@ import dev.warren.client.stored.StepClient;
 import dev.warren.concurrent.FailingJobs;
 import dev.warren.concurrent.Threads;
 import dev.warren.payload.BlobCodec;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.BlobName;
 import java.io.IOException;
@@ -35,14 +35,14 @@ final class BlobSweeper implements AutoCloseable {
   private static final String JOB = "blob-sweep";
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(30);
 
-  private final Broker broker;
+  private final Transport transport;
   private final WireFormat wire;
   private final FailingJobs jobs;
   private final ScheduledExecutorService thread = Threads.scheduler("warren-blobs");
 
-  BlobSweeper(Broker broker, WireFormat wire, FailingJobs jobs) {
+  BlobSweeper(Transport transport, WireFormat wire, FailingJobs jobs) {
     this.jobs = jobs;
-    this.broker = broker;
+    this.transport = transport;
     this.wire = wire;
   }
 
@@ -119,13 +119,13 @@ final class BlobSweeper implements AutoCloseable {
         return;
       }
       ScheduledExecutorService timer = Threads.scheduler("warren-blobs-timer");
-      try (StepClient engine = new StepClient(broker, wire, timer)) {
+      try (StepClient engine = new StepClient(transport, wire, timer)) {
         Set<UUID> owners = ofStoredTasks.keySet();
         // Pools share values without any engine. The first engine declares the intake.
         boolean isOnlyOfPools =
             owners.stream().allMatch(BlobName::isShareOwner)
-                && !broker.ownEngine().exists()
-                && broker.intakeCount() == null;
+                && !transport.ownEngine().exists()
+                && transport.intakeCount() == null;
         Set<UUID> gone = isOnlyOfPools ? owners : engine.unneeded(owners);
         gone.forEach(task -> wire.payloads().discard(ofStoredTasks.getOrDefault(task, List.of())));
       } catch (WarrenException e) {

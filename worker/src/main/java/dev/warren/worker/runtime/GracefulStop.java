@@ -1,9 +1,10 @@
 package dev.warren.worker.runtime;
 
-import dev.warren.concurrent.Threads;
 import dev.warren.time.Deadline;
-import dev.warren.worker.claim.StoreSource;
-import dev.warren.worker.settle.UnsettledDeliveries;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.job.Source;
+import dev.warren.worker.job.UnsettledJobs;
+import dev.warren.worker.slot.Slots;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -27,23 +28,24 @@ final class GracefulStop {
 
   private static final Logger log = LoggerFactory.getLogger(GracefulStop.class);
 
-  private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration GRACE_AFTER_INTERRUPT = Duration.ofSeconds(5);
   private static final Duration REQUEUE_TIMEOUT = Duration.ofSeconds(2);
 
-  private final SlotParts slot;
-  private final ConsumeParts consume;
-  private final UnsettledDeliveries unsettled;
+  private final JobLifecycle lifecycle;
+  private final Slots slots;
+  private final Source source;
+  private final UnsettledJobs unsettled;
   private final Duration drainTimeout;
   private final Duration publishTimeout;
   private volatile Deadline drain = Deadline.NEVER; // written by the thread that stops
 
-  GracefulStop(WorkerContext context, SlotParts slot, ConsumeParts consume) {
-    this.slot = slot;
-    this.consume = consume;
-    this.unsettled = consume.unsettled();
-    this.drainTimeout = context.properties().drainTimeout();
-    this.publishTimeout = context.broker().settings().publishTimeout();
+  GracefulStop(JobLifecycle lifecycle, Source source, Duration publishTimeout) {
+    this.lifecycle = lifecycle;
+    this.slots = lifecycle.slots();
+    this.source = source;
+    this.unsettled = lifecycle.unsettled();
+    this.drainTimeout = lifecycle.properties().drainTimeout();
+    this.publishTimeout = publishTimeout;
   }
 
   /** Notes that the application begins to stop. Its web server finishes its requests first. */
@@ -54,7 +56,7 @@ final class GracefulStop {
   /** A task that has begun since {@link #expect} still gets the whole timeout. */
   private long nanosLeft() {
     long whole = TimeUnit.NANOSECONDS.convert(drainTimeout);
-    long ofNewest = Math.max(0, whole - slot.jobs().threads().newestAge().toNanos());
+    long ofNewest = Math.max(0, whole - slots.threads().newestAge().toNanos());
     return Math.max(ofNewest, Math.min(whole, drain.leftNanos()));
   }
 
@@ -62,24 +64,21 @@ final class GracefulStop {
    * Stops taking tasks, and ends the tasks in this worker. Blocks.
    *
    * @param queues the task queues, for the log
-   * @param cancels the actions that end deliveries
    */
-  public void run(List<String> queues, Runnable... cancels) throws InterruptedException {
-    int givenBack = consume.stopClaiming();
-    Threads.bounded("warren-cancel", CANCEL_TIMEOUT, cancels);
+  public void run(List<String> queues) throws InterruptedException {
+    source.stop();
     log.info("stopping 1/4: consumers of '{}' are cancelled", String.join("', '", queues));
-    log.info(
-        "stopping 2/4: requeued {} tasks that had not begun",
-        givenBack + slot.slots().requeueWaiting());
-    slot.running().abandonExiting();
+    log.info("stopping 2/4: requeued {} tasks that had not begun", source.giveBackWaiting());
+    slots.batches().waitNoMore();
+    lifecycle.running().abandonExiting();
     log.info(
         "stopping 3/4: {} tasks run and have {} s to end",
-        slot.jobs().threads().running(),
+        slots.threads().running(),
         Math.round(nanosLeft() / 1e9));
     int left =
         unsettled.awaitSettled(
-            drainTimeout, publishTimeout, slot.jobs().threads()::running, () -> nanosLeft() == 0);
-    int interrupted = left > 0 ? slot.jobs().threads().running() : 0; // a slot outlasts its ack
+            drainTimeout, publishTimeout, slots.threads()::running, () -> nanosLeft() == 0);
+    int interrupted = left > 0 ? slots.threads().running() : 0; // a slot outlasts its ack
     if (interrupted > 0) {
       left = interrupt();
     } else {
@@ -90,7 +89,7 @@ final class GracefulStop {
             left,
             publishTimeout.compareTo(drainTimeout) < 0 ? publishTimeout : drainTimeout);
       }
-      slot.runner().interrupt(Duration.ZERO);
+      slots.interrupt(Duration.ZERO);
     }
     log.info(
         "stopping 4/4: done; {} unsettled tasks return to their queue; {} were interrupted, to run again",
@@ -100,13 +99,11 @@ final class GracefulStop {
 
   private int interrupt() throws InterruptedException {
     log.warn(
-        "stopping 4/4: interrupting {} tasks that did not end in time",
-        slot.jobs().threads().running());
-    slot.runner().interrupt(GRACE_AFTER_INTERRUPT);
+        "stopping 4/4: interrupting {} tasks that did not end in time", slots.threads().running());
+    slots.interrupt(GRACE_AFTER_INTERRUPT);
     int left = awaitRequeued();
     if (left > 0) {
-      slot.runner().requeueRunning();
-      consume.stored().ifPresent(StoreSource::giveBackRunning);
+      lifecycle.abandonRunning();
       left = awaitRequeued();
     }
     return left;
@@ -114,6 +111,6 @@ final class GracefulStop {
 
   private int awaitRequeued() throws InterruptedException {
     return unsettled.awaitSettled(
-        REQUEUE_TIMEOUT, REQUEUE_TIMEOUT, slot.jobs().threads()::running, () -> false);
+        REQUEUE_TIMEOUT, REQUEUE_TIMEOUT, slots.threads()::running, () -> false);
   }
 }

@@ -1,15 +1,19 @@
 package dev.warren.worker.runtime;
 
 import dev.warren.concurrent.FailingJobs;
-import dev.warren.rabbit.connection.LeaderlessQueues;
+import dev.warren.transport.Queues;
 import dev.warren.wire.TurnRule;
 import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.control.ControlSubjects;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.HostFacts;
 import dev.warren.worker.event.QueueTotals.Totals;
 import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.settle.HeldTask;
-import dev.warren.worker.settle.StallSigns;
+import dev.warren.worker.job.HeldTask;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.job.Source;
+import dev.warren.worker.job.StallSigns;
+import dev.warren.worker.job.WorkerQueues;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Collection;
@@ -31,31 +35,26 @@ public final class HeartbeatFields {
   private static final int MOST_QUEUES = 50;
   private static final double MILLIS = 1_000;
 
-  private final SlotParts slot;
-  private final ConsumeParts consume;
+  private final JobLifecycle lifecycle;
+  private final Source source;
+  private final WorkerQueues served;
   private final Events events;
   private final TaskEvents tasks;
   private final StallSigns signs;
   private final IntSupplier blocked;
-  private final LeaderlessQueues leaderless;
+  private final Queues transport;
   private final Map<String, Supplier<?>> more = new ConcurrentHashMap<>();
   private volatile boolean draining;
 
-  HeartbeatFields(
-      SlotParts slot,
-      ConsumeParts consume,
-      Events events,
-      TaskEvents tasks,
-      StallSigns signs,
-      IntSupplier blocked,
-      LeaderlessQueues leaderless) {
-    this.leaderless = leaderless;
-    this.signs = signs;
-    this.blocked = blocked;
-    this.slot = slot;
-    this.consume = consume;
+  HeartbeatFields(ControlSubjects subjects, Events events, IntSupplier blocked, Queues transport) {
+    this.lifecycle = subjects.lifecycle();
+    this.source = subjects.source();
+    this.served = subjects.queues();
     this.events = events;
-    this.tasks = tasks;
+    this.tasks = lifecycle.events();
+    this.signs = lifecycle.signs();
+    this.blocked = blocked;
+    this.transport = transport;
   }
 
   /**
@@ -76,7 +75,7 @@ public final class HeartbeatFields {
   Map<String, Object> fields() {
     return Map.of(
         "active",
-        slot.jobs().threads().running(),
+        lifecycle.slots().threads().running(),
         "processed",
         tasks.processed(),
         "warren",
@@ -85,43 +84,45 @@ public final class HeartbeatFields {
 
   private Map<String, Object> warren() {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("slots", consume.consumers().slotCount().all());
-    fields.put("busy", slot.jobs().threads().running());
+    fields.put("slots", source.slotCount().all());
+    fields.put("busy", lifecycle.slots().threads().running());
     fields.put("blocked", blocked.getAsInt());
-    fields.put("overdue", slot.running().all().stream().filter(signs::isOverdue).count());
+    fields.put("overdue", lifecycle.running().all().stream().filter(signs::isOverdue).count());
     Map<String, String> stalled = new HashMap<>(signs.jobs().stalled());
-    stalled.putAll(leaderless.problems());
+    stalled.putAll(transport.problems());
     fields.put(FailingJobs.ANNOUNCED, stalled);
     fields.put("draining", draining);
 
-    fields.put("paused", consume.queues().paused());
+    fields.put("paused", served.paused());
     fields.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / (long) MILLIS);
     Long resident = HostFacts.residentBytes();
     if (resident != null) {
       fields.put("rss", resident);
     }
     fields.put("eventsDropped", events.dropped());
-    Duration expiry = consume.mover().expiresAfter();
+    Duration expiry = source.delaysExpireAfter();
     if (expiry != null) {
       fields.put("delaysExpireSeconds", expiry.toSeconds() + 1);
     }
     // Workers with the same value know the same tasks, so a producer asks only one about them.
-    fields.put("tasks", Integer.toHexString(slot.jobs().registry().names().hashCode()));
+    fields.put("tasks", Integer.toHexString(lifecycle.slots().registry().names().hashCode()));
     fields.put("queues", queues());
-    if (!slot.jobs().registry().turnRules().isEmpty()) {
+    if (!lifecycle.slots().registry().turnRules().isEmpty()) {
       fields.put(
-          TurnRule.MEMBER, JsonMapper.shared().valueToTree(slot.jobs().registry().turnRules()));
+          TurnRule.MEMBER,
+          JsonMapper.shared().valueToTree(lifecycle.slots().registry().turnRules()));
     }
     more.forEach((member, value) -> fields.put(member, value.get()));
     return fields;
   }
 
   private Map<String, Object> queues() {
-    Map<String, Long> running = count(slot.running().all());
-    Map<String, Long> held = count(consume.unsettled().unsettled());
-    Map<String, Long> renewed = count(consume.renewals().renewed());
+    Map<String, Long> running =
+        count(lifecycle.running().all().stream().map(run -> run.job().held()).toList());
+    Map<String, Long> held = count(lifecycle.unsettled().unsettled());
+    Map<String, Long> renewed = count(source.renewed());
     Map<String, Object> queues = new LinkedHashMap<>();
-    for (ConsumedQueue queue : consume.queues().all().stream().limit(MOST_QUEUES).toList()) {
+    for (ConsumedQueue queue : served.all().stream().limit(MOST_QUEUES).toList()) {
       Totals totals = tasks.totals().of(queue.name());
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("weight", queue.weight());

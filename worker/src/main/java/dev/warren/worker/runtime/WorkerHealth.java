@@ -1,7 +1,8 @@
 package dev.warren.worker.runtime;
 
-import dev.warren.rabbit.Broker;
-import dev.warren.worker.consume.Consumers;
+import dev.warren.transport.Queues;
+import dev.warren.worker.job.Source;
+import dev.warren.worker.slot.Slots;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -14,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>H1: A worker is alive while its main loop turns. That loop settles tasks and enforces their
  *       time limits. It calls no broker, so a broker that is unavailable or hangs does not stop it.
- *   <li>H2: A worker is ready while tasks reach every slot, and their replies can go out. One that
- *       waits for the engines of another release is ready too, or a rollout would never stop them.
+ *   <li>H2: A worker is ready while tasks reach every slot, and their replies can go out.
  * </ul>
  */
 public final class WorkerHealth {
@@ -23,18 +23,17 @@ public final class WorkerHealth {
   private static final Duration LONGEST_TURN = Duration.ofSeconds(30);
   private static final Duration TURN = Duration.ofSeconds(1);
 
-  private final Broker broker;
-  private final SlotParts slot;
-  private final Consumers consumers;
+  private final Queues queues;
+  private final Slots slots;
+  private final Source source;
   private final MainLoop loop;
   private volatile boolean draining;
   private volatile boolean isIdle;
 
-  WorkerHealth(
-      Broker broker, SlotParts slot, Consumers consumers, ScheduledExecutorService mainLoop) {
-    this.broker = broker;
-    this.slot = slot;
-    this.consumers = consumers;
+  WorkerHealth(Queues queues, Slots slots, Source source, ScheduledExecutorService mainLoop) {
+    this.queues = queues;
+    this.slots = slots;
+    this.source = source;
     this.loop = new MainLoop(System::nanoTime);
     mainLoop.scheduleWithFixedDelay(loop::turned, 0, TURN.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -81,7 +80,7 @@ public final class WorkerHealth {
     if (isIdle) {
       return null;
     }
-    return switch (broker.state()) {
+    return switch (queues.state()) {
       case DOWN -> "the broker is not connected";
       case BLOCKED -> "the broker takes no messages, because it is short of memory or disk";
       case UP -> reasonOfItsOwn();
@@ -89,14 +88,12 @@ public final class WorkerHealth {
   }
 
   private @Nullable String reasonOfItsOwn() {
-    if (!slot.jobs().executor().isReady()) {
+    if (!slots.executor().isReady()) {
       return "the processes for tasks are not ready";
     }
-    if (!slot.jobs().threads().isWithinCap()) {
+    if (!slots.threads().isWithinCap()) {
       return "too many threads are stuck in tasks: restart the worker";
     }
-    return consumers.isConsuming() || broker.ownEngine().holdsWorker()
-        ? null
-        : "a slot does not listen on its queues yet";
+    return source.reasonNotReady();
   }
 }

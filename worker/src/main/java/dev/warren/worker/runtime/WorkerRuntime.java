@@ -2,29 +2,34 @@ package dev.warren.worker.runtime;
 
 import dev.warren.QueueSettings;
 import dev.warren.client.stored.StepClient;
+import dev.warren.concurrent.SerialScheduler;
 import dev.warren.concurrent.Threads;
-import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.transport.ControlBus;
+import dev.warren.transport.Queues;
+import dev.warren.transport.Transport;
 import dev.warren.wire.SecretCalls;
 import dev.warren.wire.SecretPlaces;
-import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.LamportClock;
 import dev.warren.wire.step.CodeVersion;
 import dev.warren.wire.step.RehearsalSource;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.WorkerProperties;
-import dev.warren.worker.claim.StoreSource;
-import dev.warren.worker.consume.CeleryDelays;
-import dev.warren.worker.consume.SlotCount;
+import dev.warren.worker.control.CommandDispatcher;
+import dev.warren.worker.control.ControlSubjects;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.execute.Outcome;
 import dev.warren.worker.execute.Rehearser;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.slot.Batches;
-import dev.warren.worker.slot.TaskRunner;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.job.SlotCount;
+import dev.warren.worker.job.Source;
+import dev.warren.worker.job.WorkerQueues;
+import dev.warren.worker.slot.Slots;
+import dev.warren.worker.slot.SpareSlots;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,9 +40,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.BiFunction;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -51,18 +55,29 @@ public final class WorkerRuntime {
   private static final Logger log = LoggerFactory.getLogger(WorkerRuntime.class);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration UNLIMITED = Duration.ofDays(100 * 365);
+  private static final Duration LENDING_CHECK = Duration.ofMillis(50);
 
-  private final WorkerContext context;
-  private final Broker broker;
+  /** A shorter wait for a task is not worth another slot. */
+  private static final Duration LENDING_GRACE = Duration.ofMillis(200);
+
+  private final Transport transport;
+  private final WireFormat wire;
+  private final WorkerQueues queues;
+  private final List<String> queueNames;
+  private final ControlBus bus;
   private final Events events;
-  private final SettlementParts settle;
-  private final SlotParts slot;
-  private final ConsumeParts consume;
-  private final Upkeep upkeep;
+  private final Slots slots;
+  private final JobLifecycle lifecycle;
+  private final Source source;
+  private final SpareSlots spare;
+  private final CommandDispatcher commands;
+
+  /** Runs repeated actions and commands that may wait for the broker. */
+  private final SerialScheduler upkeep = new SerialScheduler("warren-upkeep");
+
   private final BlobSweeper sweeper;
   private final HeartbeatFields heartbeat;
   private final WorkerHealth health;
-  private final ControlParts control;
   private final GracefulStop gracefulStop;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-settlement");
 
@@ -83,7 +98,7 @@ public final class WorkerRuntime {
    * @param spans records the spans of tasks
    */
   public WorkerRuntime(
-      Broker broker,
+      Transport transport,
       WireFormat sharedWire,
       TaskRegistry registry,
       WorkerProperties properties,
@@ -91,74 +106,74 @@ public final class WorkerRuntime {
       Function<ScheduledExecutorService, TaskExecutor> executors,
       WorkerTelemetry telemetry,
       WarrenTelemetry spans) {
-    this.broker = broker;
-    registry.ownStore(() -> broker.ownEngine().exists() ? broker.settings().intake() : null);
-
-    this.context = WorkerContext.of(broker, sharedWire, properties, timer, spans);
-    this.events = context.events(() -> heartbeat().fields());
-    TaskEvents taskEvents = new TaskEvents(events, context.clock(), properties.events(), telemetry);
-    this.settle = SettlementParts.assemble(context, taskEvents);
-    this.slot =
-        SlotParts.assemble(
-            context,
-            settle,
-            taskEvents,
+    this.transport = transport;
+    this.wire = sharedWire.inZone(properties.celery().timeZone());
+    this.queues = new WorkerQueues(properties.consumed(transport.settings().defaultQueue()));
+    this.queueNames = queues.served();
+    registry.ownStore(() -> transport.ownEngine().exists() ? transport.settings().intake() : null);
+    Wiring wiring = Wiring.of(transport, wire);
+    this.bus = wiring.bus();
+    LamportClock lamport = new LamportClock();
+    this.events =
+        new Events(bus, wire.mapper(), properties.name(), lamport, () -> heartbeat().fields());
+    TaskEvents taskEvents =
+        new TaskEvents(events::ofTask, transport.clock(), properties.events(), telemetry);
+    this.slots =
+        new Slots(
             registry,
             executors.apply(timer),
+            wiring.revocations(),
+            properties.concurrency(),
             factory,
-            this::takeNoMore);
-    this.consume = ConsumeParts.assemble(context, settle, slot, taskEvents);
-    this.health = new WorkerHealth(broker, slot, consume.consumers(), timer);
-    this.upkeep = new Upkeep(context, slot, consume);
-    this.sweeper = new BlobSweeper(broker, sharedWire, settle.settlement().signs().jobs());
-    this.heartbeat =
-        new HeartbeatFields(
-            slot,
-            consume,
+            timer,
+            transport.clock());
+    WarrenTelemetry onNode = spans.on(transport::node);
+    this.lifecycle = new JobLifecycle(slots, properties, taskEvents, onNode, this::takeNoMore);
+    this.source = wiring.sources().create(lifecycle, queues, onNode, upkeep);
+    this.spare = new SpareSlots(slots.threads(), LENDING_GRACE, queues::served, source::resize);
+    this.health = new WorkerHealth(transport, slots, source, timer);
+    this.sweeper = new BlobSweeper(transport, sharedWire, lifecycle.signs().jobs());
+    ControlSubjects subjects = new ControlSubjects(lifecycle, source, queues);
+    this.heartbeat = new HeartbeatFields(subjects, events, spare::blocked, transport);
+    this.commands =
+        new CommandDispatcher(
+            subjects,
+            bus,
+            wire,
             events,
-            taskEvents,
-            settle.settlement().signs(),
-            upkeep::blockedSlots,
-            broker.consuming().leaderless());
-    this.control =
-        ControlParts.assemble(
-            context,
-            ControlParts.subjects(settle, slot, consume),
-            events,
-            taskEvents,
+            transport.settings().defaultQueue(),
+            lamport,
             upkeep,
             () -> spent.complete(null));
-    this.gracefulStop = new GracefulStop(context, slot, consume);
+    this.gracefulStop = new GracefulStop(lifecycle, source, transport.settings().publishTimeout());
   }
 
-  /** Returns the queues that this worker consumes from its start. */
-  public List<String> queueNames() {
-    return List.copyOf(context.queueNames());
-  }
-
-  /** Returns the worker's name. */
-  public String name() {
-    return context.worker();
-  }
-
-  /** Returns the worker's tasks. */
-  public TaskRegistry registry() {
-    return slot.jobs().registry();
-  }
-
-  /** As {@link TaskRunner#surround}, for the faults of a test. */
-  public void surroundRuns(BiFunction<TaskMessage, Supplier<Outcome>, Outcome> runs) {
-    slot.runner().surround(runs);
-  }
-
-  /** Returns the batches, for a test that steps them. */
-  public Batches batches() {
-    return slot.jobs().batches();
+  public JobLifecycle lifecycle() {
+    return lifecycle;
   }
 
   /** Returns how many tasks run now. */
   public int runningTasks() {
-    return slot.jobs().threads().running();
+    return slots.threads().running();
+  }
+
+  public Source source() {
+    return source;
+  }
+
+  /** Returns the queues that this worker consumes from its start. */
+  public List<String> queueNames() {
+    return queueNames;
+  }
+
+  /** Returns the worker's name. */
+  public String name() {
+    return lifecycle.properties().name();
+  }
+
+  /** Returns the worker's tasks. */
+  public TaskRegistry registry() {
+    return slots.registry();
   }
 
   /** What this worker reports about itself to monitors and producers. */
@@ -174,45 +189,37 @@ public final class WorkerRuntime {
    *     arguments
    */
   public void start() {
-    context.queueNames().forEach(broker::declare);
-    settle.shared().inspect(context.queueNames());
-    consume.celeryDelays().ifPresent(CeleryDelays::start);
-    SecretCalls secrets = slot.jobs().registry().secrets();
+    source.declare();
+    SecretCalls secrets = slots.registry().secrets();
     if (!secrets.byTask().isEmpty()) {
       Map<String, JsonNode> places = new TreeMap<>();
       secrets.byTask().forEach((task, its) -> places.put(task, its.json()));
       heartbeat.add(SecretPlaces.ANNOUNCED, () -> places);
     }
-    TaskRegistry tasks = slot.jobs().registry();
+    TaskRegistry tasks = slots.registry();
     if (!tasks.durableNames().isEmpty()) {
       Map<String, Object> durable =
           Map.of("build", tasks.build().id(), "tasks", List.copyOf(tasks.durableNames()));
       heartbeat.add(CodeVersion.ANNOUNCED, () -> durable);
     }
-    control.start();
-    slot.jobs().threads().start();
+    bus.obey(commands);
+    slots.threads().start();
     new Thread(this::keepAlive, "warren-worker").start();
-    upkeep.start(control.logs(), settle.settlement().signs().jobs());
+    long period = LENDING_CHECK.toMillis();
+    var _ = upkeep.scheduleWithFixedDelay(spare::update, period, period, TimeUnit.MILLISECONDS);
     sweeper.start();
-    consume.mover().start();
-    if (broker.ownEngine().holdsWorker()) {
-      broker.ownEngine().workerMayStart().thenRun(consume.consumers()::start);
-    } else {
-      consume.consumers().start();
-    }
-    settle.replies().start();
+    source.start();
     events.start();
-    consume.stored().ifPresent(StoreSource::start);
     isConsuming = true;
     log.info(
-        broker.state() == Broker.State.DOWN
+        transport.state() == Queues.State.DOWN
             ? "worker {} waits for the broker, to take tasks from '{}' with {} slots: {}"
             : "worker {} takes tasks from '{}' with {} slots: {}",
-        context.worker(),
-        String.join("', '", context.queueNames()),
-        context.properties().concurrency(),
-        slot.jobs().registry().names());
-    context.queueNames().forEach(this::logBound);
+        lifecycle.properties().name(),
+        String.join("', '", queueNames),
+        lifecycle.properties().concurrency(),
+        slots.registry().names());
+    queueNames.forEach(this::logBound);
   }
 
   /** Takes the place of the start in a worker without tasks: it is ready, and consumes nothing. */
@@ -223,13 +230,13 @@ public final class WorkerRuntime {
 
   /**
    * Leaves all queues until {@link #resume}. Tasks that were delivered still run, and the pauses of
-   * operators stay as they are. Blocks for the broker. The test kit holds tasks back itself.
+   * operators stay as they are. Blocks for the broker.
    */
   public void pause() {
     synchronized (left) {
-      if (isConsuming && !broker.isStepped()) {
-        left.addAll(consume.queues().all());
-        left.forEach(queue -> consume.consumers().cancel(queue.name()));
+      if (isConsuming) {
+        left.addAll(queues.all());
+        left.forEach(queue -> source.cancel(queue.name()));
       }
     }
   }
@@ -237,7 +244,7 @@ public final class WorkerRuntime {
   /** Consumes the queues that {@link #pause} has left. Blocks for the broker. */
   public void resume() {
     synchronized (left) {
-      left.forEach(consume.consumers()::add);
+      left.forEach(source::add);
       left.clear();
     }
   }
@@ -249,28 +256,28 @@ public final class WorkerRuntime {
    * @throws dev.warren.WarrenException if no engine answers
    */
   public Rehearsal rehearse() {
-    return rehearse(slot.jobs().registry());
+    return rehearse(slots.registry());
   }
 
   /** As above, for the tasks of another build. */
   public Rehearsal rehearse(TaskRegistry build) {
-    return rehearse(build, new StepClient(broker, context.wire(), timer));
+    return rehearse(build, new StepClient(transport, wire, timer));
   }
 
   /** As above, and closes the source. */
   public Rehearsal rehearse(TaskRegistry build, RehearsalSource source) {
     try (source) {
-      return new Rehearser(build, context.wire(), source, timer).run(queueNames());
+      return new Rehearser(build, wire, source, timer).run(queueNames());
     }
   }
 
   /** The number of slots, and how many of them take tasks. Thread-safe. */
   public SlotCount slotCount() {
-    return consume.consumers().slotCount();
+    return source.slotCount();
   }
 
   private void logBound(String queue) {
-    QueueSettings settings = broker.settingsInEffect(queue);
+    QueueSettings settings = transport.settingsInEffect(queue);
     if (settings.isBounded()) {
       log.info("queue '{}' is bounded: at most {} tasks wait", queue, settings.maxLength());
     } else if (settings.maxLength() != null || settings.defaultMaxLength() == null) {
@@ -313,18 +320,18 @@ public final class WorkerRuntime {
    */
   private void takeNoMore() {
     heartbeat.drains();
-    log.info("worker {} takes no more tasks: its last one begins", context.worker());
-    consume.stopClaiming();
-    Threads.bounded("warren-cancel", STOP_TIMEOUT, consume.consumers()::stop);
-    slot.slots().requeueWaiting();
+    log.info("worker {} takes no more tasks: its last one begins", lifecycle.properties().name());
+    source.stop();
+    source.giveBackWaiting();
+    slots.batches().waitNoMore();
     Threads.named("warren-spent").newThread(this::awaitLastTasks).start();
   }
 
   private void awaitLastTasks() {
     try {
-      consume
+      lifecycle
           .unsettled()
-          .awaitSettled(UNLIMITED, UNLIMITED, slot.jobs().threads()::running, () -> false);
+          .awaitSettled(UNLIMITED, UNLIMITED, slots.threads()::running, () -> false);
       spent.complete(null);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -343,14 +350,14 @@ public final class WorkerRuntime {
     heartbeat.drains();
     sweeper.close();
     try {
-      gracefulStop.run(context.queueNames(), consume.consumers()::stop, consume.mover()::close);
+      gracefulStop.run(queueNames);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       log.warn("interrupted while stopping; the broker redelivers unsettled tasks");
     } finally {
-      upkeep.close();
+      upkeep.shutdownNow();
       Threads.bounded("warren-stop", STOP_TIMEOUT, this::stopSending);
-      slot.jobs().executor().close();
+      slots.executor().close();
       timer.shutdownNow();
       stopped.countDown();
     }
@@ -358,18 +365,13 @@ public final class WorkerRuntime {
 
   /** Stops control last: until then this worker reports the tasks that it holds. */
   private void stopSending() {
-    consume.mover().close();
-    consume.celeryDelays().ifPresent(CeleryDelays::stop);
-    settle.replies().stop();
-    slot.claims().close();
-    consume.consumers().close();
-    control.stop();
+    source.close();
     events.close();
-    control.answers().close();
+    bus.close();
   }
 
   /** Returns the intake of the store that this worker belongs to. */
   public String intake() {
-    return broker.settings().intake();
+    return transport.settings().intake();
   }
 }

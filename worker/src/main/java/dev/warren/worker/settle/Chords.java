@@ -16,7 +16,9 @@ import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.OneLine;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.job.Job;
+import dev.warren.worker.job.TaskReport;
+import dev.warren.worker.job.UnsettledJobs;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,8 +59,7 @@ public final class Chords {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
 
   /**
-   * As long as a worker still answers for a task that it has released: see {@link
-   * UnsettledDeliveries}.
+   * As long as a worker still answers for a task that it has released: see {@link UnsettledJobs}.
    */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
 
@@ -81,15 +83,12 @@ public final class Chords {
   }
 
   /**
-   * Returns the task to run for a delivery: the same task, unless it stands for a chord's callback.
-   * For a callback, blocks for a few calls to the broker.
+   * Returns a chord's callback, as {@link Job#callback}. Blocks for a few calls to the broker.
    *
    * @return null if there is nothing to run now; the delivery is then settled, or will be
    */
-  public @Nullable TaskMessage resolve(Delivery delivery, TaskMessage task) {
-    if (!ChordMessage.is(task)) {
-      return task;
-    }
+  public @Nullable TaskMessage resolve(
+      Delivery delivery, BiConsumer<TaskMessage, String> failed, TaskMessage task) {
     Decoded<ChordMessage> decoded = ChordMessage.read(task);
     ChordMessage chord = decoded.value();
     if (chord == null || !ChordReplies.isOne(chord.queue())) {
@@ -102,7 +101,7 @@ public final class Chords {
         QueueType type = broker.settings().queue(delivery.queue()).type();
         ChordReplies.declareForCelery(broker.consuming().connection(), chord.queue(), type);
       }
-      return resolve(delivery, task, chord);
+      return resolve(delivery, failed, task, chord);
     } catch (IOException | TimeoutException | RuntimeException e) {
       log.info(
           "Failed to check the results of chord {}; trying again: {}", task.id(), e.toString());
@@ -123,7 +122,11 @@ public final class Chords {
         && !ChordMessage.TASK.equals(delivery.message().headers().get("task"));
   }
 
-  private @Nullable TaskMessage resolve(Delivery delivery, TaskMessage task, ChordMessage chord)
+  private @Nullable TaskMessage resolve(
+      Delivery delivery,
+      BiConsumer<TaskMessage, String> failed,
+      TaskMessage task,
+      ChordMessage chord)
       throws IOException, TimeoutException, InterruptedException {
     ChordReplies found =
         ChordReplies.take(
@@ -133,16 +136,17 @@ public final class Chords {
             chord.parts(),
             broker.settings().maxMessageBytes());
     return switch (found.state()) {
-      case GONE -> gone(delivery, task, chord);
+      case GONE -> gone(delivery, failed, task, chord);
       case TOO_LARGE ->
           fail(
               delivery,
+              failed,
               task,
               chord,
               "its results have together more bytes than warren.max-message-bytes allows (%d)"
                   .formatted(broker.settings().maxMessageBytes()));
-      case TAKEN, WAITING -> await(delivery, task, chord, found);
-      default -> call(delivery, task, chord, found);
+      case TAKEN, WAITING -> await(delivery, failed, task, chord, found);
+      default -> call(delivery, failed, task, chord, found);
     };
   }
 
@@ -151,7 +155,11 @@ public final class Chords {
    * and ignores this one, and the follow-up tasks are sent. Otherwise the queue was deleted or has
    * expired. A broker that starts may not know all of its queues yet, so workers check again first.
    */
-  private @Nullable TaskMessage gone(Delivery delivery, TaskMessage task, ChordMessage chord) {
+  private @Nullable TaskMessage gone(
+      Delivery delivery,
+      BiConsumer<TaskMessage, String> failed,
+      TaskMessage task,
+      ChordMessage chord) {
     int times = count(delivery, MISSED);
     if (times < CHECKS_BEFORE_GONE) {
       settlement.delayChord(delivery, LONGEST_PAUSE, Map.of(MISSED, times + 1));
@@ -161,7 +169,7 @@ public final class Chords {
         "there is no queue '%s' with its results: it has run before, or the queue was deleted, or has expired"
             .formatted(chord.queue());
     log.info("chord {} is not called: {}", task.id(), why);
-    settlement.settle(delivery, task.in(Canvas.NONE), Outcome.chordFailed(why), null);
+    failed.accept(task.in(Canvas.NONE), why);
     return null;
   }
 
@@ -170,11 +178,16 @@ public final class Chords {
   }
 
   private @Nullable TaskMessage await(
-      Delivery delivery, TaskMessage task, ChordMessage chord, ChordReplies found) {
+      Delivery delivery,
+      BiConsumer<TaskMessage, String> failed,
+      TaskMessage task,
+      ChordMessage chord,
+      ChordReplies found) {
     Instant now = broker.clock().instant();
     if (found.state() == ChordReplies.State.WAITING && !now.isBefore(chord.until())) {
       return fail(
           delivery,
+          failed,
           task,
           chord,
           "%d of its %d tasks had not ended at %s"
@@ -200,13 +213,17 @@ public final class Chords {
   }
 
   private @Nullable TaskMessage call(
-      Delivery delivery, TaskMessage task, ChordMessage chord, ChordReplies found) {
+      Delivery delivery,
+      BiConsumer<TaskMessage, String> failed,
+      TaskMessage task,
+      ChordMessage chord,
+      ChordReplies found) {
     CompletableFuture<Void> reported = forwardResults(delivery, chord, found);
     ChordResults results = ChordResults.of(chord, found::reply);
     String failure = results.failure();
     if (failure != null) {
       found.close();
-      return fail(delivery, task, chord, failure);
+      return fail(delivery, failed, task, chord, failure);
     }
     whenEnded(
         delivery,
@@ -259,9 +276,13 @@ public final class Chords {
   }
 
   private @Nullable TaskMessage fail(
-      Delivery delivery, TaskMessage task, ChordMessage chord, String why) {
+      Delivery delivery,
+      BiConsumer<TaskMessage, String> failed,
+      TaskMessage task,
+      ChordMessage chord,
+      String why) {
     whenEnded(delivery, () -> delete(chord.queue()));
-    settlement.settle(delivery, task, Outcome.chordFailed(why), null);
+    failed.accept(task, why);
     return null;
   }
 

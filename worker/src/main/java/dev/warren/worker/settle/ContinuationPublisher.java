@@ -14,6 +14,7 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.worker.job.TaskReport;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,16 +124,6 @@ public final class ContinuationPublisher {
     return shared.takes(queue, message.headers())
         ? shared.publish(queue, Duration.ZERO, properties, message.body())
         : broker.publisher().publish(Topology.due(queue), properties, message.body());
-  }
-
-  /** Sends a task to a broker in this process, which is never unavailable. */
-  CompletableFuture<Void> sendOnce(String queue, WireMessage message) {
-    return publishToOwn(queue, message)
-        .thenAccept(outcome -> {
-          if (outcome != PublishOutcome.ACCEPTED) {
-            throw new IllegalStateException("no worker of this process has queue " + queue);
-          }
-        });
   }
 
   /** As {@link #send}, to a queue of other workers. */

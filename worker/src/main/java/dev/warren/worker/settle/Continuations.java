@@ -13,6 +13,7 @@ import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.Causes;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.worker.job.TaskReport;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +128,7 @@ public final class Continuations {
    *
    * @param steps the signatures of the replacement
    */
-  CompletableFuture<Void> replace(Delivery delivery, TaskMessage task, @Nullable Object steps) {
+  CompletableFuture<Void> replace(Delivery delivery, TaskMessage task, List<Signature> steps) {
     try {
       List<Signature> chain = Replacement.of(task, steps, wire.mapper());
       List<EncodedCall> all = encode(continuation(delivery, task).inPlace(chain));
@@ -136,25 +137,6 @@ public final class Continuations {
     } catch (EncodingException e) {
       return end(delivery, task, TaskReport.failed("ArgumentsNotEncodable", e.getMessage(), null));
     }
-  }
-
-  /**
-   * As above, for a task that was claimed from its store. The replacement consists of direct tasks,
-   * and the last one replies to the store.
-   *
-   * @throws EncodingException if an argument cannot be written
-   */
-  public CompletableFuture<Void> replace(String queue, TaskMessage task, @Nullable Object steps) {
-    Continuation continuation = new Continuation(task, queue, clock.instant(), inheritsPriority);
-    List<EncodedCall> calls =
-        encode(continuation.inPlace(Replacement.of(task, steps, wire.mapper())));
-    return chordQueues
-        .declareFor(calls.stream().map(EncodedCall::task), queue)
-        .thenCompose(done ->
-            all(
-                calls.stream()
-                    .map(one -> publisher.sendOnce(one.queue(), one.message()))
-                    .toList()));
   }
 
   private CompletableFuture<Void> failed(Delivery delivery, TaskMessage task, TaskReport report) {

@@ -1,14 +1,13 @@
 package dev.warren.worker.settle;
 
-import dev.warren.logging.HostName;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.transport.DeadLetter;
 import dev.warren.wire.TaskMessage;
-import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.job.FailureLog;
+import dev.warren.worker.job.TaskReport;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,23 +17,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Dead-letters a delivery: copies its message to {@code <queue>.dead} with the reason in headers,
- * replies with a failure, and then acknowledges (I4). A stored task that has failed gets only the
- * reply, because its store keeps the failure. Thread-safe; never blocks.
+ * replies with a failure, and then acknowledges (I4). Thread-safe; never blocks.
  */
 final class DeadLetterPublisher {
 
   private static final Logger log = LoggerFactory.getLogger(DeadLetterPublisher.class);
-
-  /** The reason of a task whose copy would be incomplete. */
-  static final String TOO_LARGE = "headers-too-large";
-
-  /** The detail of {@link #TOO_LARGE}. */
-  static final String NO_ROOM =
-      "its headers are too large for the broker's frame_max: a copy that comes later would lack"
-          + " them";
-
-  /** Header with the last output of the task's child process. */
-  private static final String OUTPUT = "x-warren-output";
 
   private final Republisher republisher;
   private final Replies replies;
@@ -72,53 +59,14 @@ final class DeadLetterPublisher {
       Delivery delivery,
       TaskMessage task,
       String reason,
-      Outcome outcome,
-      @Nullable Instant startedAt) {
-    end(delivery, task, reason, outcome, startedAt, Map.of());
-  }
-
-  /**
-   * Dead-letters a task that was lost too often. The output of a child process may hold other
-   * callers' data, so only operators see it.
-   */
-  void lost(Delivery delivery, TaskMessage task, Outcome outcome) {
-    if (outcome.output() != null && isKeptByStore(task)) {
-      log.warn("the last output of task {} {}:\n{}", task.task(), task.id(), outcome.output());
-    }
-    Map<String, Object> output =
-        outcome.output() == null ? Map.of() : Map.of(OUTPUT, outcome.output());
-    end(
-        delivery,
-        task,
-        "worker-lost",
-        outcome.withoutOutput(),
-        null,
-        delivery.canBeCopied(output) ? output : Map.of());
-  }
-
-  private void end(
-      Delivery delivery,
-      TaskMessage task,
-      String reason,
-      Outcome outcome,
-      @Nullable Instant startedAt,
-      Map<String, Object> headers) {
-    String detail = FailureLog.line(outcome.error());
-    events.ended(delivery.queue(), task, outcome, startedAt);
-    TaskReport report = TaskReport.of(TaskStatus.FAILURE, outcome, startedAt);
-    if (isKeptByStore(task)) {
-      log.warn("task {} {} fails for good: {}", task.task(), task.id(), detail);
-      delivery.ackAfter(continuations.end(delivery, task, report));
-      return;
-    }
+      TaskReport last,
+      @Nullable String output) {
+    String detail = FailureLog.line(last.error());
+    Map<String, Object> more = output == null ? Map.of() : Map.of(DeadLetter.OUTPUT, output);
     log.warn("dead-lettering task {} {}: {}", task.task(), task.id(), detail);
     delivery.ackAfter(
-        publish(delivery, reason, detail, headers)
-            .thenCompose(kept -> continuations.end(delivery, task, report)));
-  }
-
-  private static boolean isKeptByStore(TaskMessage task) {
-    return task.wantsReply() && String.valueOf(task.replyTo()).startsWith(WireFormat.STORE_REPLIES);
+        publish(delivery, reason, detail, delivery.canBeCopied(more) ? more : Map.of())
+            .thenCompose(kept -> continuations.end(delivery, task, last)));
   }
 
   /**
@@ -130,12 +78,7 @@ final class DeadLetterPublisher {
       Delivery delivery, String reason, String detail, Map<String, Object> others) {
     Map<String, Object> why = new LinkedHashMap<>(others);
     events.deadLettered(delivery.queue(), WireFormat.taskName(delivery.message()), reason);
-    why.put("x-warren-reason", reason);
-    why.put("x-warren-detail", detail);
-    why.put("x-warren-queue", delivery.queue());
-    why.put("x-warren-worker", worker);
-    why.put("x-warren-host", HostName.get());
-    why.put("x-warren-time", clock.instant().toString());
+    why.putAll(DeadLetter.headers(reason, detail, delivery.queue(), worker, clock.instant()));
     return republisher.keep(delivery, Topology.dead(delivery.queue()), why);
   }
 }

@@ -11,9 +11,8 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.Ticket;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.job.HeldTask;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,26 +44,32 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
   private final String queue;
   private final boolean due;
   private final long arrival;
+  private final Receiver receiver;
+  private final PauseDetector pauses;
+  private final long arrivedAt;
   private DeliveryTag tag; // guarded by this
   private boolean settled; // guarded by this
   private volatile @Nullable DeliveryTag replaced; // written under this lock
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile boolean comesAgain;
   private volatile boolean hasClaimed;
-  private volatile boolean holdsFailures; // written by the slot, before the task runs
   private volatile int forgiven;
   private volatile boolean isExcused; // written at the arrival, as is the next
   private volatile @Nullable LastAttempt lastAttempt;
-  private volatile @Nullable Instant begunAt;
-  private volatile @Nullable Source source;
-  private volatile @Nullable PauseDetector pauses; // written at the arrival, as is the next
-  private volatile long arrivedAt;
-  private volatile Runnable claimCheck = () -> {}; // written by the slot, before the task runs
 
   private record LastAttempt(int minLosses, CompletableFuture<Void> over) {}
 
+  /**
+   * How a delivery has come.
+   *
+   * @param due whether it comes from {@code <queue>.due}, and goes ahead of new tasks
+   * @param number grows with each delivery
+   */
+  public record Origin(
+      String queue, boolean due, long number, Receiver receiver, PauseDetector pauses) {}
+
   /** The consumer that received a delivery. */
-  public interface Source {
+  public interface Receiver {
     /**
      * Stops the broker, if possible now, from sending another message when a delivery is settled.
      * Blocks for a call to the broker.
@@ -76,9 +81,6 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
 
   /**
    * @param acks writes the acknowledgement; null to write it at once
-   * @param queue the task queue that the message belongs to
-   * @param due whether the message comes from {@code <queue>.due}, and goes ahead of new tasks
-   * @param arrival a number that grows with each delivery
    */
   public Delivery(
       Channel channel,
@@ -86,27 +88,33 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
       Envelope envelope,
       BasicProperties properties,
       byte[] body,
-      String queue,
-      boolean due,
-      long arrival) {
+      Origin origin) {
     this.tag = new DeliveryTag(channel, envelope.getDeliveryTag(), System.nanoTime(), acks);
     this.redelivered = envelope.isRedeliver();
     this.properties = properties;
     this.message = AmqpMessages.read(properties, body);
-    this.queue = queue;
-    this.due = due;
-    this.arrival = arrival;
+    this.queue = origin.queue;
+    this.due = origin.due;
+    this.arrival = origin.number;
+    this.receiver = origin.receiver;
+    this.pauses = origin.pauses;
+    this.arrivedAt = pauses.now();
   }
 
-  /** Sets the consumer that received this delivery. */
-  public void cameFrom(Source consumer) {
-    source = consumer;
-  }
-
-  /** As {@link Source#takesNoMore}; true if settling frees no room in the prefetch anyway. */
+  /** As {@link Receiver#takesNoMore}; true if settling frees no room in the prefetch anyway. */
   public boolean leavesNoRoom() {
-    Source consumer = source;
-    return consumer == null || consumer.takesNoMore();
+    return replaced != null || receiver.takesNoMore();
+  }
+
+  /** Whether this process has stood still while it held the message, or just before. */
+  public boolean hasMetPause() {
+    return pauses.affects(arrivedAt);
+  }
+
+  /** Returns what tells whether this process has stood still since now. */
+  public BooleanSupplier watchForPause() {
+    long since = pauses.now();
+    return () -> pauses.hasPausedSince(since);
   }
 
   @Override
@@ -118,54 +126,15 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
     return properties;
   }
 
-  /** Notes the time of the arrival, for {@link #hasMetPause}. */
-  public void arrives(PauseDetector detector) {
-    arrivedAt = detector.now();
-    pauses = detector;
-  }
-
-  /** Whether this process has stood still while it held the message, or just before. */
-  public boolean hasMetPause() {
-    PauseDetector detector = pauses;
-    return detector != null && detector.affects(arrivedAt);
-  }
-
-  /** Returns what tells whether this process has stood still since now. */
-  public BooleanSupplier watchForPause() {
-    PauseDetector detector = pauses;
-    long since = detector == null ? 0 : detector.now();
-    return () -> detector != null && detector.hasPausedSince(since);
-  }
-
   /** Whether no earlier delivery of the task is known to have been lost, or to have claimed it. */
   public boolean isFirstCopy() {
     return Ticket.of(message.headers(), countWithExcused()).number() == 0;
-  }
-
-  /** Sets what {@link #stopIfSuperseded} does. */
-  public void onDoubt(Runnable check) {
-    claimCheck = check;
-  }
-
-  /** Asks the store of a running task, and interrupts a run that has lost its claim. Blocks. */
-  public void stopIfSuperseded() {
-    claimCheck.run();
   }
 
   /** Records that the task is claimed with this delivery, and returns its ticket. */
   public Ticket claims() {
     hasClaimed = true;
     return Ticket.of(message.headers(), countWithExcused());
-  }
-
-  /** Notes that the task has {@code @Durable}, so that a failure holds it. */
-  public void holdsFailures() {
-    holdsFailures = true;
-  }
-
-  /** Returns what an outcome means for this delivery's task. */
-  Outcome meaning(Outcome outcome) {
-    return holdsFailures ? outcome.heldUnlessOnPurpose() : outcome;
   }
 
   /** Whether the task was claimed with this delivery. */
@@ -394,7 +363,6 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
       replaced = old;
       tag = new DeliveryTag(channel, envelope.getDeliveryTag(), System.nanoTime(), null);
     }
-    source = null;
     old.ack();
     return true;
   }
@@ -428,25 +396,9 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
     });
   }
 
-  /** Records when the task begins to run. */
-  public void begins(Instant timestamp) {
-    begunAt = timestamp;
-  }
-
-  /** When the task began to run; null if it has not. */
-  @Override
-  public @Nullable Instant begunAt() {
-    return begunAt;
-  }
-
   @Override
   public @Nullable String taskId() {
     return WireFormat.taskId(message);
-  }
-
-  @Override
-  public @Nullable String taskName() {
-    return WireFormat.taskName(message);
   }
 
   /**

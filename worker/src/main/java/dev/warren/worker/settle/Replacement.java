@@ -10,7 +10,6 @@ import dev.warren.wire.celery.Signature;
 import dev.warren.wire.step.Life;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -34,7 +33,7 @@ public final class Replacement {
    * @param steps the signatures from the task
    * @throws EncodingException if an argument cannot be written as JSON
    */
-  public static List<Signature> of(TaskMessage task, @Nullable Object steps, JsonMapper mapper) {
+  public static List<Signature> of(TaskMessage task, List<Signature> steps, JsonMapper mapper) {
     JsonNode tree = tree(steps, mapper);
     Canvas canvas = task.canvas();
     List<Signature> replacement = new ArrayList<>();
@@ -77,7 +76,7 @@ public final class Replacement {
     return replacement;
   }
 
-  private static JsonNode tree(@Nullable Object steps, JsonMapper mapper) {
+  private static JsonNode tree(List<Signature> steps, JsonMapper mapper) {
     try {
       return mapper.valueToTree(steps);
     } catch (JacksonException e) {

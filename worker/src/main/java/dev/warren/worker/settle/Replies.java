@@ -2,13 +2,14 @@ package dev.warren.worker.settle;
 
 import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.OwnEngine;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.time.Deadline;
+import dev.warren.transport.OwnEngine;
+import dev.warren.wire.ChunkReport;
 import dev.warren.wire.ReplyExtras;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.RetryBudget;
@@ -19,14 +20,14 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.Life;
-import dev.warren.worker.execute.ProgressReports;
+import dev.warren.worker.job.TaskReport;
+import dev.warren.worker.job.UnwrittenBytes;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -215,22 +216,6 @@ public final class Replies {
     return task.bundledReplies() && task.trackStarted();
   }
 
-  /** Creates the receiver of a task's progress, which sends the progress to the caller. */
-  public ProgressReports progressOf(Delivery delivery, TaskMessage task, Instant startedAt) {
-    return new ProgressReports(
-        progress ->
-            announce(
-                delivery,
-                task,
-                new TaskReport(
-                    TaskStatus.PROGRESS,
-                    Map.of("current", progress.current(), "total", progress.total()),
-                    null,
-                    startedAt)),
-        System::nanoTime,
-        (pause, action) -> timer.schedule(action, pause.toNanos(), TimeUnit.NANOSECONDS));
-  }
-
   /**
    * The queue for intermediate replies; null if there is none. A chord's queue takes final replies
    * only.
@@ -247,22 +232,9 @@ public final class Replies {
 
   private WireMessage message(
       Delivery delivery, TaskMessage task, TaskReport report, @Nullable Instant doneAt) {
-    boolean isDecided =
-        report.status() == TaskStatus.FAILURE && RetryBudget.of(task.headers()) != null;
-    ReplyMessage reply =
-        new ReplyMessage(
-            task.id(),
-            report.status(),
-            report.result(),
-            report.error(),
-            worker,
-            task.attempt(),
-            report.startedAt(),
-            doneAt,
-            (isDecided
-                    ? new ReplyExtras(report.extras().dueAt(), report.extras().log(), true)
-                    : report.extras())
-                .about(delivery.ticket(), Life.of(task.headers()), delivery.lineage()));
+    TaskReport carried =
+        report.result() instanceof ChunkReport chunk ? report.with(chunk.json()) : report;
+    ReplyMessage reply = carried.reply(task, worker, doneAt, delivery.ticket(), delivery.lineage());
     return encode(reply, task.correlationId());
   }
 

@@ -8,7 +8,7 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.time.Deadline;
 import dev.warren.wire.codec.Causes;
-import dev.warren.worker.slot.LostAttempts;
+import dev.warren.worker.delivery.LostAttempts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

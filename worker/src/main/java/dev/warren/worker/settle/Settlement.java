@@ -1,19 +1,23 @@
 package dev.warren.worker.settle;
 
-import dev.warren.logging.OncePerMinute;
-import dev.warren.wire.ChunkReport;
+import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.publish.PublishOutcome;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.OneLine;
-import dev.warren.worker.WorkerProperties;
-import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.execute.ChunkOutcome;
-import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.execute.TaskRateLimit;
-import java.time.Clock;
+import dev.warren.wire.step.GiveBack;
+import dev.warren.wire.step.Life;
+import dev.warren.worker.job.Job;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.job.StallSigns;
+import dev.warren.worker.job.TaskReport;
+import dev.warren.worker.job.UnwrittenBytes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,15 +25,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
- * Settles each delivery according to its outcome: replies and acknowledges, retries ({@link
- * TaskRetries}), delays ({@link TaskDelays}), requeues, or dead-letters ({@link
- * DeadLetterPublisher}). Thread-safe; never blocks.
+ * The ways in which a delivery ends on RabbitMQ: it is answered, delayed, requeued, forwarded or
+ * dead-lettered. Thread-safe; never blocks.
  *
  * <ul>
  *   <li>I2: the worker acknowledges a delivery only after the publisher confirm of its reply. A
@@ -43,168 +46,167 @@ public final class Settlement {
 
   private static final Logger log = LoggerFactory.getLogger(Settlement.class);
 
+  private final Broker broker;
   private final WireFormat wire;
   private final Republisher republisher;
   private final Replies replies;
   private final Continuations continuations;
-  private final TaskRetries retries;
   private final TaskDelays delays;
   private final DeadLetterPublisher deadLetters;
-  private final int maxLostAttempts;
-  private final TaskEvents events;
   private final StallSigns signs;
-  private final OncePerMinute logLimit = new OncePerMinute();
-  private final FailureLog failures = new FailureLog(new OncePerMinute());
 
-  /**
-   * @param properties the worker's name and its limits for lost and unknown tasks
-   */
   public Settlement(
+      Broker broker,
       WireFormat wire,
       Republisher republisher,
       Replies replies,
       Continuations continuations,
-      WorkerProperties properties,
-      Clock clock,
-      TaskEvents events) {
+      JobLifecycle lifecycle) {
+    this.broker = broker;
     this.wire = wire;
-    this.events = events;
-    this.signs = new StallSigns(clock);
     this.republisher = republisher;
     this.replies = replies;
     this.continuations = continuations;
-    this.maxLostAttempts = properties.maxLostAttempts();
+    this.signs = lifecycle.signs();
     this.deadLetters =
         new DeadLetterPublisher(
-            republisher, replies, continuations, properties.name(), clock, events);
-    this.delays =
-        new TaskDelays(republisher, replies, deadLetters, properties.unknownTaskTtl(), clock);
-    this.retries = new TaskRetries(replies, delays, deadLetters, clock, events);
+            republisher,
+            replies,
+            continuations,
+            lifecycle.properties().name(),
+            broker.clock(),
+            lifecycle.events());
+    this.delays = new TaskDelays(republisher, replies, deadLetters, broker.clock());
   }
 
-  /**
-   * Settles a task that ran or was refused.
-   *
-   * @param startedAt when the task began to run; null if it did not
-   */
-  public void settle(
-      Delivery delivery, TaskMessage task, Outcome ofTheRun, @Nullable Instant startedAt) {
-    Outcome outcome = delivery.meaning(ofTheRun);
-    signs.settled(delivery.queue(), task.task(), outcome, startedAt);
-    switch (outcome.kind()) {
-      case SUCCEEDED -> {
-        if (outcome.value() instanceof ChunkOutcome chunk) {
-          endChunk(delivery, task, chunk, startedAt);
-        } else {
-          end(delivery, task, TaskStatus.SUCCESS, outcome, startedAt);
-        }
+  /** The part of a job that only publishes and acknowledges. */
+  public abstract class Ending implements Job {
+    protected final Delivery delivery;
+
+    protected Ending(Delivery delivery) {
+      this.delivery = delivery;
+    }
+
+    @Override
+    public void report(TaskMessage task, TaskReport interim) {
+      replies.announce(delivery, task, interim);
+    }
+
+    @Override
+    public void complete(TaskMessage task, TaskReport last) {
+      if (last.error() != null
+          && last.error().type().equals(Turn.NEEDED)
+          && last.result() != null) {
+        delivery.willComeAgain(); // its store sends it with its limits
       }
-      case FAILED -> {
-        failures.failed(task, outcome.error());
-        end(delivery, task, TaskStatus.FAILURE, outcome, startedAt);
+      delivery.ackAfter(continuations.end(delivery, task, last));
+    }
+
+    @Override
+    public void complete(TaskMessage task, TaskReport part, TaskReport last) {
+      delivery.ackAfter(
+          replies
+              .announceConfirmed(delivery, task, part)
+              .thenCompose(sent -> replies.end(delivery, task, last)));
+    }
+
+    @Override
+    public void deadLetter(
+        TaskMessage task, String reason, TaskReport last, @Nullable String output) {
+      deadLetters.failed(delivery, task, reason, last, output);
+    }
+
+    @Override
+    public void replace(TaskMessage task, List<Signature> steps) {
+      delivery.ackAfter(continuations.replace(delivery, task, steps));
+    }
+
+    @Override
+    public boolean canRetry(TaskMessage next) {
+      return delivery.canBeCopied(TaskDelays.attempt(next));
+    }
+
+    @Override
+    public void retry(TaskMessage task, TaskMessage next, TaskReport why) {
+      delays.retry(delivery, task, next, why);
+    }
+
+    @Override
+    public void defer(TaskMessage task, Duration wait) {
+      delays.defer(delivery, task, wait, Map.of());
+    }
+
+    @Override
+    public void deferUnknown(TaskMessage task, Instant since, Duration wait, TaskError why) {
+      delays.deferUnknown(delivery, task, since, wait, why);
+    }
+
+    @Override
+    public void giveBack(GiveBack why) {
+      if (why.reason() == GiveBack.Reason.LOST) {
+        republisher.requeueLost(delivery);
+      } else if (why.delay().isZero()) {
+        republisher.requeue(delivery);
+      } else {
+        republisher.requeueAfter(why.delay(), delivery);
       }
-      case EXPIRED, REVOKED -> end(delivery, task, TaskStatus.REVOKED, outcome, startedAt);
-      case UNKNOWN_TASK -> {
-        if (!delays.delayUnknown(delivery, task, outcome)) {
-          log.warn(
-              "task {} {} fails: {}", task.task(), task.id(), FailureLog.line(outcome.error()));
-          end(delivery, task, TaskStatus.FAILURE, outcome, null);
-        }
+    }
+
+    /** A store hears that the attempt has ended. The next one uses up no retry. */
+    @Override
+    public void interrupted(TaskMessage task, TaskReport why) {
+      if (Life.of(task.headers()) == null || !delivery.isOpen() || !delivery.canBeCopied()) {
+        republisher.requeue(delivery);
+        return;
       }
-      case ABANDONED -> {
-        events.ended(delivery.queue(), task, outcome, startedAt);
-        republisher.requeue(delivery, retries.interrupted(delivery, task, outcome, startedAt));
+      var _ = replies.announceConfirmed(delivery, task, why);
+      republisher.requeue(
+          delivery,
+          Map.of(
+              "retries", task.retries() + 1, RetryBudget.SNOOZES, RetryBudget.snoozes(task) + 1));
+    }
+
+    @Override
+    public void handOver(
+        TaskMessage task, Map<String, Object> headers, TaskReport waits, Consumer<String> refused) {
+      if (!delivery.canBeCopied()) {
+        refused.accept("its headers are too large to hand it to the engine");
+        return;
       }
-      case REPLACED -> {
-        events.ended(delivery.queue(), task, outcome, startedAt);
-        delivery.ackAfter(continuations.replace(delivery, task, outcome.value()));
-      }
-      case SUSPENDED -> {
-        events.ended(delivery.queue(), task, outcome, startedAt);
-        delivery.willComeAgain();
-        delivery.ack();
-      }
-      case LOST -> lost(delivery, task, outcome);
-      case RETRY -> retries.schedule(delivery, task, outcome, startedAt);
-      case GAVE_UP -> {
-        failures.failed(task, outcome.error());
-        TaskError error = outcome.error();
-        boolean isUndecodable = error != null && error.type().equals(TaskError.NOT_DECODABLE);
-        deadLetters.failed(
-            delivery,
-            task,
-            isUndecodable ? "undecodable-payload" : "retries-exhausted",
-            outcome,
-            startedAt);
-      }
-      case NOT_STARTED -> {
-        log.atLevel(logLimit.tryAcquire(task.task()) ? Level.WARN : Level.DEBUG)
-            .log(
-                "task {} {} is deferred: {}",
-                task.task(),
-                task.id(),
-                FailureLog.line(outcome.error()));
-        republisher.requeueLater(delivery);
-      }
+      String intake = broker.settings().intake();
+      var _ =
+          replies
+              .announceConfirmed(delivery, task, waits)
+              .thenCompose(told ->
+                  broker
+                      .publisher()
+                      .publish(intake, delivery.copy(headers), delivery.message().body()))
+              .whenComplete((outcome, failure) -> {
+                if (outcome == PublishOutcome.ACCEPTED) {
+                  passOn(delivery);
+                } else if (outcome == PublishOutcome.UNROUTABLE) {
+                  refused.accept("no engine has ever consumed '%s'; start one".formatted(intake));
+                } else {
+                  republisher.requeueLater(delivery);
+                }
+              });
+    }
+
+    @Override
+    public void forget() {
+      passOn(delivery);
     }
   }
 
-  public StallSigns signs() {
-    return signs;
-  }
-
-  private void end(
-      Delivery delivery,
-      TaskMessage task,
-      TaskStatus status,
-      Outcome outcome,
-      @Nullable Instant startedAt) {
-    events.ended(delivery.queue(), task, outcome, startedAt);
-    delivery.ackAfter(continuations.end(delivery, task, TaskReport.of(status, outcome, startedAt)));
-  }
-
-  /** Replies to the pool that has sent a chunk. A report is confirmed before the next is sent. */
-  private void endChunk(
-      Delivery delivery, TaskMessage task, ChunkOutcome chunk, @Nullable Instant startedAt) {
-    failures.itemEnded(task, chunk);
-    Outcome next = chunk.next();
-
-    events.ended(
-        delivery.queue(),
-        task,
-        next != null && next.kind() == Outcome.Kind.FAILED
-            ? next
-            : new Outcome(Outcome.Kind.SUCCEEDED, null, null),
-        startedAt);
-    List<ChunkReport> reports = chunk.reports();
-    CompletableFuture<Void> earlier =
-        reports.size() == 1
-            ? CompletableFuture.completedFuture(null)
-            : replies.announceConfirmed(
-                delivery,
-                task,
-                new TaskReport(TaskStatus.PROGRESS, reports.get(0).json(), null, startedAt));
-    TaskReport last =
-        new TaskReport(TaskStatus.SUCCESS, reports.get(reports.size() - 1).json(), null, startedAt);
-    delivery.ackAfter(earlier.thenCompose(sent -> replies.end(delivery, task, last)));
-  }
-
-  /** Handles the loss of a child process that ran the task: another attempt, or the end. */
-  private void lost(Delivery delivery, TaskMessage task, Outcome outcome) {
-    int times = delivery.countCharged() + 1;
-    if (times >= maxLostAttempts) {
-      lostTooOften(delivery, task, outcome.lostForGood(times));
-    } else {
-      failures.lost(task, outcome);
-      events.redelivered(delivery.queue(), task.task(), "child-lost");
-      republisher.requeueLost(delivery);
-    }
+  private static void passOn(Delivery delivery) {
+    delivery.willComeAgain();
+    delivery.ack();
   }
 
   /**
-   * Settles a delivery that this worker failed to handle because of a bug in Warren. The first
-   * time, the message is requeued for another worker. After that it is dead-lettered, so that it
-   * does not circulate for ever.
+   * Settles a delivery that this worker failed to read because of a bug in Warren. The first time,
+   * the message is requeued for another worker. After that it is dead-lettered, so that it does not
+   * circulate for ever.
    */
   public void failed(Delivery delivery, Throwable fault) {
     if (delivery.history().lostAttempts() == 0 && !delivery.isRedelivered()) {
@@ -260,34 +262,6 @@ public final class Settlement {
   public void deadLetter(Delivery delivery, String code, String detail) {
     signs.handled(delivery.queue());
     deadLetters.invalid(delivery, code, detail);
-  }
-
-  /** Ends a task whose worker was lost too often: dead-letters it and replies with a failure. */
-  public void workerLost(Delivery delivery, TaskMessage task) {
-    lostTooOften(delivery, task, Outcome.workerLost(delivery.countCharged()));
-  }
-
-  private void lostTooOften(Delivery delivery, TaskMessage task, Outcome outcome) {
-    Outcome again = outcome.retriedByTheStore(task);
-    if (again == null && delivery.meaning(outcome).isHeld()) {
-      retries.schedule(delivery, task, delivery.meaning(outcome.withoutOutput()), null);
-    } else if (again == null) {
-      deadLetters.lost(delivery, task, outcome);
-    } else {
-      retries.schedule(delivery, task, again, null);
-    }
-  }
-
-  /** Defers a task whose {@code eta} is in the future: the broker holds it until then. */
-  public void delay(Delivery delivery, Instant eta) {
-    signs.handled(delivery.queue());
-    delays.delayUntil(delivery, eta);
-  }
-
-  /** Defers a task that exceeds the limits of its name, with jitter so that tasks spread out. */
-  public void delayFor(Delivery delivery, TaskMessage task, Duration wait) {
-    signs.handled(delivery.queue());
-    delays.defer(delivery, task, TaskRateLimit.spread(wait), Map.of());
   }
 
   /** Defers the callback of a chord; a worker checks it again after the wait. */

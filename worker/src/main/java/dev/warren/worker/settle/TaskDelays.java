@@ -1,19 +1,28 @@
 package dev.warren.worker.settle;
 
+import dev.warren.transport.DeadLetter;
+import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.Timestamps;
 import dev.warren.wire.step.Life;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.job.FailureLog;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.job.TaskReport;
+import dev.warren.worker.outcome.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Delays a task that cannot run yet. The broker holds a copy in its delay levels, and the worker
@@ -21,56 +30,86 @@ import org.slf4j.LoggerFactory;
  */
 final class TaskDelays {
 
-  private static final Logger log = LoggerFactory.getLogger(TaskDelays.class);
-
   private static final Duration FARTHEST = Duration.ofDays(90);
+  private static final String UNKNOWN_REPORTED = "warren_unknown_reported";
+  private static final String ERRORS = "warren_errors";
+  private static final int MAX_ERRORS = 5;
+  private static final int MAX_ERROR_LENGTH = 300;
 
   private final Republisher republisher;
   private final Replies replies;
   private final DeadLetterPublisher deadLetters;
-  private final Duration unknownTaskTtl;
   private final Clock clock;
 
   TaskDelays(
-      Republisher republisher,
-      Replies replies,
-      DeadLetterPublisher deadLetters,
-      Duration unknownTaskTtl,
-      Clock clock) {
+      Republisher republisher, Replies replies, DeadLetterPublisher deadLetters, Clock clock) {
     this.republisher = republisher;
     this.replies = replies;
     this.deadLetters = deadLetters;
-    this.unknownTaskTtl = unknownTaskTtl;
     this.clock = clock;
   }
 
-  /** Delays a task whose {@code eta} is in the future. */
-  void delayUntil(Delivery delivery, Instant eta) {
-    log.debug("task {} is held until {}", WireFormat.taskId(delivery.message()), eta);
-    delay(delivery, until(eta), Map.of());
+  /** Delays an unknown task. Its caller hears of that once, and after each claim. */
+  void deferUnknown(
+      Delivery delivery, TaskMessage task, Instant since, Duration wait, TaskError why) {
+    Map<String, Object> headers = new LinkedHashMap<>();
+    headers.put(WireFormat.UNKNOWN_SINCE, since.toString());
+    boolean isReportDue =
+        delivery.message().headers().get(UNKNOWN_REPORTED) == null
+            && !clock.instant().isBefore(since.plus(JobLifecycle.UNKNOWN_QUIET));
+    if (isReportDue) {
+      headers.put(UNKNOWN_REPORTED, true);
+    }
+    if (isReportDue || delivery.hasClaimed()) { // each claim has shown the task as running
+      replies.announce(delivery, task, new TaskReport(TaskStatus.RETRY, null, why, null));
+    }
+    defer(delivery, task, wait, headers);
   }
 
   /**
-   * Delays an unknown task: another worker may know it, now or during a rolling deployment.
-   *
-   * @return false if the task has waited for too long; the caller must then settle it
+   * Publishes the next attempt. The caller gets its time first: a caller that does not know it
+   * would take the silent task for lost.
    */
-  boolean delayUnknown(Delivery delivery, TaskMessage task, Outcome outcome) {
-    UnknownTaskWait wait =
-        UnknownTaskWait.of(delivery.message(), task, clock.instant(), unknownTaskTtl);
-    if (wait == null) {
-      return false;
+  void retry(Delivery delivery, TaskMessage task, TaskMessage next, TaskReport why) {
+    Map<String, Object> headers = attempt(next);
+    headers.put(ERRORS, errors(delivery, FailureLog.line(why.error())));
+    TraceHeaders.link(headers, task.headers(), delivery.message().headers());
+    if (!delivery.canBeCopied(headers)) {
+      headers.keySet().removeAll(List.of(ERRORS, TraceHeaders.PREVIOUS));
     }
-    if (wait.isReportDue()) {
-      String why = FailureLog.line(outcome.error());
-      log.warn("task {} {} waits for a worker that knows it: {}", task.task(), task.id(), why);
+    delivery.willComeAgain();
+    delivery.ackAfter(
+        replies
+            .announceConfirmed(delivery, task, why)
+            .thenCompose(told ->
+                republisher.delay(
+                    delivery, bounded(Duration.between(clock.instant(), next.eta())), headers)));
+  }
+
+  /** Returns the headers that make a copy the next attempt. */
+  static Map<String, Object> attempt(TaskMessage next) {
+    Map<String, Object> headers = new LinkedHashMap<>();
+    headers.put("retries", next.retries());
+    headers.put("eta", Timestamps.forCelery(Objects.requireNonNull(next.eta())));
+    if (RetryBudget.snoozes(next) > 0) {
+      headers.put(RetryBudget.SNOOZES, RetryBudget.snoozes(next));
     }
-    if (wait.isReportDue() || delivery.hasClaimed()) { // each claim has shown the task as running
-      replies.announce(
-          delivery, task, new TaskReport(TaskStatus.RETRY, null, outcome.error(), null));
-    }
-    defer(delivery, task, wait.pause(), wait.headers());
-    return true;
+    return headers;
+  }
+
+  /** The errors of the last attempts, for an operator who reads the dead-letter queue. */
+  private static List<String> errors(Delivery delivery, String latest) {
+    List<?> earlier =
+        delivery.message().headers().get(ERRORS) instanceof List<?> all ? all : List.of();
+    return Stream.concat(earlier.stream(), Stream.of(latest))
+        .skip(Math.max(0, earlier.size() + 1 - MAX_ERRORS))
+        .map(one -> Outcome.text(String.valueOf(one), MAX_ERROR_LENGTH))
+        .toList();
+  }
+
+  /** The next worker defers a task again whose time is farther away. */
+  private static Duration bounded(Duration wait) {
+    return Collections.min(List.of(wait, FARTHEST));
   }
 
   /**
@@ -92,20 +131,9 @@ final class TaskDelays {
   void delay(Delivery delivery, Duration wait, Map<String, Object> headers) {
     if (delivery.canBeCopied(headers)) {
       delivery.willComeAgain();
-      delivery.ackAfter(republisher.delay(delivery, wait, headers));
+      delivery.ackAfter(republisher.delay(delivery, bounded(wait), headers));
     } else {
-      deadLetters.invalid(delivery, DeadLetterPublisher.TOO_LARGE, DeadLetterPublisher.NO_ROOM);
+      deadLetters.invalid(delivery, DeadLetter.TOO_LARGE, DeadLetter.NO_ROOM);
     }
-  }
-
-  /** Only publishes the copy; the caller settles. Completes after the publisher confirm. */
-  CompletableFuture<Void> publish(Delivery delivery, Instant eta, Map<String, Object> headers) {
-    return republisher.delay(delivery, until(eta), headers);
-  }
-
-  private Duration until(Instant timestamp) {
-    Instant now = clock.instant();
-    Instant farthest = now.plus(FARTHEST); // the next worker then defers the task again
-    return Duration.between(now, timestamp.isAfter(farthest) ? farthest : timestamp);
   }
 }

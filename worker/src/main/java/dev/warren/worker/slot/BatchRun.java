@@ -2,11 +2,11 @@ package dev.warren.worker.slot;
 
 import dev.warren.concurrent.DeferredInterrupts;
 import dev.warren.wire.TaskMessage;
-import dev.warren.worker.execute.BatchMessage;
-import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.batch.BatchMessage;
 import dev.warren.worker.execute.TaskExecutor;
-import dev.warren.worker.execute.TaskLogContext;
+import dev.warren.worker.log.TaskLogContext;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.step.StepLine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,15 +127,16 @@ final class BatchRun {
   }
 
   private List<Call> handOut(Outcome outcome) {
-    if (outcome.value() instanceof BatchMessage.Outcomes each) {
+    if (outcome instanceof Outcome.Batch each) {
       for (int i = 0; i < calls.size(); i++) {
         calls.get(i).outcome.complete(each.ofCalls().get(i));
       }
       return List.of();
     }
     boolean mayBeOfOneCall =
-        switch (outcome.kind()) {
-          case FAILED, RETRY, GAVE_UP, LOST -> calls.size() > 1;
+        switch (outcome) {
+          case Outcome.Failed _, Outcome.Retry _, Outcome.GaveUp _, Outcome.Lost _ ->
+              calls.size() > 1;
           default -> false;
         };
     if (mayBeOfOneCall) {

@@ -4,11 +4,11 @@ import dev.warren.concurrent.Threads;
 import dev.warren.time.Deadline;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
-import dev.warren.worker.execute.BatchRules;
-import dev.warren.worker.execute.ChunkCheckpoint;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.batch.BatchRules;
+import dev.warren.worker.chunk.ChunkCheckpoint;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.slot.BatchRun.Call;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *   <li>B2: A call runs alone on its last attempt, and in a child once it has lost one. So no other
  *       call fails with it.
  *   <li>B3: The prefetch bounds the calls, and so their threads.
- *   <li>B4: On a stepped broker, only {@link #step} runs a batch or lets a call end.
+ *   <li>B4: Under a test, only {@link #step} runs a batch or lets a call end.
  * </ul>
  */
 @NullMarked
@@ -79,7 +79,7 @@ public final class Batches {
   private final SlotThreads slots;
   private final ScheduledExecutorService timer;
   private final Clock clock;
-  private final boolean isStepped;
+  private volatile boolean isManual; // set before the first call
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Threads.named("warren-call"));
 
@@ -92,22 +92,17 @@ public final class Batches {
   private final Map<String, Deadline> deferred = new HashMap<>(); // by the queues' names
   private boolean waits = true;
 
-  /**
-   * @param isStepped whether a test decides when batches run
-   */
   public Batches(
       TaskRegistry registry,
       TaskExecutor executor,
       SlotThreads slots,
       ScheduledExecutorService timer,
-      Clock clock,
-      boolean isStepped) {
+      Clock clock) {
     this.registry = registry;
     this.executor = executor;
     this.slots = slots;
     this.timer = timer;
     this.clock = clock;
-    this.isStepped = isStepped;
   }
 
   public boolean gathers(TaskMessage task) {
@@ -115,7 +110,7 @@ public final class Batches {
   }
 
   /** Runs the way of one call on a thread of its own. */
-  void begin(Runnable call) {
+  public void begin(Runnable call) {
     threads.execute(call);
   }
 
@@ -127,7 +122,7 @@ public final class Batches {
     Open batch;
     synchronized (this) {
       batch = add(call, arrival, bytes);
-      if (isStepped && waits) {
+      if (isManual && waits) {
         parked.put(call, mayEnd);
       } else {
         mayEnd.complete(true);
@@ -194,7 +189,7 @@ public final class Batches {
   }
 
   private synchronized void ask(Open batch) {
-    if (!batch.hasAsked && !(isStepped && waits)) {
+    if (!batch.hasAsked && !(isManual && waits)) {
       batch.hasAsked = true;
       try {
         slots.execute(() -> run(batch));
@@ -286,7 +281,7 @@ public final class Batches {
   }
 
   /** Lets no batch wait for more calls, because the worker takes no more. */
-  synchronized void waitNoMore() {
+  public synchronized void waitNoMore() {
     stopWaiting();
     List.copyOf(withoutSlot).forEach(this::close);
   }
@@ -306,7 +301,12 @@ public final class Batches {
     parked.clear();
   }
 
-  // --- on a stepped broker -----------------------------------------------------------------------
+  // --- under a test ------------------------------------------------------------------------------
+
+  /** Leaves it to {@link #step} when batches run. */
+  public void stepByHand() {
+    isManual = true;
+  }
 
   /** Returns how many calls wait for a step. One call of each running batch counts as running. */
   public synchronized int parkedCalls() {

@@ -3,7 +3,7 @@ package dev.warren.worker.slot;
 import dev.warren.concurrent.DeferredInterrupts;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.Life;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -113,7 +113,7 @@ public final class SlotThreads {
   }
 
   /** As {@link SlotNumbers#regular}. */
-  int regular() {
+  public int regular() {
     return numbers.regular();
   }
 
@@ -128,7 +128,7 @@ public final class SlotThreads {
   }
 
   /** The number of slots without an action. */
-  int idle() {
+  public int idle() {
     return Math.max(0, threads.getCorePoolSize() - threads.getActiveCount());
   }
 

@@ -1,6 +1,5 @@
 /**
- * The slots that run tasks. A slot takes a delivery, admits it, runs the task and passes the
- * outcome to settlement.
+ * The slots that run tasks, one attempt at a time.
  *
  * <ul>
  *   <li>A task that waits for another task of its worker's queues keeps its slot, and the worker
@@ -14,10 +13,6 @@
  *       for tasks of other names. Each is a JVM, so there are at most {@code concurrency} of them,
  *       or 3. If all children wait, and none has begun a task for 30 s, further tasks return to
  *       their queue.
- *   <li>An unknown task waits for a worker that knows it, because a rolling deployment must not
- *       fail the first tasks of the new version. The caller is notified at once (state RETRYING,
- *       {@code NotRegistered}). Between two attempts the task waits in the delay levels, so it does
- *       not block others.
  * </ul>
  */
 @NullMarked

@@ -2,7 +2,7 @@ package dev.warren.worker.telemetry;
 
 import dev.warren.wire.ProbeMessage;
 import dev.warren.wire.TaskMessage;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -69,27 +69,30 @@ public final class MicrometerTelemetry implements WorkerTelemetry {
       Key key = new Key("warren.task.duration", name, queue, List.of("outcome", kind));
       timer(key, "how long an attempt ran").record(ran);
     }
-    if (outcome.kind() == Outcome.Kind.RETRY) {
+    if (outcome instanceof Outcome.Retry) {
       count(
           new Key("warren.tasks.retried", name, queue, List.of("reason", exception(outcome))),
           "failed attempts that are retried");
-    } else if (isFinal(outcome.kind())) {
+    } else if (isFinal(outcome)) {
       List<String> how = List.of("outcome", kind, "exception", exception(outcome));
       count(new Key("warren.tasks.finished", name, queue, how), "tasks that have ended for good");
     }
   }
 
-  private static boolean isFinal(Outcome.Kind kind) {
-    return switch (kind) {
-      case SUCCEEDED, FAILED, GAVE_UP, EXPIRED, REVOKED, UNKNOWN_TASK -> true;
-      case ABANDONED, RETRY, REPLACED, SUSPENDED, LOST, NOT_STARTED -> false;
+  private static boolean isFinal(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Abandoned _,
+          Outcome.Replaced _,
+          Outcome.Suspended _,
+          Outcome.Lost _,
+          Outcome.NotStarted _ ->
+          false;
+      default -> true;
     };
   }
 
   private String exception(Outcome outcome) {
-    return outcome.error() == null || outcome.kind() == Outcome.Kind.SUCCEEDED
-        ? NONE
-        : exceptions.of(outcome.error().type());
+    return outcome.error() == null ? NONE : exceptions.of(outcome.error().type());
   }
 
   @Override

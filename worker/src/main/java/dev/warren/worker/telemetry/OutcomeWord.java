@@ -1,7 +1,8 @@
 package dev.warren.worker.telemetry;
 
 import dev.warren.wire.TaskError;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.ChunkOutcome;
+import dev.warren.worker.outcome.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** How an attempt ended, in one word for meters and spans. */
@@ -13,13 +14,13 @@ public final class OutcomeWord {
   public static String of(Outcome outcome) {
     TaskError error = outcome.error();
     String type = error == null ? "" : error.type();
-    return switch (outcome.kind()) {
-      case SUCCEEDED, REPLACED -> "succeeded";
-      case SUSPENDED -> "suspended";
-      case EXPIRED -> "expired";
-      case REVOKED -> "revoked";
-      case ABANDONED -> type.equals(TaskError.REVOKED) ? "revoked" : "lost";
-      case NOT_STARTED, LOST -> "lost";
+    return switch (outcome) {
+      case Outcome.Succeeded _, ChunkOutcome _, Outcome.Batch _, Outcome.Replaced _ -> "succeeded";
+      case Outcome.Suspended _ -> "suspended";
+      case Outcome.Expired _ -> "expired";
+      case Outcome.Revoked _ -> "revoked";
+      case Outcome.Abandoned _ -> type.equals(TaskError.REVOKED) ? "revoked" : "lost";
+      case Outcome.NotStarted _, Outcome.Lost _ -> "lost";
       default ->
           switch (type) {
             case TaskError.WORKER_LOST -> "lost";
@@ -31,8 +32,8 @@ public final class OutcomeWord {
 
   /** Returns why an attempt has no result; null if it has one, or if nobody wants it. */
   public static @Nullable TaskError error(Outcome outcome) {
-    return switch (outcome.kind()) {
-      case SUCCEEDED, REPLACED, EXPIRED, REVOKED -> null;
+    return switch (outcome) {
+      case Outcome.Expired _, Outcome.Revoked _ -> null;
       default -> outcome.equals(Outcome.beforeUndoReplay()) ? null : outcome.error();
     };
   }

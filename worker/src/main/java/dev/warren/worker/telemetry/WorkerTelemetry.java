@@ -1,7 +1,7 @@
 package dev.warren.worker.telemetry;
 
 import dev.warren.wire.TaskMessage;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package dev.warren.worker.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.worker.consume.SlotCount;
+import dev.warren.worker.job.SlotCount;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.health.contributor.Health;

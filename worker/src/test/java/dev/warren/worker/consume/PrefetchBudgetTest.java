@@ -7,6 +7,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockStatic;
 
 import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.job.WorkerQueues;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.TestDeliveries;
 import java.util.ArrayList;

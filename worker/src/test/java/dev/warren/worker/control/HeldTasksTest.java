@@ -5,9 +5,9 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.warren.rabbit.delay.DelayMover;
+import dev.warren.worker.job.UnsettledJobs;
 import dev.warren.worker.settle.Replies;
 import dev.warren.worker.settle.SharedQueues;
-import dev.warren.worker.settle.UnsettledDeliveries;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class HeldTasksTest {
   void aTaskWhoseReplyIsDeferredDuringTheQuestionIsStillHeld() {
     Set<String> task = Set.of("one");
     AtomicBoolean isDeferred = new AtomicBoolean(); // after the first look at either place
-    UnsettledDeliveries unsettled = mock();
+    UnsettledJobs unsettled = mock();
     Replies replies = mock();
     when(unsettled.heldOf(task)).then(call -> isDeferred.getAndSet(true) ? Set.of() : task);
     when(replies.deferredOf(task)).then(call -> isDeferred.getAndSet(true) ? task : Set.of());

@@ -7,6 +7,8 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.payload.AesGcmCodec;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Task;
+import dev.warren.worker.declare.DeclaredTask;
+import dev.warren.worker.reflect.BeanMethod;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;

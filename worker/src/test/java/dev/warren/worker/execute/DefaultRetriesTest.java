@@ -7,6 +7,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.declare.PlainTasks;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.outcome.Outcome;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import static org.mockito.Mockito.when;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.worker.step.StepLine;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

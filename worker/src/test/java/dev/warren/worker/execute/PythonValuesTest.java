@@ -7,6 +7,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.worker.CeleryProperties.Results;
+import dev.warren.worker.outcome.Outcome;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

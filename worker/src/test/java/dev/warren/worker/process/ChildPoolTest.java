@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.warren.concurrent.Threads;
 import dev.warren.worker.WorkerProperties.ChildProperties;
-import dev.warren.worker.execute.ChunkLog;
+import dev.warren.worker.chunk.ChunkLog;
 import dev.warren.worker.process.Frame.Type;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

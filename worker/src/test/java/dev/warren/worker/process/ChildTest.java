@@ -3,7 +3,7 @@ package dev.warren.worker.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.Progress;
-import dev.warren.worker.execute.ChunkLog;
+import dev.warren.worker.chunk.ChunkLog;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;

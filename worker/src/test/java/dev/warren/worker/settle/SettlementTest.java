@@ -16,7 +16,7 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

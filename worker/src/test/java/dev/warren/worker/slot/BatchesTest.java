@@ -10,11 +10,11 @@ import static org.mockito.Mockito.when;
 
 import dev.warren.concurrent.Threads;
 import dev.warren.wire.TaskMessage;
-import dev.warren.worker.execute.BatchRules;
-import dev.warren.worker.execute.Outcome;
-import dev.warren.worker.execute.StepLine;
+import dev.warren.worker.batch.BatchRules;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.step.StepLine;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import dev.warren.wire.TaskMessage;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.delivery.TaskClaims;
+import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.TestDeliveries;
 import java.time.Clock;

@@ -3,7 +3,7 @@ package dev.warren.worker.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.wire.TaskMessage;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,0 @@
-/** Sends events for Celery's monitors. Internal. */
-@NullMarked
-package dev.warren.rabbit.event;
-
-import org.jspecify.annotations.NullMarked;

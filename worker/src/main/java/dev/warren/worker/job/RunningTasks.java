@@ -1,0 +1,81 @@
+package dev.warren.worker.job;
+
+import dev.warren.wire.TaskMessage;
+import dev.warren.worker.outcome.Outcome;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The tasks that run in a worker, by their threads. Thread-safe. */
+public final class RunningTasks {
+  private static final Logger log = LoggerFactory.getLogger(RunningTasks.class);
+
+  private final Map<Thread, Run> running = new ConcurrentHashMap<>();
+
+  /** One run of a task. Only its first outcome counts. */
+  public record Run(
+      Job job,
+      TaskMessage task,
+      Instant startedAt,
+      AtomicReference<@Nullable Consumer<Outcome>> ending) {
+    Run(Job job, TaskMessage task, Instant startedAt, Consumer<Outcome> end) {
+      this(job, task, startedAt, new AtomicReference<>(end));
+    }
+
+    void end(Outcome outcome) {
+      Consumer<Outcome> first = ending.getAndSet(null);
+      if (first != null) {
+        first.accept(outcome);
+      }
+    }
+  }
+
+  /** Notes a run of the calling thread, until {@link #end}. */
+  void begin(Run run) {
+    running.put(Thread.currentThread(), run);
+  }
+
+  void end() {
+    running.remove(Thread.currentThread());
+  }
+
+  public List<Run> all() {
+    return List.copyOf(running.values());
+  }
+
+  /** Returns null if the task does not run here. */
+  public @Nullable Thread threadOf(String id) {
+    return running.entrySet().stream()
+        .filter(one -> id.equals(one.getValue().task.id()))
+        .map(Map.Entry::getKey)
+        .findAny()
+        .orElse(null);
+  }
+
+  /**
+   * Abandons tasks that called {@code System.exit}: that call waits for the worker to stop, and the
+   * worker would wait for the task.
+   */
+  public void abandonExiting() {
+    running.forEach((thread, run) -> {
+      if (isExiting(thread)) {
+        log.warn("task {} called System.exit, which ends this worker", run.task.id());
+        run.job.held().abandon();
+      }
+    });
+  }
+
+  private static boolean isExiting(Thread thread) {
+    return Stream.of(thread.getStackTrace())
+        .anyMatch(frame ->
+            frame.getClassName().equals(Runtime.class.getName())
+                && frame.getMethodName().equals("exit"));
+  }
+}
