@@ -325,9 +325,10 @@ public final class TaskCall<R> implements Callable<R> {
 
   /**
    * Returns this call with its id, in place of an {@link #idempotencyKey(String)}. A repeat with
-   * the same id changes nothing, and another call is refused. A transaction asks an engine for
-   * that. If none answers, or the other call is not committed yet, the id leads to the first call,
-   * and the refusal is a failed task with a new id. Only for {@link StoredTasks}.
+   * the same id changes nothing, and another call is refused. A transaction reserves the id in its
+   * database and asks an engine, so it throws while none answers. Where callers outside of that
+   * database's transactions may choose the same id, use an idempotency key, as {@link
+   * StoredTasks#afterCommit} requires. Only for {@link StoredTasks}.
    *
    * @throws IllegalArgumentException if the id is no UUID
    */

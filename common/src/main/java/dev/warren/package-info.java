@@ -66,11 +66,9 @@
  *       times, collections, records or beans.
  *   <li>An {@code Object} keeps the JDK's numbers, times, zones, {@code Character}, {@code UUID},
  *       {@code URI}, {@code URL}, {@code File}, {@code Path}, {@code Locale} and {@code Currency},
- *       arrays of primitives or strings, and lists, sets and maps of these. The reader refuses any
- *       other class there, if the sender could not know that it declares {@code Object}.
- *   <li>With a {@code TaskRef}, two values travel as bare JSON, so the task must declare their
- *       class: a {@code byte[]} that is itself an argument, and a number that is itself an item of
- *       a map.
+ *       arrays of primitives or strings, and lists, sets, maps and optionals of these. The reader
+ *       refuses any other class there, if the sender could not know that it declares {@code
+ *       Object}.
  *   <li>A map that ignores the case of its keys does so on arrival. Any other map or set with its
  *       own way to find entries is refused.
  *   <li>An enum travels by {@code toString} if it has a {@code @JsonCreator}, or if one constant's

@@ -38,16 +38,15 @@ final class SendAfterCommit implements TransactionSynchronization {
       Intake intake, Predicate<Intake.Entry> latecomers, Iterable<? extends TaskCall<R>> calls) {
     SendAfterCommit waiting = new SendAfterCommit(intake, latecomers);
     List<TaskId<R>> ids = new ArrayList<>();
-    List<Intake.Entry> chosen = new ArrayList<>();
     for (TaskCall<R> call : calls) {
+      if (call.id() != null) {
+        throw new IllegalStateException(
+            "afterCommit() cannot keep another call from taking the id of withId before the commit; use idempotencyKey, or enqueue through the outbox");
+      }
       Intake.Entry entry = intake.write(call);
       waiting.entries.add(entry);
       ids.add(TaskId.of(entry.id().toString(), call.task()));
-      if (call.id() != null) {
-        chosen.add(entry);
-      }
     }
-    intake.requireOwnIds(chosen);
     TransactionSynchronizationManager.registerSynchronization(waiting);
     return ids;
   }

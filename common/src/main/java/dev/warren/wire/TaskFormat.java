@@ -9,6 +9,7 @@ import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.MalformedException;
 import dev.warren.wire.codec.TypeHints;
+import dev.warren.wire.codec.UnwrappedBody;
 import dev.warren.wire.codec.WireMessage;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -39,16 +40,29 @@ public final class TaskFormat {
 
   WireMessage write(TaskMessage task) {
     Map<String, @Nullable Object> headers = TaskHeaders.of(task);
-    String what = "the arguments of task " + task.task();
-    byte[] body = json.write(what, out -> writeBody(task, out));
     return new WireMessage(
         Json.CONTENT_TYPE,
         "utf-8",
         task.correlationId(),
         task.replyTo(),
         headers,
-        HintedJson.mayBeIn(body) ? withHintsBeside(body, what) : body,
+        body(task),
         task.priority());
+  }
+
+  private byte[] body(TaskMessage task) {
+    String what = "the arguments of task " + task.task();
+    UnwrappedBody bare =
+        task.canvas().isFollowed() ? null : UnwrappedBody.of(task.args(), task.kwargs());
+    if (bare != null) {
+      TaskMessage plain = task.calling(task.task(), bare.args(), bare.kwargs());
+      byte[] body = json.write(what, out -> writeBody(plain, bare.hints(), out));
+      if (!HintedJson.mayBeIn(body)) { // else a tree among the arguments has wrappers
+        return body;
+      }
+    }
+    byte[] body = json.write(what, out -> writeBody(task, TypeHints.NONE, out));
+    return HintedJson.mayBeIn(body) ? withHintsBeside(body, what) : body;
   }
 
   /**
@@ -87,7 +101,7 @@ public final class TaskFormat {
         : body;
   }
 
-  private static void writeBody(TaskMessage task, JsonGenerator json) {
+  private static void writeBody(TaskMessage task, TypeHints beside, JsonGenerator json) {
     json.writeStartArray();
     json.writeStartArray();
     task.args().forEach(json::writePOJO);
@@ -95,7 +109,12 @@ public final class TaskFormat {
     json.writeStartObject();
     task.kwargs().forEach(json::writePOJOProperty);
     json.writeEndObject();
-    CanvasFormat.write(task.canvas(), json);
+    json.writeStartObject();
+    CanvasFormat.writeMembers(task.canvas(), json);
+    if (!beside.isEmpty()) {
+      json.writePOJOProperty(HintedJson.BESIDE, beside.json());
+    }
+    json.writeEndObject();
     json.writeEndArray();
   }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -125,12 +126,12 @@ public record TaskMessage(
 
   /** Returns this task with another expiry. */
   public TaskMessage expiringAt(@Nullable Instant timestamp) {
-    return with(copy -> copy.expires = timestamp);
+    return Objects.equals(expires, timestamp) ? this : with(copy -> copy.expires = timestamp);
   }
 
   /** Returns this task with another earliest start. */
   public TaskMessage notBefore(@Nullable Instant timestamp) {
-    return with(copy -> copy.eta = timestamp);
+    return Objects.equals(eta, timestamp) ? this : with(copy -> copy.eta = timestamp);
   }
 
   /** Returns this task with a request for a STARTED reply. */
@@ -145,17 +146,17 @@ public record TaskMessage(
 
   /** Returns this task with another hard time limit. */
   public TaskMessage limitedTo(@Nullable Duration limit) {
-    return with(copy -> copy.timeLimit = limit);
+    return Objects.equals(timeLimit, limit) ? this : with(copy -> copy.timeLimit = limit);
   }
 
   /** Returns this task with another soft time limit. */
   public TaskMessage softlyLimitedTo(@Nullable Duration limit) {
-    return with(copy -> copy.softTimeLimit = limit);
+    return Objects.equals(softTimeLimit, limit) ? this : with(copy -> copy.softTimeLimit = limit);
   }
 
   /** Returns this task with a priority of 0 to 255, or none. */
   public TaskMessage withPriority(@Nullable Integer newPriority) {
-    return with(copy -> copy.priority = newPriority);
+    return Objects.equals(priority, newPriority) ? this : with(copy -> copy.priority = newPriority);
   }
 
   /** Returns a call of another task in place of this one. */

@@ -15,13 +15,17 @@ import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.ValueReader;
 import dev.warren.wire.codec.WireMessage;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -96,6 +100,50 @@ class HintedJsonTest {
     assertThat(read((JsonNode) requireNonNull(task.args().getFirst()), Object.class))
         .isEqualTo(VALUE);
     assertThat(wire.writeTask(task).body()).isEqualTo(message.body());
+  }
+
+  @Test
+  void aChunkOfBareNumbersIsTheSameMessageWithOrWithoutWritingTheirWrappers() {
+    List<?> items = Stream.of(1L, 2L, 3, 0.5).map(one -> CheckedValue.of(one, null)).toList();
+    WireMessage message = wire.writeTask(ChunkMessage.ofMany("1", "t", items, false));
+    List<?> trees = items.stream().map(one -> tree(written(one))).toList();
+
+    assertThat(message.body())
+        .asString(UTF_8)
+        .contains("\"it\":[1,2,3,0.5]")
+        .isEqualTo(
+            new String(wire.writeTask(ChunkMessage.ofMany("1", "t", trees, false)).body(), UTF_8));
+  }
+
+  record Open(
+      @Nullable Optional<String> unset,
+      Optional<String> empty,
+      Optional<Object> any,
+      Collection<Long> set,
+      Collection<Long> list,
+      Iterable<String> iterable,
+      Map<String, Object> facts) {}
+
+  @Test
+  void optionalsAndSetsArriveAsTheyLeftWhereTheDeclaredTypeLeavesThatOpen() {
+    Open open =
+        new Open(
+            null,
+            Optional.empty(),
+            Optional.of(7L),
+            Set.of(1L),
+            List.of(1L, 1L),
+            Set.of("a"),
+            Map.of("some", Optional.of(7L), "none", Optional.empty()));
+
+    assertThat(read(tree(written(CheckedValue.of(open, null))), Open.class)).isEqualTo(open);
+    for (Object value : List.of(Optional.of(7L), Optional.of(Set.of("a")), Optional.empty())) {
+      JsonNode byName = tree(written(CheckedValue.of(value, null)));
+      assertThat(Arrays.asList(read(byName, Object.class), read(byName, Optional.class)))
+          .containsExactly(value, value);
+    }
+    assertThat(read(tree("{\"unset\":null}"), Open.class))
+        .hasFieldOrPropertyWithValue("unset", Optional.empty());
   }
 
   @Test

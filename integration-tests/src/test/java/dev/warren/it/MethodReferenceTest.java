@@ -1,5 +1,6 @@
 package dev.warren.it;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +16,7 @@ import dev.warren.worker.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pools whose calls name their tasks by method references. */
@@ -155,6 +159,29 @@ class MethodReferenceTest {
         .isEqualTo(LongStream.range(0, 2000).mapToObj(Plain::odd).toList());
   }
 
+  static byte[] reversed(byte[] block) {
+    byte[] copy = new byte[block.length];
+    for (int i = 0; i < copy.length; i++) {
+      copy[i] = block[block.length - 1 - i];
+    }
+    return copy;
+  }
+
+  @Test
+  void blocksOfAnySizeStayApartAlthoughTheyShareBuffers() throws Exception {
+    Random random = new Random(1);
+    List<byte[]> blocks = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      blocks.add(new byte[i % 3 == 0 ? i : random.nextInt(i == 31 ? 3_000_000 : 200_000)]);
+      random.nextBytes(blocks.getLast());
+    }
+
+    List<byte[]> results = warren.pool(2).map(MethodReferenceTest::reversed, blocks);
+
+    assertThat(results.toArray())
+        .isEqualTo(blocks.stream().map(MethodReferenceTest::reversed).toArray());
+  }
+
   @Test
   void codeAndStateAreRefusedWithTheRightForm() {
     WorkerPool pool = warren.processPool();
@@ -238,5 +265,40 @@ class MethodReferenceTest {
     assertThat(Files.readString(output))
         .containsSubsequence(IntStream.range(0, 1000).mapToObj(i -> "line " + i + "\n").toList());
     assertThat(temporary).isEmptyDirectory();
+  }
+
+  /** A program whose pool has one child, and a shared value. */
+  static final class Waiting {
+    static void main() throws Exception {
+      WorkerPool pool = Warren.local().pool(1);
+      var _ = pool.share("a value");
+      var _ = pool.apply(MethodReferenceTest::reversed, new byte[1]);
+      IO.println("ready");
+      Thread.currentThread().join();
+    }
+  }
+
+  @Test
+  @Tag(Ci.SLOW)
+  @EnabledOnOs(OS.LINUX)
+  void aParentThatIsKilledLeavesNoFolder(@TempDir Path temporary) throws Exception {
+    Process program =
+        new ProcessBuilder(
+                JvmCommand.java(),
+                "-Djava.io.tmpdir=" + temporary,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Waiting.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    try {
+      assertThat(program.inputReader(UTF_8).lines().anyMatch("ready"::equals)).isTrue();
+      assertThat(temporary).isNotEmptyDirectory();
+    } finally {
+      program.destroyForcibly();
+    }
+
+    Deadline.awaitAsserted(
+        "its folders are gone", Deadline.TASK, () -> assertThat(temporary).isEmptyDirectory());
   }
 }

@@ -48,7 +48,8 @@ final class Latecomers implements Predicate<Intake.Entry> {
                 SqlWork.apart(
                     outbox.source(),
                     connection ->
-                        OutboxRows.insert(connection, List.of(entry), outbox.series(), dueAt)));
+                        OutboxRows.insert(
+                            connection, List.of(entry), Set.of(), outbox.series(), dueAt)));
         return true;
       }
       if (isChosen) {

@@ -11,8 +11,6 @@ import dev.warren.TaskStream;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.EngineUnavailableException;
-import dev.warren.WarrenException.TaskRefusedException;
-import dev.warren.client.stored.CallIds;
 import dev.warren.client.stored.ForwardingTasks;
 import dev.warren.client.stored.Intake;
 import dev.warren.client.stored.ReportedStatus;
@@ -20,15 +18,12 @@ import dev.warren.jdbc.OutboxRows.RowKey;
 import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.wire.IntakeFormat;
-import dev.warren.wire.StrictJson;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +93,6 @@ final class OutboxTasks extends ForwardingTasks {
       }
     }
     try {
-      requireOwnIds(chosen);
       transaction.write(dueIn ->
           connection ->
               outbox
@@ -107,6 +101,7 @@ final class OutboxTasks extends ForwardingTasks {
                       OutboxRows.insert(
                           outbox.requireKeepsTasks(connection),
                           entries,
+                          ChosenIds.reserve(outbox, connection, chosen),
                           outbox.series(),
                           System.currentTimeMillis() + dueIn.toMillis())));
     } catch (SQLException e) {
@@ -116,25 +111,6 @@ final class OutboxTasks extends ForwardingTasks {
           e);
     }
     return ids;
-  }
-
-  /** Refuses an id that another call has. Reads the outbox first, as {@link #find} does. */
-  private void requireOwnIds(List<Intake.Entry> chosen) throws SQLException {
-    Map<UUID, byte[]> firsts = new HashMap<>();
-    for (Intake.Entry entry : chosen) {
-      byte[] first = firsts.get(entry.id());
-      if (first == null) {
-        first = transaction.read(connection -> OutboxRows.firstCall(connection, entry.id()));
-        firsts.put(entry.id(), first.length == 0 ? entry.bytes() : first);
-      }
-      if (first.length > 0
-          && !CallIds.mayBeSame(StrictJson.read(first), StrictJson.read(entry.bytes()))) {
-        throw new TaskRefusedException(
-            entry.id().toString(),
-            "its id is that of another call, with another task, other arguments or another context; give it an id of its own");
-      }
-    }
-    Intake.of(others()).requireOwnIds(chosen);
   }
 
   /** Reads the outbox first: a task leaves it only after the engine has the task. */

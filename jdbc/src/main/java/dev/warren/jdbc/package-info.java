@@ -43,6 +43,8 @@
  *       ordered calls of its queue. Such rows leave one at a time, so name the key where speed
  *       matters.
  *   <li>A frozen instance delays only ordered and debounced calls, if this one has an engine.
+ *   <li>A call with {@code withId} waits for another open transaction that has its id: for 10 s on
+ *       PostgreSQL, and elsewhere for the database's lock timeout. Then it throws.
  *   <li>Of two calls with one id or idempotency key, the first wins. If their ordered keys differ,
  *       the second may wait in the outbox for {@code take-over-after}.
  *   <li>{@code cancel}, {@code signal} and {@code retry} wait for the task's row to leave the

@@ -16,6 +16,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.TaskStream;
 import dev.warren.TaskValue;
+import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.worker.Batch;
 import dev.warren.worker.Durable;
@@ -94,6 +95,16 @@ class ValuesOnEveryWayTest {
       context.undoWith("greet", GREET.with(LOSSY));
     }
 
+    @Task("describe")
+    public String describe(Object value) {
+      return value.getClass().getSimpleName();
+    }
+
+    @Task("total")
+    public int total(List<Price> prices) {
+      return prices.size();
+    }
+
     @Task("zeros")
     public double[] zeros(double zero) {
       return new double[] {zero};
@@ -141,6 +152,33 @@ class ValuesOnEveryWayTest {
 
     ways.forEach((way, send) -> assertThatThrownBy(send, way).hasMessageContaining(LOSS));
     assertThat(tasks.result(id).get()).isEqualTo("ada");
+  }
+
+  @Test
+  void aBareValueKeepsItsClassWhereTheTaskDeclaresObject() throws InterruptedException {
+    TaskRef<String> describe = TaskRef.of("describe", String.class);
+    List<Object> items = List.of(1L, 2L, 3, 0.5, new byte[] {1}, "AQ==", 4L);
+    List<String> classes = items.stream().map(work::describe).toList();
+
+    assertThat(pool.map(describe, items, 4)).isEqualTo(classes);
+    assertThat(pool.starmap(describe, items.stream().map(List::of).toList())).isEqualTo(classes);
+    assertThat(tasks.map(describe, items).results())
+        .toIterable()
+        .containsExactlyElementsOf(classes);
+    assertThat(tasks.result(tasks.enqueue(describe.with(new byte[] {1}))).get())
+        .isEqualTo("byte[]");
+    try (Warren local = Warren.local(work)) {
+      assertThat(local.pool().map(describe, items, 4)).isEqualTo(classes);
+    }
+  }
+
+  @Test
+  void aCallByNameIsRefusedIfItsObjectWouldArriveAsASuperclass() throws InterruptedException {
+    TaskRef<Integer> total = TaskRef.of("total", Integer.class);
+
+    assertThat(pool.apply(total.with(List.of(new Price(), new Price() {})))).isEqualTo(2);
+    assertThatThrownBy(() -> pool.apply(total.with(List.of(new Price(), new Reduced()))))
+        .hasMessageContainingAll("would arrive as a plain Price", "declare its own class");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.warren.client.result;
 
 import dev.warren.WarrenException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects how the items of a map or a stream end. Called on any thread; never blocks. */
@@ -8,8 +9,8 @@ public interface ItemResults {
   /** The most bytes that one map or stream keeps on their way, or for its reader. */
   long MAX_BYTES = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
 
-  /** Takes the values of consecutive items, from an index on. It may keep the array. */
-  void succeeded(long index, @Nullable Object[] values);
+  /** Takes the values of consecutive items, from an index on. */
+  void succeeded(long index, List<@Nullable Object> values);
 
   /** Returns whether a reader takes the results one by one, so that only some may be kept. */
   default boolean isStream() {

@@ -78,12 +78,16 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
   }
 
   @Override
-  public void succeeded(long index, @Nullable Object[] some) {
-    for (int i = 0; i < some.length; i++) {
-      values.set((int) index + i, some[i]);
+  public void succeeded(long index, List<@Nullable Object> some) {
+    if (values instanceof NumberList numbers && some instanceof NumberList part) {
+      numbers.setAll((int) index, part);
+    } else {
+      for (int i = 0; i < some.size(); i++) {
+        values.set((int) index + i, some.get(i));
+      }
     }
-    succeeded.addAndGet(some.length);
-    ended(some.length);
+    succeeded.addAndGet(some.size());
+    ended(some.size());
   }
 
   @Override

@@ -55,6 +55,11 @@ public final class ResultReader implements AutoCloseable {
     return value == null ? ValueReader.readInFull(mapper, json, type) : value;
   }
 
+  /** Binds the results of a chunk at once. Returns null unless all are numbers of the type. */
+  public @Nullable List<@Nullable Object> bindNumbers(List<JsonNode> results, JavaType type) {
+    return NumberList.of(results, type.getRawClass());
+  }
+
   /** Runs a job that may block. After {@link #close} it does not run: all handles have ended. */
   public void later(Runnable job) {
     jobs.incrementAndGet();

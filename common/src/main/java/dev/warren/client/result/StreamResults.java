@@ -4,6 +4,7 @@ import dev.warren.WarrenException;
 import dev.warren.concurrent.TaskWaits;
 import dev.warren.time.Deadline;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -170,17 +171,17 @@ public final class StreamResults<R> implements ItemResults {
   // --- the outcomes ------------------------------------------------------------------------------
 
   @Override
-  public synchronized void succeeded(long index, @Nullable Object[] values) {
+  public synchronized void succeeded(long index, List<@Nullable Object> values) {
     if (!isAborted) {
-      arrived.put(isOrdered ? index : arrivals, values);
-      arrivals += values.length;
+      arrived.put(isOrdered ? index : arrivals, values.toArray());
+      arrivals += values.size();
       notifyAll();
     }
   }
 
   @Override
   public void failed(long index, WarrenException failure) {
-    succeeded(index, new Object[] {new Failure(failure)});
+    succeeded(index, List.of(new Failure(failure)));
   }
 
   // --- the reader --------------------------------------------------------------------------------

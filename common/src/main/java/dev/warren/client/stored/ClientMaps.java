@@ -134,7 +134,7 @@ record ClientMaps(ClientContext warren, EngineLine line, EntryWriter entries) {
     while (items.hasNext()) {
       List<@Nullable Object> arguments = new ArrayList<>(before);
       arguments.add(
-          payloads.encode(Messages.item(call.task(), before.size(), items.next()), owner));
+          payloads.encode(Messages.argument(call.task(), before.size(), items.next()), owner));
       byte[] item = warren.wire().writeItem(before.isEmpty() ? arguments.get(0) : arguments).body();
       SharedValues.keepFor(item, payloads);
       boolean isFull = page.size() == chunk * CHUNKS_OF_A_PAGE || bytes + item.length > PAGE_BYTES;

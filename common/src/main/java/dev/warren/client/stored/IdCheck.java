@@ -2,30 +2,22 @@ package dev.warren.client.stored;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.warren.WarrenException;
-import dev.warren.WarrenException.TaskRefusedException;
-import dev.warren.time.Deadline;
+import dev.warren.WarrenException.BrokerUnavailableException;
+import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.wire.IntakeFormat.Operation;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks an engine whether the ids that a transaction has chosen belong to other calls. Thread-safe;
- * blocks. Transactions must commit while no engine answers, so silence counts as consent, and
- * suspends the questions for a while.
+ * blocks.
  */
 final class IdCheck {
 
   private static final int MAX_REQUEST_BYTES = 128 * 1024;
-  private static final Duration AFTER_SILENCE = Duration.ofSeconds(30);
-  private static final Logger log = LoggerFactory.getLogger(IdCheck.class);
 
   private final EngineLine line;
-  private volatile Deadline suspended = Deadline.in(Duration.ZERO); // written by any caller
 
   IdCheck(EngineLine line) {
     this.line = line;
@@ -33,7 +25,7 @@ final class IdCheck {
 
   /** As {@link Intake#requireOwnIds}. */
   void require(List<Intake.Entry> entries) {
-    for (int from = 0; from < entries.size() && suspended.hasPassed(); ) {
+    for (int from = 0; from < entries.size(); ) {
       String id = entries.get(from).id().toString();
       List<String> some = new ArrayList<>();
       for (long bytes = 0; from < entries.size() && bytes < MAX_REQUEST_BYTES; from++) {
@@ -42,11 +34,10 @@ final class IdCheck {
       }
       try {
         EngineLine.answer(line.ask(Operation.CHECK_IDS, Map.of("id", id, "entries", some)));
-      } catch (TaskRefusedException e) {
-        throw e;
-      } catch (WarrenException e) {
-        log.debug("No engine has checked the ids of a transaction's calls", e);
-        suspended = Deadline.in(AFTER_SILENCE);
+      } catch (EngineUnavailableException | BrokerUnavailableException e) {
+        throw new EngineUnavailableException(
+            "nothing was added, because only an engine can tell whether id %s is free; try again, or replace withId by idempotencyKey, which needs no engine. %s"
+                .formatted(id, e.getMessage()));
       }
     }
   }

@@ -136,9 +136,10 @@ public interface Intake {
 
   /**
    * Refuses calls whose ids, which their caller has given them, belong to other calls in the store.
-   * For a caller that will not hear of a later refusal. Blocks for an engine, if one answers.
+   * For a caller that will not hear of a later refusal. Blocks for an engine.
    *
    * @throws WarrenException.TaskRefusedException for the first such call
+   * @throws WarrenException.EngineUnavailableException if none answers
    */
   default void requireOwnIds(List<Entry> chosen) {}
 

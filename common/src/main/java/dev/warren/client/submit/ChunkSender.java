@@ -16,12 +16,14 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.codec.NumberArrayNode;
 import dev.warren.wire.codec.PackedValues;
 import java.time.Duration;
+import java.util.AbstractList;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +47,8 @@ import tools.jackson.databind.JsonNode;
  *   <li>C3: A chunk that cannot be encoded is halved, so that only the item at fault fails.
  *   <li>C4: On one machine, a stream has no more chunks on their way than the slots need. Each may
  *       bring a result of any size, which the stream must keep.
+ *   <li>C5: While items wait, the buffer of an ended chunk serves a later one. Each collection of
+ *       garbage would copy the map's input and results.
  * </ul>
  */
 public final class ChunkSender implements MapResult.Sender {
@@ -55,6 +59,8 @@ public final class ChunkSender implements MapResult.Sender {
 
   /** While a queue is full, each message on its way to it is published again and again. */
   private static final int MAX_UNACCEPTED = 64;
+
+  private static final int MAX_SPARE_BUFFERS = 8;
 
   private final PoolTasks tasks;
   private final TaskRef<?> task;
@@ -69,6 +75,7 @@ public final class ChunkSender implements MapResult.Sender {
   private final Queue<Piece> waiting = new PriorityQueue<>(Comparator.comparingLong(Piece::first));
   private final Set<SentChunk> sent = new HashSet<>();
   private List<@Nullable Object> added = new ArrayList<>(); // they wait behind the pieces
+  private final Deque<PackedValues> buffers = new ArrayDeque<>(); // C5
   private long waitingItems;
   private long nextIndex;
   private long unread;
@@ -80,9 +87,7 @@ public final class ChunkSender implements MapResult.Sender {
   private boolean isWatching;
   private @Nullable WarrenException cancelled;
 
-  private @Nullable Collection<? extends @Nullable Object>
-      input; // used by the pump, as is the next
-  private @Nullable Iterator<? extends @Nullable Object> unreadItems;
+  private @Nullable MapInput input; // used by the pump
 
   private ChunkSender(
       PoolTasks tasks,
@@ -125,7 +130,7 @@ public final class ChunkSender implements MapResult.Sender {
 
   /** Sends all items of a map in the background. */
   public synchronized void send(Collection<? extends @Nullable Object> items, int size) {
-    input = items;
+    input = new MapInput(items);
     unread = size;
     wake();
   }
@@ -160,6 +165,7 @@ public final class ChunkSender implements MapResult.Sender {
       cancelled = why;
       waiting.clear();
       added.clear();
+      buffers.clear();
       handles = sent.stream().<PendingResult<?>>map(SentChunk::handle).toList();
     }
     List<String> ids = PendingResult.failAll(handles, handle -> why);
@@ -237,6 +243,9 @@ public final class ChunkSender implements MapResult.Sender {
       synchronized (this) {
         if (!hasItems() || !hasRoom()) {
           isPumping = false;
+          if (!hasItems()) {
+            buffers.clear();
+          }
           wake();
           return null;
         }
@@ -265,16 +274,9 @@ public final class ChunkSender implements MapResult.Sender {
 
   /** Moves items from the input of a map to the waiting ones. Runs the user's code. */
   private void read(int count) {
-    @Nullable Object[] items = new Object[count];
+    @Nullable Object[] items;
     try {
-      if (unreadItems == null) {
-        unreadItems = Objects.requireNonNull(input).iterator();
-        input = null;
-      }
-      Iterator<? extends @Nullable Object> next = unreadItems;
-      for (int i = 0; i < count; i++) {
-        items[i] = next.next();
-      }
+      items = Objects.requireNonNull(input).take(count);
     } catch (Throwable e) {
       WarrenException failure = new WarrenException("the input of the map failed: " + e, e);
       long from;
@@ -292,14 +294,14 @@ public final class ChunkSender implements MapResult.Sender {
       waitingItems += count;
       number(Arrays.asList(items));
       if (unread == 0) {
-        unreadItems = null; // the handle must not keep the input
+        input = null; // the handle must not keep the input
       }
     }
   }
 
   private void send(Piece piece) throws InterruptedException {
     tasks.requireSending();
-    EncodedCall message = tasks.encode(message(piece), null);
+    EncodedCall message = tasks.encode(message(piece), null, buffer());
     results.weighArgument(message.bytes() / piece.size());
     SentChunk chunk = new SentChunk(this, tasks, task, piece, message);
     WarrenException why;
@@ -322,19 +324,26 @@ public final class ChunkSender implements MapResult.Sender {
 
   private TaskMessage message(Piece piece) {
     List<? extends @Nullable Object> items = piece.items();
-    @Nullable Object[] written = new Object[items.size()];
-    for (int i = 0; i < written.length; i++) {
-      Object item = items.get(i);
-      written[i] =
-          star && item instanceof List<?> arguments
-              ? Messages.items(task, arguments)
-              : Messages.item(task, 0, item);
-    }
+    List<@Nullable Object> written = // a view, so that packing keeps no object for each item
+        new AbstractList<>() {
+          @Override
+          public @Nullable Object get(int index) {
+            Object item = items.get(index);
+            return star && item instanceof List<?> arguments
+                ? Messages.args(task, arguments)
+                : Messages.argument(task, 0, item);
+          }
+
+          @Override
+          public int size() {
+            return items.size();
+          }
+        };
     TaskMessage message =
         ChunkMessage.of(
                 piece.size() > 1 ? tasks.newId() : piece.id().toString(),
                 task.name(),
-                Arrays.asList(written),
+                written,
                 star)
             .withHeaders(headers);
     if (piece.resumes() != null) {
@@ -377,6 +386,18 @@ public final class ChunkSender implements MapResult.Sender {
     }
   }
 
+  /** Takes the buffer of a chunk that no slot reads any more. */
+  synchronized void reuse(PackedValues buffer) {
+    if (hasItems() && buffers.size() < MAX_SPARE_BUFFERS) {
+      buffer.clear();
+      buffers.push(buffer);
+    }
+  }
+
+  private synchronized @Nullable PackedValues buffer() {
+    return buffers.poll();
+  }
+
   synchronized void keepApart() {
     sizing.keepApart();
   }
@@ -412,8 +433,8 @@ public final class ChunkSender implements MapResult.Sender {
     return bytes;
   }
 
-  void succeeded(long index, @Nullable Object[] values) {
-    if (values.length > 0) {
+  void succeeded(long index, List<@Nullable Object> values) {
+    if (!values.isEmpty()) {
       results.succeeded(index, values);
     }
   }

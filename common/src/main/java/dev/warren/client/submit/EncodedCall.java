@@ -5,7 +5,6 @@ import dev.warren.process.TaskPort;
 import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.TaskMessage;
-import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.PackedValues;
 import dev.warren.wire.codec.WireMessage;
@@ -42,10 +41,10 @@ public record EncodedCall(
   /**
    * Packs the arguments of a task, or the items of a chunk.
    *
+   * @param values is empty, and gets them
    * @throws EncodingException if one cannot be written as JSON, or they are too large
    */
-  static EncodedCall packed(String queue, TaskMessage task, TaskPort port, WireFormat wire) {
-    PackedValues values = wire.pack();
+  static EncodedCall packed(String queue, TaskMessage task, TaskPort port, PackedValues values) {
     TaskMessage packed;
     if (task.kwargs().get("it") instanceof List<?> items) {
       boolean star = task.task().equals(ChunkMessage.name(true));
@@ -57,6 +56,14 @@ public record EncodedCall(
       packed = task.calling(task.task(), values, Map.of());
     }
     return new EncodedCall(queue, packed, null, port, values.bytes());
+  }
+
+  /** Returns the values that were packed; null if there is a message instead. */
+  @Nullable PackedValues packedValues() {
+    ChunkItems chunk = ChunkItems.in(task);
+    return chunk != null
+        ? chunk.values()
+        : task.args() instanceof PackedValues arguments ? arguments : null;
   }
 
   private static void packItems(List<?> items, boolean star, PackedValues values) {

@@ -8,6 +8,7 @@ import dev.warren.client.result.MapResult;
 import dev.warren.client.result.PendingResult;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Canvas;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -90,7 +91,7 @@ public final class GroupSender<R> implements MapResult.Sender {
             .whenComplete((value, failure) -> {
               running.remove(handle);
               if (failure == null) {
-                results.succeeded(index, new Object[] {value});
+                results.succeeded(index, Collections.singletonList(value));
               } else {
                 results.failed(index, FutureResult.failureOf(failure));
               }

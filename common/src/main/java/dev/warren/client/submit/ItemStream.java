@@ -138,7 +138,7 @@ public final class ItemStream<R> implements ResultStream<R>, ItemResults {
   // --- from other threads ------------------------------------------------------------------------
 
   @Override
-  public void succeeded(long index, @Nullable Object[] values) {
+  public void succeeded(long index, List<@Nullable Object> values) {
     results.succeeded(index, values);
     completeIfOver();
   }

@@ -33,27 +33,20 @@ public final class Messages {
 
   /** Returns the positional arguments of a call, as they are to be written. */
   public static List<? extends @Nullable Object> args(TaskCall<?> call) {
-    List<@Nullable Object> written = new ArrayList<>(call.args().size());
-    call.args().forEach(value -> written.add(argument(call.task(), written.size(), value)));
-    return written;
+    return args(call.task(), call.args());
   }
 
-  /** Returns the arguments in an item of a {@code starmap}, as they are to be written. */
-  static List<? extends @Nullable Object> items(
+  /** As above, also for an item of a {@code starmap}. */
+  static List<? extends @Nullable Object> args(
       TaskRef<?> task, List<? extends @Nullable Object> args) {
     List<@Nullable Object> written = new ArrayList<>(args.size());
-    args.forEach(value -> written.add(item(task, written.size(), value)));
+    args.forEach(value -> written.add(argument(task, written.size(), value)));
     return written;
   }
 
   /** Returns one positional argument, as it is to be written. */
-  private static @Nullable Object argument(TaskRef<?> task, int index, @Nullable Object value) {
+  public static @Nullable Object argument(TaskRef<?> task, int index, @Nullable Object value) {
     return styled(task, CheckedValue.of(value, task.parameterType(index)));
-  }
-
-  /** As {@link #argument}, for one of a map's items. */
-  public static @Nullable Object item(TaskRef<?> task, int index, @Nullable Object value) {
-    return styled(task, CheckedValue.ofItem(value, task.parameterType(index)));
   }
 
   private static @Nullable Object styled(TaskRef<?> task, @Nullable Object checked) {

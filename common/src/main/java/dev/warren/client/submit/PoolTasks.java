@@ -20,6 +20,7 @@ import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
+import dev.warren.wire.codec.PackedValues;
 import dev.warren.wire.codec.WireMessage;
 import java.util.Collection;
 import java.util.List;
@@ -242,6 +243,11 @@ public final class PoolTasks {
    * @throws EncodingException if the arguments cannot be written as JSON or are too large
    */
   public EncodedCall encode(TaskMessage task, @Nullable String otherQueue) {
+    return encode(task, otherQueue, null);
+  }
+
+  /** As above, with an empty buffer for arguments that are packed; null for a new one. */
+  EncodedCall encode(TaskMessage task, @Nullable String otherQueue, @Nullable PackedValues buffer) {
     String target = target(otherQueue);
     TaskMessage addressed = task.replyTo() == null ? task.replyingTo(replyQueue()) : task;
     TaskPort way = port != null || otherQueue == null ? port : warren.portTo(target);
@@ -250,7 +256,7 @@ public final class PoolTasks {
         && warren.telemetry() == WarrenTelemetry.NONE
         && !wire.payloads().hasCodecs()
         && EncodedCall.isPackable(task)) {
-      return EncodedCall.packed(target, addressed, way, wire);
+      return EncodedCall.packed(target, addressed, way, buffer == null ? wire.pack() : buffer);
     }
     TaskMessage encoded = CallEncoder.encode(addressed, wire.payloads(), false);
     if (way == null) {

@@ -13,9 +13,10 @@ import dev.warren.wire.ChunkReport;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.codec.PackedValues;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +37,14 @@ import tools.jackson.databind.node.NullNode;
  */
 final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
   /** A report with its values bound. A value that does not fit is its {@link Unfit}. */
-  @SuppressWarnings("ArrayRecordComponent") // it is passed on, and read once
-  record Bound(ChunkReport report, @Nullable Object[] values) {}
+  record Bound(ChunkReport report, List<@Nullable Object> values, boolean hasUnfit) {}
 
   private record Unfit(WarrenException why) {}
 
   private final ChunkSender sender;
   private final Piece piece;
   private final int bytes;
+  private final @Nullable PackedValues buffer; // null unless the next chunk may use it
   private final JavaType type;
   private final ResultReader reader;
   private final PendingResult<Bound> handle;
@@ -57,6 +58,8 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
     this.sender = sender;
     this.piece = piece;
     this.bytes = message.bytes();
+    // A child gets a copy, whereas a task in a thread may keep a view of its arguments.
+    this.buffer = tasks.processes() == null ? null : message.packedValues();
     this.type = task.resultType();
     this.reader = tasks.client().results();
     this.handle = tasks.handle(message.task(), type, Callbacks.none());
@@ -93,12 +96,18 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
       throw new EncodingException("it is no list of %d values".formatted(size()), null);
     }
     sender.weigh(report.values());
-    @Nullable Object[] values = new Object[report.values().size()];
-    int place = 0;
-    for (JsonNode value : report.values()) {
-      values[place++] = bind(value);
+    List<@Nullable Object> numbers = reader.bindNumbers(report.values(), type);
+    if (numbers != null) {
+      return new Bound(report, numbers, false);
     }
-    return new Bound(report, values);
+    List<@Nullable Object> values = new ArrayList<>(report.values().size());
+    boolean hasUnfit = false;
+    for (JsonNode json : report.values()) {
+      Object value = bind(json);
+      hasUnfit |= value instanceof Unfit;
+      values.add(value);
+    }
+    return new Bound(report, values, hasUnfit);
   }
 
   private static JsonNode single(@Nullable Object result) {
@@ -118,7 +127,7 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
     ChunkReport report =
         size() > 1 && !(result instanceof ArrayNode) ? ChunkReport.of(result) : null;
     if (report != null) {
-      apply(mayBlock ? new Bound(report, new Object[0]) : read(result));
+      apply(mayBlock ? new Bound(report, List.of(), false) : read(result));
     }
   }
 
@@ -131,6 +140,9 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
     }
     int ran = 0;
     if (last != null) {
+      if (buffer != null) { // after a failure, as by a cancel, a slot may still read it
+        sender.reuse(buffer);
+      }
       apply(last);
       ran = Math.min(size(), last.report.kept());
       endItemAfter(last.report);
@@ -168,12 +180,16 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
     int end;
     synchronized (this) {
       first = from;
-      end = report.from() > from ? from : Math.min(to, report.from() + bound.values.length);
+      end = report.from() > from ? from : Math.min(to, report.from() + bound.values.size());
       from = Math.max(from, end);
+    }
+    if (!bound.hasUnfit) {
+      pass(bound, first, end);
+      return;
     }
     int begin = first;
     for (int place = first; place <= end; place++) {
-      Object value = place < end ? bound.values[place - report.from()] : null;
+      Object value = place < end ? bound.values.get(place - report.from()) : null;
       if (place == end || value instanceof Unfit) {
         pass(bound, begin, place);
         begin = place + 1;
@@ -187,10 +203,10 @@ final class SentChunk implements PendingResult.Reader<SentChunk.Bound> {
   private void pass(Bound bound, int begin, int end) {
     int offset = bound.report.from();
     if (begin < end) {
-      boolean isAll = end - begin == bound.values.length;
+      boolean isAll = end - begin == bound.values.size();
       sender.succeeded(
           piece.first() + begin,
-          isAll ? bound.values : Arrays.copyOfRange(bound.values, begin - offset, end - offset));
+          isAll ? bound.values : bound.values.subList(begin - offset, end - offset));
     }
   }
 

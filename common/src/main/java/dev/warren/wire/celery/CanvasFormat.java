@@ -31,8 +31,8 @@ public final class CanvasFormat {
 
   private CanvasFormat() {}
 
-  public static void write(Canvas canvas, JsonGenerator json) {
-    json.writeStartObject();
+  /** Writes a canvas into the open object of an embed. */
+  public static void writeMembers(Canvas canvas, JsonGenerator json) {
     write(CALLBACKS, canvas.callbacks(), json);
     write(ERRBACKS, canvas.errbacks(), json);
     write(CHAIN, canvas.chain(), json);
@@ -41,7 +41,6 @@ public final class CanvasFormat {
     } else {
       json.writePOJOProperty(CHORD, canvas.chord());
     }
-    json.writeEndObject();
   }
 
   private static void write(String name, List<Signature> signatures, JsonGenerator json) {

@@ -2,6 +2,7 @@ package dev.warren.wire.codec;
 
 import dev.warren.Secret;
 import dev.warren.wire.codec.StyledValue.Style;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.node.NullNode;
 
 /**
  * A user's value that {@link Json} writes with its {@link TypeHints}, and only if it passes the
@@ -22,26 +24,32 @@ import tools.jackson.databind.cfg.DateTimeFeature;
 public record CheckedValue(Object value, @Nullable JavaType declared, boolean isResult) {
   /** Returns what to write in a value's place: the value itself, if JSON never changes it. */
   public static @Nullable Object of(@Nullable Object value, @Nullable JavaType declared) {
-    return value == null || ValueCheck.isJsonValue(value, declared)
-        ? value
-        : new CheckedValue(value, declared, false);
-  }
-
-  /**
-   * As {@link #of}, for an item of a map. A bare number gets no hint there unless its type is
-   * declared, because the hint would be several times its size.
-   */
-  public static @Nullable Object ofItem(@Nullable Object value, @Nullable JavaType declared) {
-    return declared == null && (value instanceof Long || value instanceof Double)
-        ? value
-        : of(value, declared);
+    return of(value, declared, false);
   }
 
   /** As {@link #of}, for a result. It gets its hints, but no check. */
   public static @Nullable Object ofResult(@Nullable Object value, @Nullable JavaType declared) {
-    return value == null || ValueCheck.isJsonValue(value, declared)
+    return of(value, declared, true);
+  }
+
+  private static @Nullable Object of(
+      @Nullable Object value, @Nullable JavaType declared, boolean isResult) {
+    if (value == null) {
+      return declared != null && declared.hasRawClass(Optional.class)
+          ? HintedJson.wrap(NullNode.getInstance(), TypeHints.NULL_OPTIONAL)
+          : null;
+    }
+    return ValueCheck.isJsonValue(value, declared)
         ? value
-        : new CheckedValue(value, declared, true);
+        : new CheckedValue(value, declared, isResult);
+  }
+
+  /**
+   * Returns whether JSON has all of the value but its class, which the receiver may not declare.
+   */
+  boolean needsOnlyItsClass() {
+    return (value instanceof Long || value instanceof Double || value instanceof byte[])
+        && (declared == null || declared.isJavaLangObject());
   }
 
   static final class Writer extends ValueSerializer<CheckedValue> {

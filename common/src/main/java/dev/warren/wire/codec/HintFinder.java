@@ -71,10 +71,10 @@ final class HintFinder {
   }
 
   private TypeHints of(@Nullable Object value, JavaType declared, Ancestors path) {
-    if (value == null
-        || value instanceof String
-        || value instanceof Integer
-        || value instanceof Boolean) {
+    if (value == null) {
+      return declared.hasRawClass(Optional.class) ? TypeHints.NULL_OPTIONAL : TypeHints.NONE;
+    }
+    if (value instanceof String || value instanceof Integer || value instanceof Boolean) {
       return TypeHints.NONE;
     }
     TypeHints plain = PlainTypes.hintOf(value);
@@ -93,9 +93,10 @@ final class HintFinder {
       case Map<?, ?> map -> ofMap(map, declared, path);
       case Collection<?> all -> {
         TypeHints parts = ofElements(all, declared, path);
-        yield !isOpen || all instanceof List<?>
-            ? parts
-            : parts.as(all instanceof Set<?> ? TypeHints.SET : TypeHints.OBJECT, null);
+        if (all instanceof Set<?> && !declared.isTypeOrSubTypeOf(Set.class)) {
+          yield parts.as(TypeHints.SET, null);
+        }
+        yield !isOpen || all instanceof List<?> ? parts : parts.as(TypeHints.OBJECT, null);
       }
       case Object[] all -> {
         TypeHints parts = ofElements(Arrays.asList(all), declared, path);
@@ -103,8 +104,15 @@ final class HintFinder {
             ? parts.as(all.getClass() == Object[].class ? TypeHints.ARRAY : TypeHints.OBJECT, null)
             : parts;
       }
-      case Optional<?> one -> of(one.orElse(null), contentOf(declared), path);
-      case AtomicReference<?> one -> of(one.get(), contentOf(declared), path);
+      case Optional<?> one -> {
+        TypeHints content =
+            one.isEmpty() ? TypeHints.NONE : of(one.get(), contentOf(declared), path);
+        yield isOpen ? content.inOptional() : content;
+      }
+      case AtomicReference<?> one -> {
+        TypeHints content = of(one.get(), contentOf(declared), path);
+        yield isOpen ? content.as(TypeHints.OBJECT, null) : content;
+      }
       default -> ofBean(value, declared, path);
     };
   }
@@ -153,7 +161,8 @@ final class HintFinder {
         null,
         areKeysKnown ? null : keys,
         fields,
-        TypeHints.NO_ITEMS);
+        TypeHints.NO_ITEMS,
+        false);
   }
 
   private String nameOf(@Nullable Object key) {
@@ -179,9 +188,10 @@ final class HintFinder {
       parts = TypeHints.ofParts(fields, TypeHints.NO_ITEMS);
     }
     String subtype = isExact ? null : SealedSubtypes.nameOf(own);
-    return subtype != null || declared.isJavaLangObject()
-        ? parts.as(TypeHints.OBJECT, subtype)
-        : parts;
+    if (subtype != null) {
+      return parts.as(TypeHints.OBJECT, subtype);
+    }
+    return declared.isJavaLangObject() ? parts.as(TypeHints.OBJECT, Superclasses.of(own)) : parts;
   }
 
   private void addProperty(

@@ -40,15 +40,21 @@ public final class HintedJson {
   /** The name under which a message has the hints of its plain body. */
   public static final String BESIDE = "warren_types";
 
-  private static final String TYPES = "types";
+  static final String TYPES = "types";
   static final String COMPARED = "compared";
 
   private HintedJson() {}
 
   public static boolean isWrapper(JsonNode value) {
-    return value.isObject()
-        && value.has(MARK)
-        && value.propertyNames().iterator().next().equals(MARK);
+    return value instanceof HintedScalarNode
+        || (value.isObject()
+            && value.has(MARK)
+            && value.propertyNames().iterator().next().equals(MARK));
+  }
+
+  /** Returns whether a value, without any wrapper, is neither an object nor an array. */
+  public static boolean isScalar(JsonNode value) {
+    return value instanceof HintedScalarNode || !value.isContainer();
   }
 
   /** Returns whether some JSON may have a wrapper. */
@@ -57,7 +63,9 @@ public final class HintedJson {
   }
 
   static JsonNode wrap(JsonNode value, TypeHints hints) {
-    return JsonLimits.NODES.objectNode().set(MARK, value).set(TYPES, hints.json());
+    return value.isContainer()
+        ? JsonLimits.NODES.objectNode().set(MARK, value).set(TYPES, hints.json())
+        : new HintedScalarNode(value, hints);
   }
 
   static void write(

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import tools.jackson.databind.annotation.JacksonStdImpl;
 import tools.jackson.databind.deser.AbstractDeserializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.MapType;
 import tools.jackson.databind.util.ClassUtil;
 
@@ -87,6 +89,13 @@ final class HintedReading extends ValueDeserializerModifier {
         : reader;
   }
 
+  /** Returns the module that applies hints. */
+  static SimpleModule module() {
+    return new SimpleModule("warren-hints")
+        .setDeserializerModifier(new HintedReading())
+        .setDeserializers(new HintedContainers());
+  }
+
   @Override
   public KeyDeserializer modifyKeyDeserializer(
       DeserializationConfig config, JavaType type, KeyDeserializer reader) {
@@ -94,7 +103,7 @@ final class HintedReading extends ValueDeserializerModifier {
   }
 
   /** Returns the hints of the value at the parser's current token. */
-  private static TypeHints hints(JsonParser parser, DeserializationContext context) {
+  static TypeHints hints(JsonParser parser, DeserializationContext context) {
     if (!(context.getAttribute(Source.class) instanceof Source source)) {
       return TypeHints.NONE;
     }
@@ -102,6 +111,14 @@ final class HintedReading extends ValueDeserializerModifier {
     JsonToken token = parser.currentToken();
     boolean isInside = token.isStructStart() || token == JsonToken.PROPERTY_NAME;
     return source.at(isInside ? place.getParent() : place);
+  }
+
+  /** Jackson also asks for a null value where the JSON has none, as for an absent property. */
+  static TypeHints hintsOfNull(DeserializationContext context) {
+    JsonParser parser = context.getParser();
+    return parser != null && parser.hasToken(JsonToken.VALUE_NULL)
+        ? hints(parser, context)
+        : TypeHints.NONE;
   }
 
   private static boolean isCheck(DeserializationContext context) {
@@ -124,6 +141,21 @@ final class HintedReading extends ValueDeserializerModifier {
     @Override
     public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
       TypeHints hints = hints(parser, context);
+      Object value = read(hints, parser, context);
+      return isOptional(hints) ? Optional.ofNullable(value) : value;
+    }
+
+    @Override
+    public @Nullable Object getNullValue(DeserializationContext context) {
+      return isOptional(hintsOfNull(context)) ? Optional.empty() : super.getNullValue(context);
+    }
+
+    private boolean isOptional(TypeHints hints) {
+      return hints.isOptional() && declared.isJavaLangObject();
+    }
+
+    private @Nullable Object read(
+        TypeHints hints, JsonParser parser, DeserializationContext context) {
       if (declared.getRawClass().isSealed() && !ValueCheck.isJdk(declared.getRawClass())) {
         return SealedSubtypes.read(declared, hints.detail(), parser, context);
       }
@@ -163,7 +195,9 @@ final class HintedReading extends ValueDeserializerModifier {
           Object key = key(name, hints, context);
           map.put(
               key,
-              parser.nextToken() == JsonToken.VALUE_NULL ? null : deserialize(parser, context));
+              parser.nextToken() == JsonToken.VALUE_NULL
+                  ? getNullValue(context)
+                  : deserialize(parser, context));
         }
         return map;
       }
@@ -172,7 +206,10 @@ final class HintedReading extends ValueDeserializerModifier {
       }
       List<@Nullable Object> list = new ArrayList<>();
       while (parser.nextToken() != JsonToken.END_ARRAY) {
-        list.add(parser.hasToken(JsonToken.VALUE_NULL) ? null : deserialize(parser, context));
+        list.add(
+            parser.hasToken(JsonToken.VALUE_NULL)
+                ? getNullValue(context)
+                : deserialize(parser, context));
       }
       return TypeHints.SET.equals(hints.type())
           ? new LinkedHashSet<>(list)

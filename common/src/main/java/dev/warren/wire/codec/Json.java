@@ -103,8 +103,7 @@ public final class Json {
                 new SimpleModule("warren-sets")
                     .addAbstractTypeMapping(Set.class, LinkedHashSet.class))
             // Jackson applies the modifiers of earlier modules last, so this one is outermost.
-            .addModule(
-                new SimpleModule("warren-hints").setDeserializerModifier(new HintedReading()))
+            .addModule(HintedReading.module())
             .findAndAddModules()
             .addModules(modules)
             .addModule(new CommonSpellings())

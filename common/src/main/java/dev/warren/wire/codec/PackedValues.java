@@ -49,8 +49,11 @@ public final class PackedValues extends AbstractList<JsonNode> {
   private static final byte ARRAY = 9;
 
   private static final byte HINTED_ARRAY = 10;
+  private static final byte HINTED_BYTES = 11;
   private static final TypeHints LONG_HINT = TypeHints.ofType("long", null);
   private static final TypeHints DOUBLE_HINT = TypeHints.ofType("double", null);
+  private static final TypeHints BYTES_HINT = TypeHints.ofType("bytes", null);
+
   private static final int MAX_INTEGER_TEXT = 20;
   private static final int HEAD = 1 + Integer.BYTES;
   private static final VarHandle INTS =
@@ -92,6 +95,10 @@ public final class PackedValues extends AbstractList<JsonNode> {
       appendInteger(number);
     } else if (isPlain && value instanceof Double number && Double.isFinite(number)) {
       appendBits(DOUBLE, Double.doubleToRawLongBits(number));
+    } else if (isPlain
+        && value instanceof CheckedValue checked
+        && checked.value() instanceof Long number) {
+      appendBits(HINTED_LONG, number);
     } else {
       appendOther(what, value);
     }
@@ -99,11 +106,7 @@ public final class PackedValues extends AbstractList<JsonNode> {
 
   /** Stands apart, so that the compiler inlines the cases above. */
   private void appendOther(String what, @Nullable Object value) {
-    if (isPlain && value instanceof CheckedValue(Long number, _, _)) {
-      appendBits(HINTED_LONG, number);
-    } else if (isPlain
-        && value instanceof CheckedValue(Double number, _, _)
-        && Double.isFinite(number)) {
+    if (isPlain && value instanceof CheckedValue(Double number, _, _) && Double.isFinite(number)) {
       appendBits(HINTED_DOUBLE, Double.doubleToRawLongBits(number));
     } else if (value == null) {
       reserve(1);
@@ -113,6 +116,11 @@ public final class PackedValues extends AbstractList<JsonNode> {
       append(what, STRING, text.getBytes(StandardCharsets.UTF_8));
     } else if (isPlain && value instanceof byte[] bytes) {
       append(what, BYTES, bytes);
+    } else if (isPlain
+        && value instanceof CheckedValue checked
+        && checked.value() instanceof byte[] bytes
+        && checked.needsOnlyItsClass()) {
+      append(what, HINTED_BYTES, bytes);
     } else if (!(isPlain && appendArray(value))) {
       append(what, JSON, json.write(what, out -> out.writePOJO(value)));
     }
@@ -276,6 +284,53 @@ public final class PackedValues extends AbstractList<JsonNode> {
     };
   }
 
+  /**
+   * Returns the values without a node or a box for each; a {@code Double} as its bits.
+   *
+   * @return null unless each is a number that the mapper would read as that class, unchanged
+   */
+  public long @Nullable [] numbers(Class<?> type) {
+    boolean areDoubles = type == Double.class;
+    if (!isPlain || !(areDoubles || type == Long.class || type == Integer.class)) {
+      return null;
+    }
+    long[] numbers = new long[count];
+    for (int i = 0, at = start; i < numbers.length; i++) {
+      byte tag = data[at];
+      if (tag == INT && !areDoubles) {
+        numbers[i] = (int) INTS.get(data, at + 1);
+        at += HEAD;
+      } else if (areDoubles
+          ? tag == DOUBLE || tag == HINTED_DOUBLE
+          : type == Long.class && (tag == LONG || tag == HINTED_LONG)) {
+        numbers[i] = (long) LONGS.get(data, at + 1);
+        at += OVERHEAD;
+      } else {
+        return null;
+      }
+    }
+    return numbers;
+  }
+
+  /**
+   * Copies each of some packed byte arrays straight into the array that its reader gets.
+   *
+   * @return null unless there are values, and all are byte arrays
+   */
+  public static @Nullable List<JsonNode> byteArrays(ByteBuffer packed) {
+    ByteBuffer source = packed.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+    List<JsonNode> values = new ArrayList<>();
+    while (source.hasRemaining()) {
+      if (source.get() != BYTES) {
+        return null;
+      }
+      byte[] content = new byte[Objects.checkIndex(source.getInt(), source.remaining() + 1)];
+      source.get(content);
+      values.add(new BinaryNode(content));
+    }
+    return values.isEmpty() ? null : values;
+  }
+
   /** Returns the values for a JSON writer, without parsing them. */
   public List<Object> unparsed() {
     List<Object> values = new ArrayList<>(count);
@@ -307,8 +362,14 @@ public final class PackedValues extends AbstractList<JsonNode> {
       case INT -> new IntNode((int) INTS.get(data, at + 1));
       case LONG -> new LongNode((long) LONGS.get(data, at + 1));
       case DOUBLE -> new DoubleNode(Double.longBitsToDouble((long) LONGS.get(data, at + 1)));
+      case HINTED_LONG ->
+          new HintedScalarNode(new LongNode((long) LONGS.get(data, at + 1)), LONG_HINT);
       default -> otherNode(at);
     };
+  }
+
+  private JsonNode binary(int at) {
+    return new BinaryNode(Arrays.copyOfRange(data, at + HEAD, at + width(at)));
   }
 
   private NumberArrayNode array(int at) {
@@ -324,14 +385,14 @@ public final class PackedValues extends AbstractList<JsonNode> {
   private JsonNode otherNode(int at) {
     return switch (data[at]) {
       case NULL -> NullNode.getInstance();
-      case HINTED_LONG -> HintedJson.wrap(new LongNode((long) LONGS.get(data, at + 1)), LONG_HINT);
       case HINTED_DOUBLE ->
           HintedJson.wrap(
               new DoubleNode(Double.longBitsToDouble((long) LONGS.get(data, at + 1))), DOUBLE_HINT);
       case ARRAY -> array(at);
       case HINTED_ARRAY -> hinted(array(at));
       case STRING -> new StringNode(text(at));
-      case BYTES -> new BinaryNode(Arrays.copyOfRange(data, at + HEAD, at + width(at)));
+      case BYTES -> binary(at);
+      case HINTED_BYTES -> HintedJson.wrap(binary(at), BYTES_HINT);
       default -> json.mapper().readTree(data, at + HEAD, length(at));
     };
   }

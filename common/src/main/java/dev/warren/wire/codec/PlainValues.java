@@ -66,7 +66,9 @@ public final class PlainValues {
     if (!usable) {
       return null;
     }
-    return node instanceof NumericNode ? scalar(node, type.getRawClass()) : other(node, type);
+    JsonNode bare =
+        node instanceof HintedScalarNode hinted && !type.isJavaLangObject() ? hinted.scalar : node;
+    return bare instanceof NumericNode ? scalar(bare, type.getRawClass()) : other(bare, type);
   }
 
   private @Nullable Object other(JsonNode node, JavaType type) {

@@ -16,11 +16,12 @@ import tools.jackson.databind.node.ObjectNode;
  * them. Never changed once it is built.
  *
  * @param type a name of {@link PlainTypes}, or a constant of this class
- * @param detail a time's zone, or the name of a sealed type's subtype
+ * @param detail a time's zone, the name of a sealed type's subtype, or the {@link Superclasses}
  * @param keys the type of a map's keys, unless they are strings
  * @param fields the hints of an object's members
  * @param items the hints of an array's elements. Each holds from its index up to the next one, so a
  *     list of one class has one entry
+ * @param isOptional whether the value that these hints describe is inside an {@code Optional}
  */
 @NullMarked
 public record TypeHints(
@@ -28,7 +29,8 @@ public record TypeHints(
     @Nullable String detail,
     @Nullable String keys,
     Map<String, TypeHints> fields,
-    NavigableMap<Integer, TypeHints> items) {
+    NavigableMap<Integer, TypeHints> items,
+    boolean isOptional) {
 
   static final String SET = "set";
   static final String ARRAY = "array";
@@ -46,16 +48,19 @@ public record TypeHints(
   static final NavigableMap<Integer, TypeHints> NO_ITEMS = Collections.emptyNavigableMap();
 
   /** The hints of a value whose JSON says all. */
-  public static final TypeHints NONE = new TypeHints(null, null, null, Map.of(), NO_ITEMS);
+  public static final TypeHints NONE = new TypeHints(null, null, null, Map.of(), NO_ITEMS, false);
+
+  /** The hints of a null that stands where an {@code Optional} is declared. */
+  static final TypeHints NULL_OPTIONAL = ofType("null", null);
 
   static TypeHints ofType(String type, @Nullable String detail) {
-    return new TypeHints(type, detail, null, Map.of(), NO_ITEMS);
+    return new TypeHints(type, detail, null, Map.of(), NO_ITEMS, false);
   }
 
   static TypeHints ofParts(Map<String, TypeHints> fields, NavigableMap<Integer, TypeHints> items) {
     return fields.isEmpty() && items.isEmpty()
         ? NONE
-        : new TypeHints(null, null, null, fields, items);
+        : new TypeHints(null, null, null, fields, items, false);
   }
 
   /** Adds the hints of an array's next element. */
@@ -66,11 +71,19 @@ public record TypeHints(
   }
 
   TypeHints as(@Nullable String newType, @Nullable String newDetail) {
-    return new TypeHints(newType, newDetail, keys, fields, items);
+    return new TypeHints(newType, newDetail, keys, fields, items, isOptional);
+  }
+
+  TypeHints inOptional() {
+    return new TypeHints(type, detail, keys, fields, items, true);
   }
 
   public boolean isEmpty() {
-    return type == null && keys == null && fields.isEmpty() && items.isEmpty();
+    return type == null && hasOnlyType();
+  }
+
+  private boolean hasOnlyType() {
+    return keys == null && fields.isEmpty() && items.isEmpty() && !isOptional;
   }
 
   TypeHints field(@Nullable String name) {
@@ -90,11 +103,14 @@ public record TypeHints(
 
   /** Returns the form that travels: only the type's name if there is no more to say. */
   public JsonNode json() {
-    if (type != null && detail == null && keys == null && fields.isEmpty() && items.isEmpty()) {
+    if (type != null && detail == null && hasOnlyType()) {
       return JsonLimits.NODES.stringNode(type);
     }
     ObjectNode json = JsonLimits.NODES.objectNode();
     json.put("type", type).put("detail", detail).put("keys", keys).removeNulls();
+    if (isOptional) {
+      json.put("optional", true);
+    }
     fields.forEach((name, part) -> json.withObjectProperty("fields").set(name, part.json()));
     items.forEach(
         (index, part) -> json.withObjectProperty("items").set(index.toString(), part.json()));
@@ -122,6 +138,7 @@ public record TypeHints(
         json.path("detail").stringValue(null),
         json.path("keys").stringValue(null),
         fields,
-        items);
+        items,
+        json.has("optional"));
   }
 }

@@ -185,7 +185,6 @@ public final class ValueCheck {
         || value instanceof Integer
         || value instanceof Boolean
         || value instanceof JsonNode
-        || (declared == null && value instanceof byte[]) // a wrapper would cost copies of all bytes
         || (declared != null
             && !declared.isJavaLangObject()
             && ((value instanceof Long || value instanceof Double)
@@ -227,6 +226,9 @@ public final class ValueCheck {
         && map.keySet().stream().anyMatch("__type__"::equals)
         && TypedJson.changes(mapper.valueToTree(map))) {
       return TYPED;
+    }
+    if (value instanceof Optional<?> one && one.orElse(null) instanceof Optional<?>) {
+      return "an Optional in an Optional would arrive as a single one" + OR_A_RECORD;
     }
     if (value instanceof Map<?, ?> map && type == null) {
       for (Object key : map.keySet()) {

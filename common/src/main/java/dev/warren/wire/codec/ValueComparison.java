@@ -267,7 +267,7 @@ final class ValueComparison {
   }
 
   /** An anonymous class that only fills the fields of its superclass counts as that class. */
-  private static boolean isSameClass(Class<?> sent, Class<?> copy) {
+  static boolean isSameClass(Class<?> sent, Class<?> copy) {
     return sent == copy
         || (sent.isAnonymousClass()
             && sent.getSuperclass() == copy

@@ -69,10 +69,12 @@ public final class ValueReader {
   public static @Nullable Object read(ObjectReader reader, JsonNode json) {
     JsonNode plain = HintedJson.plain(json);
     TypeHints hints = Secrets.isIdentical(plain, json) ? TypeHints.NONE : HintedJson.hints(json);
+    Object value;
     try {
-      return !hints.isEmpty() && hints.hasForeignPart()
-          ? DroppedFields.tolerating(() -> bind(reader, plain, hints, false))
-          : bind(reader, plain, hints, false);
+      value =
+          !hints.isEmpty() && hints.hasForeignPart()
+              ? DroppedFields.tolerating(() -> bind(reader, plain, hints, false))
+              : bind(reader, plain, hints, false);
     } catch (EncodingException e) {
       throw e;
     } catch (RuntimeException e) { // a type's own code may throw anything
@@ -80,6 +82,8 @@ public final class ValueReader {
           ? nested
           : new MisfitException(describe(e));
     }
+    Superclasses.requireNone(value, hints);
+    return value;
   }
 
   static @Nullable Object bind(

@@ -13,6 +13,7 @@ import dev.warren.wire.TaskMessage;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,7 @@ class ChunkSenderTest {
     }
 
     @Override
-    public void succeeded(long index, Object[] values) {}
+    public void succeeded(long index, List<Object> values) {}
 
     @Override
     public void failed(long index, WarrenException failure) {}

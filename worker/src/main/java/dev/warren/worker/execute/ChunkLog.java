@@ -6,7 +6,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Objects;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * How far the run of a chunk is, and the values of its finished items. The run writes it, and
@@ -107,10 +108,15 @@ public final class ChunkLog {
   }
 
   /** Returns a copy of the values so far. */
-  PackedValues finished(WireFormat wire) {
+  List<JsonNode> finished(WireFormat wire) {
     long finished = (long) LONGS.getAcquire(head, FINISHED);
-    byte[] bytes = new byte[Objects.checkIndex((int) finished, capacity + 1)];
-    values.get(0, bytes);
+    ByteBuffer packed = values.slice(0, (int) finished);
+    List<JsonNode> arrays = PackedValues.byteArrays(packed);
+    if (arrays != null) {
+      return arrays;
+    }
+    byte[] bytes = new byte[packed.remaining()];
+    packed.get(bytes);
     return wire.unpack(bytes, 0, bytes.length, (int) (finished >>> Integer.SIZE));
   }
 }

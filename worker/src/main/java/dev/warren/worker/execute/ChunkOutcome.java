@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * How far a chunk has come.
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param rest how the other items go on
  */
 public record ChunkOutcome(
-    PackedValues finished, int begun, @Nullable Outcome next, ChunkReport.Rest rest) {
+    List<JsonNode> finished, int begun, @Nullable Outcome next, ChunkReport.Rest rest) {
 
   private static final TaskError FULL =
       new TaskError(TaskError.CHUNK_FULL, "its remaining items go on in a new message", null);
@@ -91,7 +92,8 @@ public record ChunkOutcome(
    * next item's, or says how the remaining items go on.
    */
   public Outcome forStore(int size) {
-    List<Object> values = finished.unparsed();
+    List<Object> values =
+        finished instanceof PackedValues packed ? packed.unparsed() : List.copyOf(finished);
     if (values.size() == size) {
       return Outcome.succeeded(values);
     }

@@ -5,7 +5,6 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.codec.PackedValues;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One run of a chunk, as its slot sees it. Thread-safe.
@@ -38,7 +38,7 @@ public final class ChunkRun {
   // guarded by this
   private @Nullable ChunkLog log; // while the run lasts
   private @Nullable Future<?> cutting;
-  private PackedValues finished;
+  private List<JsonNode> finished;
   private int begun;
 
   /**

@@ -65,7 +65,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, Re
 
   static boolean areScalars(List<JsonNode> args) {
     for (JsonNode argument : args) {
-      if (argument.isContainer()) {
+      if (!HintedJson.isScalar(argument)) {
         return false;
       }
     }

@@ -36,10 +36,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A child inherits only the variables of {@link ChildSettings#child} and no open files, and its
  * standard input is empty. Its socket is in a folder that only this user can open. The folder is
- * deleted with the child; if a worker was killed, the next worker deletes its folders. If the
- * system has {@code setsid} and {@code setpriv} (util-linux), a child leads its own process group.
- * The whole group is killed with the child, and when this worker dies. On other systems a child
- * ends when its socket closes.
+ * deleted with the child; see {@link ChildRunDirectory} for a worker that is killed. If the system
+ * has {@code setsid} and {@code setpriv} (util-linux), a child leads its own process group. The
+ * whole group is killed with the child, and when this worker dies. On other systems a child ends
+ * when its socket closes.
  */
 final class ChildLauncher implements AutoCloseable {
 
@@ -51,11 +51,30 @@ final class ChildLauncher implements AutoCloseable {
    * A shell in the child's process group waits for the end of an input that only the worker can
    * write to. When the worker dies or closes the input, the shell kills the group, with all
    * processes that tasks have started in it. The shell ignores other signals to the group.
+   *
+   * <p>If the worker has died, the shell first deletes the folders that stand before {@code --}. A
+   * dying process gives up its memory before it closes its files, but keeps its id until it is
+   * reaped.
    */
   private static final String GUARDED =
-      "exec 3<&0 </dev/null; "
-          + "(trap '' HUP INT TERM; read nothing <&3; kill -KILL 0) >/dev/null 2>&1 & "
-          + "exec \"$@\" 3<&-";
+      """
+      exec 3<&0 </dev/null
+      (
+        trap '' HUP INT TERM
+        read nothing <&3
+        read pages rest </proc/$PPID/statm
+        if [ "$pages" = 0 ] || ! kill -0 $PPID; then
+          for folder; do
+            [ "$folder" = -- ] && break
+            command -p rm -rf -- "$folder"
+          done
+        fi
+        kill -KILL 0
+      ) >/dev/null 2>&1 &
+      while [ "$1" != -- ]; do shift; done
+      shift
+      exec "$@" 3<&-
+      """;
 
   /** Three times the defaults, so that a start optimises less code that never runs again. */
   private static final List<String> OPTIMISE_LATER =
@@ -71,8 +90,8 @@ final class ChildLauncher implements AutoCloseable {
   private final ChildClassPath code;
   private final @Nullable LibraryArchive library;
   private final JvmCommand java;
-  private final List<String> prefix = new ArrayList<>();
-  private final boolean ownGroup;
+  private final @Nullable Path setsid = program("setsid");
+  private final @Nullable Path setpriv = program("setpriv");
   private final ChildRunDirectory folder;
   private final AtomicInteger number = new AtomicInteger();
   private final Map<Integer, Child> bySlot = new HashMap<>(); // used by the thread that launches
@@ -100,15 +119,6 @@ final class ChildLauncher implements AutoCloseable {
       ChildSettings settings, Supplier<ProcessOrders> orders, @Nullable ChildClassPath given) {
     this.settings = settings;
     this.orders = orders;
-    Path setsid = program("setsid");
-    Path setpriv = program("setpriv");
-    this.ownGroup = setsid != null;
-    if (setsid != null) {
-      prefix.addAll(List.of(setsid.toString(), "sh", "-c", GUARDED, "sh"));
-    }
-    if (setpriv != null) {
-      prefix.addAll(List.of(setpriv.toString(), "--pdeathsig", "KILL"));
-    }
     ChildClassPath own = given == null ? ChildClassPath.of(settings.child().cache()) : given;
     this.library =
         own.archive() == null ? LibraryArchive.of(settings.child(), own.classPath()) : null;
@@ -232,7 +242,7 @@ final class ChildLauncher implements AutoCloseable {
               own.resolve(ChildMain.CHUNK_LOG), ChunkLog.sharedBytes(settings.maxMessageBytes()));
       ByteBuffer inbox = SharedMemory.create(own.resolve(ChildMain.INBOX), ChildMain.INBOX_BYTES);
       Process process = process(own, socket, sharing);
-      if (!ownGroup) {
+      if (setsid == null) {
         process.getOutputStream().close();
       }
       Child child =
@@ -251,8 +261,24 @@ final class ChildLauncher implements AutoCloseable {
     }
   }
 
+  private List<String> prefix() {
+    List<String> words = new ArrayList<>();
+    if (setsid != null) {
+      words.addAll(List.of(setsid.toString(), "sh", "-c", GUARDED, "sh"));
+      ChildRunDirectory.ofThisProcess().forEach(one -> words.add(one.toString()));
+      if (System.getProperty(LocalShares.PROPERTY) == null) { // else it is another process's
+        words.add(LocalShares.folder().toString());
+      }
+      words.add("--");
+    }
+    if (setpriv != null) {
+      words.addAll(List.of(setpriv.toString(), "--pdeathsig", "KILL"));
+    }
+    return words;
+  }
+
   private Process process(Path own, Path socket, List<String> sharing) throws IOException {
-    List<String> command = new ArrayList<>(prefix);
+    List<String> command = prefix();
     List<String> words = java.words(own.resolve("arguments"));
     command.add(words.get(0));
     String temporary = System.getProperty("java.io.tmpdir"); // a task's file outlives its child

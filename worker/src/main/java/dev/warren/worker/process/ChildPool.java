@@ -142,6 +142,9 @@ final class ChildPool implements AutoCloseable {
   }
 
   private boolean isOneTooMany() {
+    if (keptSpare == 0 && all.size() + starting - leaving.size() <= most) {
+      return false; // each task's end asks
+    }
     int waiting = waitingTasks().size();
     if (waiting >= keptSpare || spareKept.hasPassed()) {
       keptSpare = waiting;

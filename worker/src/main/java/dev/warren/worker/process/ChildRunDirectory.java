@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The folder for the folders of one worker's children, below {@code java.io.tmpdir}. Only this user
- * can open it. The worker deletes the folder when it stops, or else when its JVM ends. The next
- * worker of the same user deletes the folders of killed workers: a lock shows whether the owner
- * still lives.
+ * can open it. The worker deletes the folder when it stops, or else when its JVM ends. If it is
+ * killed, the guardians of its children do; see {@link ChildLauncher}. The next worker of the same
+ * user deletes what is left even so: a lock shows whether the owner still lives.
  */
 final class ChildRunDirectory implements AutoCloseable {
 
@@ -110,6 +110,11 @@ final class ChildRunDirectory implements AutoCloseable {
     } catch (IOException | UncheckedIOException e) {
       log.debug("{} is being deleted already", folder, e);
     }
+  }
+
+  /** Returns the folders that this process has now. */
+  static Set<Path> ofThisProcess() {
+    return Set.copyOf(OURS);
   }
 
   Path path() {

@@ -32,6 +32,9 @@ final class Frames implements Closeable {
    */
   private static final int WRITE_BYTES = 64 * 1024;
 
+  /** A frame up to this size is put together first, which is cheaper than a gathering write. */
+  private static final int SMALL_BYTES = 4 * 1024;
+
   /** The size from which shared memory is faster than the socket. */
   private static final int MIN_SHARED_BYTES = 32 * 1024;
 
@@ -43,6 +46,8 @@ final class Frames implements Closeable {
   private final ReentrantLock writing = new ReentrantLock();
 
   private final ByteBuffer in = ByteBuffer.allocateDirect(READ_BYTES).flip(); // used by the reader
+  private final ByteBuffer out = ByteBuffer.allocateDirect(SMALL_BYTES); // used by the writer
+  private boolean isDrained; // used by the reader: whether the socket had no more at the last read
   private @Nullable ByteBuffer content; // used by the reader: of an incomplete frame
   private Type type = Type.PONG; // used by the reader: the type of that frame
   private @Nullable ByteBuffer outbox; // set before the first frame, as is the next
@@ -136,9 +141,16 @@ final class Frames implements Closeable {
 
   private ByteBuffer[] bytes(Frame frame) {
     byte[] content = frame.content();
+    int length = content.length + (frame.tail() == null ? 0 : frame.tail().bytes());
+    if (HEAD_BYTES + length <= SMALL_BYTES) {
+      out.clear().putInt(length).put((byte) frame.type().ordinal()).put(content);
+      if (frame.tail() != null) {
+        frame.tail().copyTo(out, out.position());
+      }
+      return new ByteBuffer[] {out.position(0).limit(HEAD_BYTES + length)};
+    }
     ByteBuffer tail = frame.tail() == null ? ByteBuffer.allocate(0) : frame.tail().asBuffer();
     ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
-    int length = content.length + tail.remaining();
     ByteBuffer shared = outbox;
     if (shared != null
         && frame.type() == Type.ITEMS
@@ -154,6 +166,10 @@ final class Frames implements Closeable {
 
   /** Writes as much as possible, and returns whether the frame is complete. */
   private boolean writeSome(ByteBuffer[] all) throws IOException {
+    if (all.length == 1) {
+      socket.write(all[0]);
+      return !all[0].hasRemaining();
+    }
     int last = all[1].remaining() > WRITE_BYTES ? 1 : 2;
     ByteBuffer part = all[last];
     int end = part.limit();
@@ -175,7 +191,8 @@ final class Frames implements Closeable {
   Frame read() throws IOException, InterruptedException {
     reading.lockInterruptibly();
     try {
-      for (Frame frame = next(); ; frame = next()) {
+      // A read that is unlikely to find anything would cost a system call.
+      for (Frame frame = next(!isDrained); ; frame = next(true)) {
         if (frame != null) {
           return frame;
         }
@@ -198,13 +215,13 @@ final class Frames implements Closeable {
       return null;
     }
     try {
-      return next();
+      return next(true);
     } finally {
       reading.unlock();
     }
   }
 
-  private @Nullable Frame next() throws IOException {
+  private @Nullable Frame next(boolean mayFill) throws IOException {
     while (true) {
       ByteBuffer begun = content;
       if (begun == null && in.remaining() >= HEAD_BYTES) {
@@ -218,7 +235,7 @@ final class Frames implements Closeable {
           return new Frame(type, begun.array());
         }
       }
-      if (!fill()) {
+      if (!mayFill || !fill()) {
         return null;
       }
     }
@@ -254,6 +271,7 @@ final class Frames implements Closeable {
       if (bytes < 0) {
         throw new EOFException("the other side has ended");
       }
+      isDrained = in.hasRemaining();
       return bytes > 0;
     } finally {
       in.flip();
