@@ -86,11 +86,13 @@ final class OutboxRows {
       if (String.valueOf(e.getSQLState()).startsWith("23")) { // the key is taken
         return false;
       }
-      throw new SQLException(
-          "its id %s cannot be reserved, which another open transaction may have: %s"
-              .formatted(id, e.getMessage()),
-          e.getSQLState(),
-          e);
+      SQLException explained = // without a cause, because a report quotes only the innermost
+          new SQLException(
+              "its id %s cannot be reserved, which another transaction may have: %s"
+                  .formatted(id, e.getMessage()),
+              e.getSQLState());
+      explained.addSuppressed(e);
+      throw explained;
     }
     var _ = delete(connection, List.of(key));
     return true;

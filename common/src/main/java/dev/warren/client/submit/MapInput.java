@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class MapInput {
+  /** So many items are small ones, and the collector would have to scan a second list of them. */
+  private static final int MAX_LISTED = 100_000;
+
   private static final Set<Class<?>> PLAIN_LISTS =
       Set.of(ArrayList.class, List.of().getClass(), Arrays.asList().getClass());
 
@@ -32,7 +35,7 @@ final class MapInput {
   /** Returns the next items. Runs the user's code, and throws if there are fewer. */
   @Nullable Object[] take(int count) {
     if (items != null) {
-      if (PLAIN_LISTS.contains(items.getClass())) {
+      if (PLAIN_LISTS.contains(items.getClass()) && items.size() <= MAX_LISTED) {
         listed = items.toArray();
       } else {
         computed = items.iterator();

@@ -12,7 +12,6 @@ import dev.warren.TaskStatus;
 import dev.warren.Warren;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.client.stored.Intake;
 import dev.warren.it.kit.AmqpProxy;
 import dev.warren.it.kit.Ci;
@@ -201,7 +200,9 @@ class OutboxTest {
 
         if (commits) {
           first.commit();
-          assertThatThrownBy(other::join).hasCauseInstanceOf(TaskRefusedException.class);
+          assertThatThrownBy(other::join) // MariaDB refuses a row that is newer than the snapshot
+              .hasMessageContaining(database == UserDatabase.MARIADB ? id : "another call");
+          second.rollback();
           assertThat(outbox.on(second).enqueueAll(List.of(call, call))).hasSize(2);
         } else {
           first.rollback();

@@ -34,17 +34,21 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, Re
   @Override
   public @Nullable Object call(
       List<JsonNode> args, Map<String, JsonNode> kwargs, RunningTask context) throws Throwable {
-    if (inner instanceof TaskMethod method
-        && args.size() == 1
-        && kwargs.isEmpty()
-        && places.isEmpty()
-        && !payloads.hasCodecs()) {
+    TaskMethod method = bareMethod();
+    if (method != null && args.size() == 1 && kwargs.isEmpty()) {
       Object number = method.callWithNumber(args.getFirst());
       if (number != null) {
         return number;
       }
     }
     return callInFull(args, kwargs, context);
+  }
+
+  /** Returns the method if no interceptor, secret or codec has a part in its calls; else null. */
+  @Nullable TaskMethod bareMethod() {
+    return inner instanceof TaskMethod method && places.isEmpty() && !payloads.hasCodecs()
+        ? method
+        : null;
   }
 
   private @Nullable Object callInFull(

@@ -72,9 +72,32 @@ final class MapTask implements TaskHandler {
       TaskHandler handler, ChunkItems items, RunningTask context, ChunkResults results)
       throws Throwable {
     ThreadState clean = ThreadState.now();
+    TaskMethod method =
+        handler instanceof EncodedTask encoded && !items.star() ? encoded.bareMethod() : null;
+    long[] numbers = method == null ? null : method.numbers(items.values());
+    if (method != null && numbers != null) {
+      runNumbers(method, numbers, context, results, clean);
+      return;
+    }
     Supplier<List<JsonNode>> next = items.reader();
     while (results.size() < items.size() && mayBegin(1, context, results)) {
       results.add(runItem(handler, next.get(), context, clean));
+    }
+  }
+
+  /** The rules of each item, without the trees and lists that cost more than a small task. */
+  private static void runNumbers(
+      TaskMethod method,
+      long[] numbers,
+      RunningTask context,
+      ChunkResults results,
+      ThreadState clean)
+      throws Throwable {
+    for (int i = 0; i < numbers.length && mayBegin(1, context, results); i++) {
+      Object value = method.callWithBits(numbers[i]);
+      context.requireCompleted(value);
+      clean.restore();
+      results.add(value);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.codec.DroppedFields;
+import dev.warren.wire.codec.PackedValues;
 import dev.warren.wire.codec.PlainValues;
 import dev.warren.wire.codec.SharedJson;
 import dev.warren.wire.codec.ValueCheck;
@@ -45,6 +46,7 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.type.TypeBindings;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * A user's method as a task. Binds arguments to the parameters as Python does for a function, and
@@ -376,6 +378,25 @@ final class TaskMethod implements TaskHandler {
   @Nullable Object callWithNumber(JsonNode argument) throws Throwable {
     Object number = isNumeric ? plain.read(argument, slots.getFirst().type()) : null;
     return number == null ? null : invoke(new Object[] {number});
+  }
+
+  /**
+   * Returns items for {@link #callWithBits}; null unless {@link #callWithNumber} takes them all.
+   */
+  long @Nullable [] numbers(PackedValues items) {
+    return isNumeric
+        ? items.numbers(ClassUtil.wrapperType(slots.getFirst().type().getRawClass()))
+        : null;
+  }
+
+  /** As {@link #callWithNumber}, for one of the {@link #numbers}. */
+  @Nullable Object callWithBits(long bits) throws Throwable {
+    Class<?> type = slots.get(0).type().getRawClass();
+    Object number =
+        type == long.class
+            ? (Object) bits
+            : type == int.class ? (Object) (int) bits : (Object) Double.longBitsToDouble(bits);
+    return invoke(new Object[] {number});
   }
 
   /**

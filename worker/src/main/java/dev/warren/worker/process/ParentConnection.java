@@ -31,6 +31,7 @@ final class ParentConnection {
   private volatile Supplier<Set<String>> awaitedQueues = Set::of;
   private @Nullable Frame task; // received, but not begun; guarded by the lock
 
+  private boolean isEnding; // guarded by the lock
   private @Nullable Frame answer; // received, but not taken; guarded by the lock
 
   ParentConnection(Frames frames) {
@@ -77,16 +78,21 @@ final class ParentConnection {
     taskThread = Thread.currentThread();
     reading.lockInterruptibly();
     try {
-      while (task == null) {
+      while (task == null && !isEnding) {
         heard(frames.read());
       }
       Frame next = task;
       task = null;
-      return next;
+      if (next != null) {
+        return next;
+      }
     } catch (IOException e) {
       throw orphaned();
     } finally {
       reading.unlock();
+    }
+    while (true) { // a JVM's exit would wait 300 ms for a thread that is in a system call
+      Thread.sleep(Long.MAX_VALUE);
     }
   }
 
@@ -160,7 +166,10 @@ final class ParentConnection {
       case PING -> say(pong());
       case DUMP -> say(StackFrames.ofThisProcess(taskThread));
       case LOG -> say(log.apply(frame));
-      case END -> daemon("warren-child-end", () -> System.exit(0));
+      case END -> {
+        isEnding = true;
+        daemon("warren-child-end", () -> System.exit(0));
+      }
       default ->
           throw new IllegalStateException("the worker sent the unexpected frame " + frame.type());
     }
