@@ -14,6 +14,7 @@ import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.ValueReader;
 import dev.warren.wire.codec.WireMessage;
+import java.nio.file.Path;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Base64;
@@ -115,6 +116,7 @@ class HintedJsonTest {
             new String(wire.writeTask(ChunkMessage.ofMany("1", "t", trees, false)).body(), UTF_8));
   }
 
+  @SuppressWarnings("NullableOptional") // it is what must arrive
   record Open(
       @Nullable Optional<String> unset,
       Optional<String> empty,
@@ -179,6 +181,30 @@ class HintedJsonTest {
     List<Long> ids = LongStream.range(0, 1000).boxed().toList();
 
     assertThat(written(CheckedValue.of(ids, null))).hasSizeLessThan(written(ids).length() + 60);
+  }
+
+  /** Writes and reads a value with hints. */
+  static final class Program {
+    static void main() {
+      HintedJsonTest test = new HintedJsonTest();
+      var _ = test.read(test.tree(test.written(CheckedValue.of(VALUE, null))), Object.class);
+    }
+  }
+
+  @Test
+  void aProgramWithoutTheModuleOfSqlHasHintsToo() throws Exception {
+    Process program =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--limit-modules=java.base",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Program.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(program.getInputStream().readAllBytes(), UTF_8);
+
+    assertThat(program.waitFor()).as(output).isZero();
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.warren.wire.codec;
 
 import java.io.Serializable;
-import java.sql.Timestamp;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Calendar;
@@ -45,7 +44,6 @@ final class HintedReading extends ValueDeserializerModifier {
           Serializable.class,
           Number.class,
           Date.class,
-          Timestamp.class,
           Calendar.class,
           ZonedDateTime.class);
 
@@ -72,7 +70,9 @@ final class HintedReading extends ValueDeserializerModifier {
       DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> reader) {
     Class<?> type = bean.getBeanClass();
     boolean isAbstract = reader instanceof AbstractDeserializer;
-    return OPEN.contains(type) || (isAbstract && (type.isSealed() || ValueCheck.isJdk(type)))
+    return OPEN.contains(type)
+            || PlainTypes.isTimestamp(type)
+            || (isAbstract && (type.isSealed() || ValueCheck.isJdk(type)))
         ? new Hinted(reader, bean.getType())
         : reader;
   }

@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class PlainTypes {
+  private static final String TIMESTAMP = "sql-timestamp";
+
   private static final Map<String, Class<?>> BY_NAME = new HashMap<>();
 
   private static final Map<Class<?>, TypeHints> BY_CLASS = new HashMap<>();
@@ -93,9 +95,11 @@ final class PlainTypes {
     add("date", Date.class);
     add("calendar", Calendar.class);
     add("time-zone", TimeZone.class);
-    add("sql-date", java.sql.Date.class);
-    add("sql-time", Time.class);
-    add("sql-timestamp", Timestamp.class);
+    if (ModuleLayer.boot().findModule("java.sql").isPresent()) { // not in every modular program
+      add("sql-date", java.sql.Date.class);
+      add("sql-time", Time.class);
+      add(TIMESTAMP, Timestamp.class);
+    }
   }
 
   private PlainTypes() {}
@@ -125,13 +129,22 @@ final class PlainTypes {
     };
   }
 
+  /** Returns whether a class is a {@link Timestamp}, also where that one cannot be loaded. */
+  static boolean isTimestamp(Class<?> type) {
+    Class<?> timestamp = named(TIMESTAMP);
+    return timestamp != null && timestamp.isAssignableFrom(type);
+  }
+
   /** Returns the part of a value that its JSON lacks; null if there is none. */
   static @Nullable String detail(Object value) {
     return switch (value) {
       case ZonedDateTime time when !(time.getZone() instanceof ZoneOffset) ->
           time.getZone().getId();
       case Calendar time -> time.getTimeZone().getID();
-      case Timestamp time when time.getNanos() % 1_000_000 != 0 -> String.valueOf(time.getNanos());
+      case Date time when isTimestamp(time.getClass()) -> {
+        int nanos = ((Timestamp) time).getNanos();
+        yield nanos % 1_000_000 == 0 ? null : String.valueOf(nanos);
+      }
       default -> null;
     };
   }
@@ -143,7 +156,8 @@ final class PlainTypes {
         return time.withZoneSameInstant(ZoneId.of(detail));
       }
       case Calendar time -> time.setTimeZone(TimeZone.getTimeZone(detail));
-      case Timestamp time -> time.setNanos(Integer.parseInt(detail));
+      case Date time when isTimestamp(time.getClass()) ->
+          ((Timestamp) time).setNanos(Integer.parseInt(detail));
       default -> {}
     }
     return value;

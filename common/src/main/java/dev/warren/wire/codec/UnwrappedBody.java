@@ -69,27 +69,25 @@ public record UnwrappedBody(
    * Adds a value's plain form to a list, and returns its hints; null if only writing finds them.
    */
   private static @Nullable TypeHints unwrap(@Nullable Object value, List<@Nullable Object> plain) {
-    switch (value) {
+    return switch (value) {
       case CheckedValue checked when checked.needsOnlyItsClass() -> {
         plain.add(checked.value());
-        return Objects.requireNonNull(PlainTypes.hintOf(checked.value()));
+        yield Objects.requireNonNull(PlainTypes.hintOf(checked.value()));
       }
       case HintedScalarNode node when node.hints.type() != null -> {
         plain.add(node.scalar);
-        return node.hints;
+        yield node.hints;
       }
-      case CheckedValue _, StyledValue _ -> {
-        return null;
-      }
+      case CheckedValue _, StyledValue _ -> null;
       case List<?> items -> { // of a chunk, because a user's own list is in a CheckedValue
         List<@Nullable Object> parts = new ArrayList<>(items.size());
         plain.add(parts);
-        return unwrapAll(items, parts);
+        yield unwrapAll(items, parts);
       }
       case null, default -> {
         plain.add(value);
-        return TypeHints.NONE;
+        yield TypeHints.NONE;
       }
-    }
+    };
   }
 }
