@@ -196,7 +196,7 @@ class HintedJsonTest {
     Process program =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--limit-modules=java.base",
+                "--limit-modules=java.xml",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Program.class.getName())
