@@ -136,6 +136,7 @@ final class PlainTypes {
   }
 
   /** Returns the part of a value that its JSON lacks; null if there is none. */
+  @SuppressWarnings("JavaUtilDate") // the class of a user's value
   static @Nullable String detail(Object value) {
     return switch (value) {
       case ZonedDateTime time when !(time.getZone() instanceof ZoneOffset) ->
@@ -150,6 +151,7 @@ final class PlainTypes {
   }
 
   /** Gives a value that was just read its {@link #detail} back. */
+  @SuppressWarnings("JavaUtilDate") // the class of a user's value
   static Object withDetail(Object value, String detail) {
     switch (value) {
       case ZonedDateTime time -> {
