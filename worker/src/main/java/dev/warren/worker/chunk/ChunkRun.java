@@ -5,7 +5,6 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.codec.PackedValues;
 import dev.warren.worker.outcome.ChunkOutcome;
 import dev.warren.worker.outcome.Outcome;
 import java.time.Duration;
@@ -17,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One run of a chunk, as its slot sees it. Thread-safe.
@@ -40,7 +40,7 @@ public final class ChunkRun {
   // guarded by this
   private @Nullable ChunkLog log; // while the run lasts
   private @Nullable Future<?> cutting;
-  private PackedValues finished;
+  private List<JsonNode> finished;
   private int begun;
 
   /**

@@ -8,6 +8,7 @@ import dev.warren.wire.codec.PackedValues;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * How far a chunk has come.
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param rest how the other items go on
  */
 public record ChunkOutcome(
-    PackedValues finished, int begun, @Nullable Outcome next, ChunkReport.Rest rest)
+    List<JsonNode> finished, int begun, @Nullable Outcome next, ChunkReport.Rest rest)
     implements Outcome {
 
   private static final TaskError FULL =
@@ -84,7 +85,8 @@ public record ChunkOutcome(
    * next item's, or says how the remaining items go on.
    */
   public Outcome forStore(int size) {
-    List<Object> values = finished.unparsed();
+    List<Object> values =
+        finished instanceof PackedValues packed ? packed.unparsed() : List.copyOf(finished);
     if (values.size() == size) {
       return Outcome.succeeded(values);
     }
