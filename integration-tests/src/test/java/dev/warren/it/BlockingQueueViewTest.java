@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Timeout;
 /** A queue as a java.util.concurrent.BlockingQueue: what works, and what says that it cannot. */
 @Timeout(60)
 @Tag(Ci.MAIN_JOB)
-@Tag(Ci.IN_PROCESS)
 class BlockingQueueViewTest {
 
   @AutoClose private static Warren warren;

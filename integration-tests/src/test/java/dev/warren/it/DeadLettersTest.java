@@ -15,6 +15,7 @@ import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.rabbit.Broker;
+import dev.warren.rabbit.deadletter.RabbitDeadLetters;
 import dev.warren.transport.DeadLetter;
 import dev.warren.transport.DeadLetters;
 import java.nio.charset.StandardCharsets;
@@ -52,15 +53,16 @@ class DeadLettersTest {
     DeadLetters deadLetters = deadLetters(type);
     IntStream.range(0, 5).forEach(i -> kill("body " + i));
 
-    List<String> first = keys(deadLetters.list(queue, 100, WHOLE));
-    assertThat(bodies(deadLetters.list(queue, 100, WHOLE)))
+    List<String> first = keys(deadLetters.list(queue, 100, WHOLE, all -> true));
+    assertThat(bodies(deadLetters.list(queue, 100, WHOLE, all -> true)))
         .containsExactly("body 0", "body 1", "body 2", "body 3", "body 4");
     for (int look = 0; look < 25; look++) { // more than RabbitMQ's own delivery limit
-      assertThat(keys(deadLetters.list(queue, 3, WHOLE))).isEqualTo(first.subList(0, 3));
+      assertThat(keys(deadLetters.list(queue, 3, WHOLE, all -> true)))
+          .isEqualTo(first.subList(0, 3));
     }
 
     assertThat(first).doesNotHaveDuplicates();
-    assertThat(keys(deadLetters.list(queue, 100, WHOLE))).isEqualTo(first);
+    assertThat(keys(deadLetters.list(queue, 100, WHOLE, all -> true))).isEqualTo(first);
     Deadline.await("all are back", Deadline.TASK, () -> amqp.count(dead) == 5);
   }
 
@@ -82,7 +84,7 @@ class DeadLettersTest {
     DeadLetters deadLetters = deadLetters(QueueType.CLASSIC);
     kill("0123456789");
 
-    DeadLetter letter = deadLetters.list(queue, 1, 4).get(0);
+    DeadLetter letter = deadLetters.list(queue, 1, 4, all -> true).get(0);
 
     assertThat(letter.message().body()).hasSize(4);
     assertThat(letter.size()).isEqualTo(10);
@@ -111,7 +113,7 @@ class DeadLettersTest {
                     "x-warren-time", "2026-01-01T00:00:00Z"))
             .build();
     amqp.put(dead, properties, bytes("mine"));
-    String key = deadLetters.list(queue, 2, WHOLE).get(1).key();
+    String key = deadLetters.list(queue, 2, WHOLE, all -> true).get(1).key();
 
     assertThat(deadLetters.requeue(queue, key, null)).isTrue();
 
@@ -123,7 +125,7 @@ class DeadLettersTest {
         .contains("task")
         .isSubsetOf("task", "x-delivery-count"); // RabbitMQ 3.10 counts the first delivery, too
     assertThat(requeued.getEnvelope().isRedeliver()).isFalse();
-    assertThat(bodies(deadLetters.list(queue, 10, WHOLE))).containsExactly("other");
+    assertThat(bodies(deadLetters.list(queue, 10, WHOLE, all -> true))).containsExactly("other");
     assertThat(deadLetters.requeue(queue, key, null)).isFalse();
   }
 
@@ -131,11 +133,12 @@ class DeadLettersTest {
   void aMessageThatIsDroppedIsGoneAndTheOthersStay() throws Exception {
     DeadLetters deadLetters = deadLetters(QueueType.CLASSIC);
     IntStream.range(0, 3).forEach(i -> kill("body " + i));
-    String second = deadLetters.list(queue, 3, WHOLE).get(1).key();
+    String second = deadLetters.list(queue, 3, WHOLE, all -> true).get(1).key();
 
     assertThat(deadLetters.drop(queue, second)).isTrue();
 
-    assertThat(bodies(deadLetters.list(queue, 10, WHOLE))).containsExactly("body 0", "body 2");
+    assertThat(bodies(deadLetters.list(queue, 10, WHOLE, all -> true)))
+        .containsExactly("body 0", "body 2");
     assertThat(deadLetters.drop(queue, second)).isFalse();
   }
 
@@ -174,7 +177,7 @@ class DeadLettersTest {
     assertThat(amqp.takeAll(queue + ".due").stream().map(DeadLettersTest::text))
         .containsExactly("lost 0", "lost 1");
     assertThat(deadLetters.dropAll(queue, 10, lost)).isEqualTo(new DeadLetters.Moved(2, 4, null));
-    assertThat(bodies(deadLetters.list(queue, 10, WHOLE)))
+    assertThat(bodies(deadLetters.list(queue, 10, WHOLE, all -> true)))
         .containsExactly("other 0", "other 1", "other 2", "other 3");
   }
 
@@ -189,7 +192,7 @@ class DeadLettersTest {
     assertThat(moved.failure()).isInstanceOf(WarrenException.NoSuchQueueException.class);
     assertThat(moved.messages()).isZero();
     assertThat(moved.left()).isEqualTo(3);
-    assertThat(bodies(deadLetters.list(queue, 10, WHOLE)))
+    assertThat(bodies(deadLetters.list(queue, 10, WHOLE, all -> true)))
         .containsExactly("body 0", "body 1", "body 2");
     Deadline.await("the queue is declared again", Deadline.TASK, () -> amqp.exists(queue + ".due"));
     assertThat(deadLetters.requeueAll(queue, 10, letter -> true, letter -> true).messages())
@@ -204,12 +207,12 @@ class DeadLettersTest {
     try (var connection = factory.newConnection()) {
       connection.createChannel().basicConsume(dead, false, (tag, message) -> {}, tag -> {});
 
-      assertThatThrownBy(() -> deadLetters.list(queue, 1, WHOLE))
+      assertThatThrownBy(() -> deadLetters.list(queue, 1, WHOLE, all -> true))
           .isInstanceOf(DeadLetters.BusyException.class)
           .hasMessageContaining("1 consumers");
     }
     Deadline.await("it is gone", Deadline.TASK, () -> amqp.consumers(dead) == 0);
-    assertThat(deadLetters.list(queue, 1, WHOLE)).isEmpty();
+    assertThat(deadLetters.list(queue, 1, WHOLE, all -> true)).isEmpty();
   }
 
   @Test
@@ -217,7 +220,7 @@ class DeadLettersTest {
     DeadLetters deadLetters = deadLetters(QueueType.CLASSIC);
     amqp.delete(dead);
 
-    assertThatThrownBy(() -> deadLetters.list(queue, 1, WHOLE))
+    assertThatThrownBy(() -> deadLetters.list(queue, 1, WHOLE, all -> true))
         .isInstanceOf(WarrenException.NoSuchQueueException.class)
         .hasMessageContaining(dead);
   }
@@ -236,7 +239,7 @@ class DeadLettersTest {
     assertThat(broker.start()).isNull();
     broker.declare(queue);
     Deadline.await("connected", Deadline.TASK, () -> broker.state() == Broker.State.UP);
-    return new DeadLetters(broker);
+    return new RabbitDeadLetters(broker);
   }
 
   private void kill(String body) {

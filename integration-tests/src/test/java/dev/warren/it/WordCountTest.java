@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 /** Real work on real files: {@code pool.map} over two worker processes counts as {@code wc -w}. */
 @Tag(Ci.EACH_VERSION)
 @Tag(Ci.MAIN_JOB)
-@Tag(Ci.IN_PROCESS)
 class WordCountTest {
 
   private static final TaskRef<Integer> WORD_COUNT = TaskRef.of("text.word_count", Integer.class);

@@ -58,7 +58,6 @@ class SubmissionTest {
   @BeforeEach
   void connect() {
     when(warren.broker()).thenReturn(broker);
-    when(broker.patience(any())).thenAnswer(call -> call.getArgument(0));
     when(warren.timer()).thenReturn(timer);
     when(warren.events()).thenReturn(mock(SentEvents.class));
     when(warren.isReplyQueueDeclared("replies")).thenReturn(true);

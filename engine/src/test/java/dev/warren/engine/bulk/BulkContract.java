@@ -31,8 +31,9 @@ import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStory;
-import dev.warren.rabbit.Broker;
+import dev.warren.memory.LocalTransport;
 import dev.warren.wire.TaskError;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.CheckpointFormat;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.FailedTries;
@@ -67,8 +68,8 @@ public abstract class BulkContract {
 
   /** It is never connected, so it has no dead letters to read. */
   @AutoClose
-  private final Broker broker =
-      new Broker(new InProcessBroker(), WarrenSettings.defaults(), "bulk");
+  private final LocalTransport broker =
+      new LocalTransport(WarrenSettings.defaults(), new WireFormat(1 << 20));
 
   private JdbcTemplate jdbc;
   private TaskStore tasks;
@@ -94,7 +95,12 @@ public abstract class BulkContract {
   }
 
   private Erasure erasure() {
-    return new Erasure(tasks.database, operations, tasks.inserts, tasks.retention, broker);
+    return new Erasure(
+        tasks.database,
+        operations,
+        tasks.inserts,
+        tasks.retention,
+        new BrokerCopies(broker, broker.deadLetters(), broker.claimers()));
   }
 
   private BulkLoop loop() {

@@ -48,7 +48,6 @@ class LateConfirmTest {
               WarrenSettings.DEFAULT_INTAKE,
               clock,
               clock,
-              false,
               () -> 0),
           store.outbox,
           clock);

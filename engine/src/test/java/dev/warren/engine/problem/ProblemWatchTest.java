@@ -20,7 +20,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerEvent;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.connection.QueueInspection;
+import dev.warren.transport.QueueCounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class ProblemWatchTest {
   // What the next observation sees.
   private Workers workers = new Workers(true, List.of(worker("other@host", "other")), Map.of());
   private Store store = new Store(Backlog.NONE, null, null, List.of());
-  private QueueInspection.Count intake = new QueueInspection.Count(0, 1);
+  private QueueCounts intake = new QueueCounts(0, 0, 1);
   private List<ProducerInstance> producers = List.of();
 
   private List<FoundProblem> latest = List.of();
@@ -287,14 +287,14 @@ class ProblemWatchTest {
 
   @Test
   void anIntakeThatStaysFilledIsAProblemAndWorseWithoutAConsumer() {
-    intake = new QueueInspection.Count(9, 1);
+    intake = new QueueCounts(9, 0, 1);
     observe(0, IDLE);
     observe(29, IDLE);
     assertThat(codes()).isEmpty();
     observe(30, IDLE);
     assertThat(codes()).containsExactly("intake-backlog");
 
-    intake = new QueueInspection.Count(9, 0);
+    intake = new QueueCounts(9, 0, 0);
     observe(35, IDLE);
     observe(45, IDLE);
     assertThat(codes()).containsExactly("intake-unread");

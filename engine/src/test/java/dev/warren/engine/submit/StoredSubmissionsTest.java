@@ -70,7 +70,7 @@ class StoredSubmissionsTest {
       new TaskPublisher(
           this::send,
           new TaskMessages(
-              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, false, () -> 0),
+              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, () -> 0),
           store.outbox,
           clock);
   private final PublishedMarker marker = new PublishedMarker(store.outbox, clock);

@@ -43,7 +43,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single calls that one slot runs together. */
-@Tag(Ci.IN_PROCESS)
 @Tag(Ci.EACH_VERSION)
 class BatchTest {
   private static String uri;

@@ -54,7 +54,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Maps that an engine on PostgreSQL keeps. */
-@Tag(Ci.IN_PROCESS)
 @Tag(Ci.EACH_VERSION)
 class StoredMapTest {
   @TempDir private static Path blobs;
@@ -437,10 +436,8 @@ class StoredMapTest {
     }
     assertThat(blobs).isNotEmptyDirectory(); // the stored map still has the value
     try (Warren without = Warren.connect(uri)) {
-      if (!TestBroker.isInProcess()) {
-        assertThatThrownBy(() -> without.pool().share("t"))
-            .hasMessageContaining("needs a blob store");
-      }
+      assertThatThrownBy(() -> without.pool().share("t"))
+          .hasMessageContaining("needs a blob store");
     }
   }
 

@@ -22,6 +22,7 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
+import dev.warren.rabbit.deadletter.RabbitDeadLetters;
 import dev.warren.rabbit.delay.DelayMover;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.transport.DeadLetter;
@@ -71,17 +72,19 @@ class PoliciesTest {
       for (String body : List.of("one", "two", "three")) {
         amqp.put("tasks.dead", new BasicProperties(), body.getBytes(StandardCharsets.UTF_8));
       }
-      DeadLetters deadLetters = new DeadLetters(reading);
-      List<String> keys = keys(deadLetters.list("tasks", 10, 10));
+      DeadLetters deadLetters = new RabbitDeadLetters(reading);
+      List<String> keys = keys(deadLetters.list("tasks", 10, 10, all -> true));
 
       for (int i = 0; i < OFTEN; i++) {
-        assertThat(keys(deadLetters.list("tasks", 1, 10))).containsExactly(keys.get(0));
+        assertThat(keys(deadLetters.list("tasks", 1, 10, all -> true)))
+            .containsExactly(keys.get(0));
         assertThat(deadLetters.find("tasks", keys.get(1), 10)).isNotNull();
         assertThat(deadLetters.dropAll("tasks", 10, letter -> false).left()).isEqualTo(3);
       }
 
       assertThat(deadLetters.drop("tasks", keys.get(1))).isTrue();
-      assertThat(keys(deadLetters.list("tasks", 10, 10))).containsExactly(keys.get(0), keys.get(2));
+      assertThat(keys(deadLetters.list("tasks", 10, 10, all -> true)))
+          .containsExactly(keys.get(0), keys.get(2));
     }
   }
 

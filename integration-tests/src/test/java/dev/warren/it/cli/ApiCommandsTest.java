@@ -3,7 +3,6 @@ package dev.warren.it.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.cli.Main;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -30,7 +28,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A script can drive a producer: data on standard output, one line per error, and exit codes. */
-@Tag(Ci.IN_PROCESS)
 class ApiCommandsTest {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();

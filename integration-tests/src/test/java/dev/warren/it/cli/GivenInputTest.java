@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.cli.Main;
 import dev.warren.it.kit.AppJar;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.ProducerProcess;
@@ -31,7 +30,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -43,7 +41,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The command line acts on all that it is given, or says why not. REST reads the same files. */
-@Tag(Ci.IN_PROCESS)
 class GivenInputTest {
 
   private static final String QUEUE = TestBroker.uniqueName("given");

@@ -11,7 +11,6 @@ import dev.warren.autoconfigure.WarrenAutoConfiguration;
 import dev.warren.autoconfigure.WarrenHealthAutoConfiguration;
 import dev.warren.autoconfigure.WarrenMetersAutoConfiguration;
 import dev.warren.cli.Main;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -35,7 +34,6 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +48,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An operator gets from each symptom to its remedy with the command line. */
-@Tag(Ci.IN_PROCESS)
 @ExtendWith(ShortWaits.class)
 class OnCallTest {
   private static final String QUEUE = "shop";

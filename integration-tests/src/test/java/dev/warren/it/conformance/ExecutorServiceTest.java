@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.Warren;
 import dev.warren.WarrenException.PoolTerminatedException;
 import dev.warren.WarrenException.TaskFailedException;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
@@ -26,11 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pool as an {@link ExecutorService}, with a worker in a process of its own. */
-@Tag(Ci.IN_PROCESS)
 class ExecutorServiceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("executor");

@@ -45,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code imap} and {@code imap_unordered}: rows I1 to I10. */
 @Tag(Ci.MAIN_JOB)
-@Tag(Ci.IN_PROCESS)
 class ImapConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("imap");

@@ -48,7 +48,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code map}, {@code starmap} and their asynchronous forms: rows M1 to M11. */
 @Tag(Ci.MAIN_JOB)
-@Tag(Ci.IN_PROCESS)
 class MapConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("map");

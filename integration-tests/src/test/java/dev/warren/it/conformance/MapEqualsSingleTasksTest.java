@@ -12,7 +12,6 @@ import dev.warren.Warren;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WorkerPool;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.ShortLivedJvm;
 import dev.warren.it.kit.TestBroker;
@@ -32,7 +31,6 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,7 +85,6 @@ class MapEqualsSingleTasksTest {
   }
 
   @Test
-  @Tag(Ci.IN_PROCESS)
   void inThreads() throws Exception {
     try (Warren warren = Warren.local(new Scripts())) {
       compare(
@@ -99,7 +96,6 @@ class MapEqualsSingleTasksTest {
   }
 
   @Test
-  @Tag(Ci.IN_PROCESS)
   void inChildren() throws Exception {
     try (Warren warren = Warren.local()) {
       WorkerPool pool =

@@ -43,7 +43,6 @@ import org.junit.jupiter.api.Test;
  * to W3 are about pools that own their processes.
  */
 @Tag(Ci.MAIN_JOB)
-@Tag(Ci.IN_PROCESS)
 class PoolLifeCycleConformanceTest {
 
   private static final String QUEUE = TestBroker.uniqueName("life");

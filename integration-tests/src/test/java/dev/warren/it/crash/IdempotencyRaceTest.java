@@ -2,7 +2,6 @@ package dev.warren.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -24,12 +23,10 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One key, many callers at the same moment: one task. */
-@Tag(Ci.IN_PROCESS)
 class IdempotencyRaceTest {
 
   private static final int CALLERS = 64;

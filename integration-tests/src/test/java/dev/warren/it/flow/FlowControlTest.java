@@ -11,7 +11,6 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Unique;
 import dev.warren.Warren;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -36,14 +35,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Flow control with two engines on one PostgreSQL, and two workers with four slots each. */
-@Tag(Ci.IN_PROCESS)
 class FlowControlTest {
 
   private static final TaskRef<Integer> NOTE = TaskRef.of("f.note", Integer.class);

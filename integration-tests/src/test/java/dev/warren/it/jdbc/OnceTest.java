@@ -101,7 +101,7 @@ class OnceTest {
 
     Outcome first = deliver(app, Ledger.BOOK);
 
-    assertThat(first.kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(first).isInstanceOf(Outcome.Succeeded.class);
     assertThat(second.get().get()).isEqualTo(first);
     assertThat(List.of(app.ledger().runs(entry), app.effects(entry))).containsExactly(1, 1);
   }
@@ -113,11 +113,11 @@ class OnceTest {
     app.jdbc().update("insert into booking values (?)", entry);
     app.ledger().script(entry, () -> app.persist(entry));
 
-    assertThat(deliver(app, Ledger.BOOK).kind()).isEqualTo(Outcome.Kind.FAILED);
+    assertThat(deliver(app, Ledger.BOOK)).isInstanceOf(Outcome.Failed.class);
     assertThat(app.count("warren_once where task_id = '" + id + "'")).isZero();
 
     app.jdbc().update("delete from booking where entry = ?", entry);
-    assertThat(deliver(app, Ledger.BOOK).kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(deliver(app, Ledger.BOOK)).isInstanceOf(Outcome.Succeeded.class);
     assertThat(List.of(app.effects(entry), app.count("booking where entry = " + entry)))
         .containsExactly(1, 1);
   }
@@ -179,7 +179,7 @@ class OnceTest {
               return app.jdbc().update(delete, entry);
             });
 
-    assertThat(deliver(app, Ledger.BOOK).kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(deliver(app, Ledger.BOOK)).isInstanceOf(Outcome.Succeeded.class);
     assertThat(List.of(app.ledger().runs(entry), app.effects(entry))).containsExactly(2, 1);
   }
 
@@ -210,7 +210,7 @@ class OnceTest {
                       .get();
             });
 
-    assertThat(deliver(app, Ledger.BOOK).kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(deliver(app, Ledger.BOOK)).isInstanceOf(Outcome.Succeeded.class);
     assertThat(List.of(app.ledger().runs(entry), app.effects(entry))).containsExactly(2, 1);
   }
 
@@ -220,8 +220,9 @@ class OnceTest {
     LedgerContext app = site.on(UserDatabase.POSTGRESQL);
     app.ledger().script(entry, () -> assertThat(app.ledger().runs(entry)).isGreaterThan(1));
 
-    assertThat(Stream.generate(() -> deliver(app, Ledger.TRANSFER).kind()).limit(3))
-        .containsExactly(Outcome.Kind.FAILED, Outcome.Kind.SUCCEEDED, Outcome.Kind.SUCCEEDED);
+    assertThat(Stream.generate(() -> deliver(app, Ledger.TRANSFER)).limit(3))
+        .hasExactlyElementsOfTypes(
+            Outcome.Failed.class, Outcome.Succeeded.class, Outcome.Succeeded.class);
 
     app.result(app.commitNote(LedgerContext.newEntry()));
     app.awaitEmptyOutbox();
@@ -242,10 +243,10 @@ class OnceTest {
     app.ledger().script(-entry, () -> assertThat(app.ledger().runs(-entry)).isGreaterThan(1));
     Object[] chunk = {Map.of("task", "ledger.book"), List.of(entry, entry, -entry)};
 
-    assertThat(deliver(app, "celery.map", chunk).kind()).isEqualTo(Outcome.Kind.FAILED);
+    assertThat(deliver(app, "celery.map", chunk)).isInstanceOf(Outcome.Failed.class);
     Outcome again = deliver(app, "celery.map", chunk);
 
-    assertThat(again.kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(again).isInstanceOf(Outcome.Succeeded.class);
     assertThat(deliver(app, "celery.map", chunk)).isEqualTo(again);
     assertThat(List.of(app.ledger().runs(entry), app.effects(entry), app.effects(-entry)))
         .containsExactly(2, 2, 1);
@@ -262,7 +263,7 @@ class OnceTest {
     Outcome again =
         deliver(app, rest.withHeaders(Map.of(ItemPlace.HEADER, new ItemPlace(id, 1).text())));
 
-    assertThat(again.kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(again).isInstanceOf(Outcome.Succeeded.class);
     assertThat(List.of(app.effects(entry), app.effects(-entry))).containsExactly(1, 1);
   }
 
@@ -305,7 +306,7 @@ class OnceTest {
           .update(
               "insert into warren_once values ('young', 'ledger.book', 0, ?, null)",
               Long.MAX_VALUE);
-      assertThat(deliver(app, Ledger.BOOK).kind()).isEqualTo(Outcome.Kind.SUCCEEDED);
+      assertThat(deliver(app, Ledger.BOOK)).isInstanceOf(Outcome.Succeeded.class);
 
       Deadline.await("the marker is gone", Deadline.TASK, () -> app.count("warren_once") == 1);
       assertThat(app.count("warren_once where task_id = 'young'")).isOne();

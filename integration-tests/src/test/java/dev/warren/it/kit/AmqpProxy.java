@@ -127,7 +127,6 @@ public final class AmqpProxy implements AutoCloseable {
 
   /** Listens on loopback. */
   public AmqpProxy(TestBroker broker) {
-    InProcessTestBroker.refuse(broker.uri());
     this.brokerPort = broker.port();
     try {
       this.server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());

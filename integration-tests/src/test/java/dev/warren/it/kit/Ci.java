@@ -9,10 +9,7 @@ public final class Ci {
   /** Runs with a plain {@code ./warren test}. It is quick, and needs only a JDK and a broker. */
   public static final String MAIN_JOB = "main-job";
 
-  /**
-   * Needs no RabbitMQ, so CI runs it on the broker in the tests' JVM. With {@link #MAIN_JOB} or
-   * {@link #EACH_VERSION}, it runs on RabbitMQ as well.
-   */
+  /** Needs no RabbitMQ, so CI runs it without one. */
   public static final String IN_PROCESS = "in-process";
 
   /** Depends on the broker, so one share repeats it on the oldest RabbitMQ. */

@@ -36,7 +36,6 @@ public final class CommandLine implements AutoCloseable {
       Path errors = LoggedProcess.folder().resolve(TestBroker.uniqueName(name) + ".log");
       ProcessBuilder builder = new ProcessBuilder(command).redirectError(errors.toFile());
       builder.environment().putAll(environment);
-      InProcessTestBroker.refuseProcess(builder);
       return new CommandLine(LiveProcesses.register(builder.start()), errors);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -53,7 +52,6 @@ public final class CommandLine implements AutoCloseable {
               .redirectInput(new File("/dev/null"))
               .redirectOutput(printed.toFile());
       builder.environment().putAll(environment);
-      InProcessTestBroker.refuseProcess(builder);
       Process process = LiveProcesses.register(builder.start());
       boolean hasEnded = process.waitFor(Deadline.APP_START.toMillis(), TimeUnit.MILLISECONDS);
       LiveProcesses.destroyTree(process);

@@ -40,7 +40,6 @@ final class LoggedProcess {
   }
 
   static LoggedProcess start(String name, ProcessBuilder builder) {
-    InProcessTestBroker.refuseProcess(builder);
     try {
       Path folder =
           Files.createDirectories(ProjectFiles.module("integration-tests/target/it-logs"));

@@ -59,7 +59,7 @@ public final class PlainAmqp implements AutoCloseable {
       ConnectionFactory factory = new ConnectionFactory();
       factory.setUri(uri);
       factory.setAutomaticRecoveryEnabled(false);
-      return InProcessTestBroker.ONLY.at(factory, factory.getPort());
+      return factory;
     } catch (URISyntaxException | GeneralSecurityException e) {
       throw new IllegalArgumentException(e);
     }

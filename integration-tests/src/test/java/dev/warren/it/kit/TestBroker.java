@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * rabbitmq-server} that is installed.
  *
  * <p>The system property {@code warren.test.broker} chooses: {@code docker}, {@code local}, {@code
- * in-process} or {@code auto}, the default. Where {@code auto} finds neither, a test is skipped
- * with a line that says so; with the environment's {@code CI=true} it fails.
+ * none} or {@code auto}, the default. Where {@code auto} finds neither, a test is skipped with a
+ * line that says so; with the environment's {@code CI=true} it fails.
  */
 public interface TestBroker extends TestServer {
 
@@ -30,12 +30,7 @@ public interface TestBroker extends TestServer {
    * The broker that all test classes of this JVM share: use queues of your own, and break nothing.
    */
   static TestBroker shared() {
-    return isInProcess() ? InProcessTestBroker.ONLY : TestServers.BROKERS.shared();
-  }
-
-  /** Whether {@link #shared} is the broker in this JVM, and no RabbitMQ is to be started. */
-  static boolean isInProcess() {
-    return TestServers.isInProcess();
+    return TestServers.BROKERS.shared();
   }
 
   /** A running broker of the caller's own, to be stopped, killed, frozen and closed. */

@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
+import org.opentest4j.TestAbortedException;
 import org.testcontainers.DockerClientFactory;
 
 /**
@@ -40,12 +41,6 @@ final class TestServers<T extends TestServers.Closable> {
           DockerPostgres::started,
           LocalPostgres::isInstalled,
           LocalPostgres::started);
-
-  private static final String IN_PROCESS = "in-process";
-
-  static boolean isInProcess() {
-    return IN_PROCESS.equals(System.getProperty(BROKERS.property));
-  }
 
   /** What can be closed without a checked exception. */
   interface Closable extends AutoCloseable {
@@ -126,10 +121,10 @@ final class TestServers<T extends TestServers.Closable> {
           DockerClientFactory.instance().isDockerAvailable()
               ? Kind.DOCKER
               : isInstalled.getAsBoolean() ? Kind.LOCAL : Kind.NONE;
-      case IN_PROCESS -> throw InProcessTestBroker.needsRabbit();
+      case "none" -> throw new TestAbortedException("this test needs a " + sort);
       default ->
           throw new IllegalArgumentException(
-              property + " is docker, local or auto, not '" + wanted + "'");
+              property + " is docker, local, none or auto, not '" + wanted + "'");
     };
   }
 

@@ -14,6 +14,7 @@ import dev.warren.it.kit.LogLines;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.jdbc.WarrenJdbcAutoConfiguration;
 import dev.warren.producer.embed.WarrenConsoleAutoConfiguration;
+import dev.warren.transport.Transport;
 import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.pool.PoolWorker;
@@ -149,9 +150,7 @@ class GuestTest {
   }
 
   private static int consumers(ApplicationContext context) {
-    return context.getBean(InProcessBroker.class).queues(name -> name.startsWith("tasks")).stream()
-        .mapToInt(queue -> queue.consumers())
-        .sum();
+    return context.getBean(Transport.class).queueStatus("tasks").consumers();
   }
 
   @Test

@@ -115,17 +115,12 @@ class ShortPathTest {
   }
 
   @Test
-  void withoutRabbitMqATaskSendsNoMessageAndOneOfABacklogTakesAThirdOfAStatement()
-      throws Exception {
+  void withoutRabbitMqATaskOfABacklogTakesAThirdOfAStatement() throws Exception {
     try (Instance one = new Instance(url).start(Work.class);
         Instance other = new Instance(url).start(Work.class)) {
-      InProcessBroker broker = one.beans.getBean(InProcessBroker.class);
-      assertThat(cost(() -> (int) broker.callbacksSoFar(), run(one, STEPS))).isZero();
-
       List<TaskCall<Integer>> backlog = Collections.nCopies(3_000, PLAIN);
       List<AtomicInteger> runs =
           Stream.of(one, other).map(each -> each.beans.getBean(Work.class).runs()).toList();
-      long callbacks = broker.callbacksSoFar();
       try (StatementCounter counter = new StatementCounter()) {
         one.tasks().enqueueAll(backlog);
         Deadline.await(
@@ -134,7 +129,6 @@ class ShortPathTest {
             () -> runs.stream().mapToInt(AtomicInteger::get).sum() == backlog.size());
         assertThat(counter.get()).isLessThanOrEqualTo(backlog.size() * 3 / 10);
       }
-      assertThat(broker.callbacksSoFar() - callbacks).as("heartbeats").isLessThan(100);
     }
   }
 

@@ -7,7 +7,6 @@ import dev.warren.Cron;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -30,7 +28,6 @@ import tools.jackson.databind.JsonNode;
  * REST and searches see the plain JSON of a Java program's values, and an edit keeps their classes.
  */
 @NullMarked
-@Tag(Ci.IN_PROCESS)
 class HintViewsTest {
   private static final Map<String, Object> MODEL = Map.of("id", new UUID(1, 2));
   private static final String PLAIN = "{\"id\":\"00000000-0000-0001-0000-000000000002\"}";

@@ -23,7 +23,6 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WorkerPool;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.PlainAmqp;
@@ -58,7 +57,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +64,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each value here is encrypted, and each long one is a blob. The engine has neither codec. */
 @SuppressWarnings("try") // a worker only has to run
-@Tag(Ci.IN_PROCESS)
 class PayloadPathsTest {
 
   private static final String LONG = "long".repeat(50);

@@ -10,7 +10,6 @@ import dev.warren.TaskId;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +31,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What the REST API shows, and so the console, of secrets without any codec. */
-@Tag(Ci.IN_PROCESS)
 class SecretViewsTest {
 
   private static final String PIN = "pin-xyzzy";

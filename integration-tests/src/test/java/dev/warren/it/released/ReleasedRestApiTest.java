@@ -1,18 +1,15 @@
 package dev.warren.it.released;
 
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.TestBroker;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The OpenAPI document keeps its promises. */
-@Tag(Ci.IN_PROCESS)
 class ReleasedRestApiTest {
 
   private static final String DOCUMENT = "openapi.json";

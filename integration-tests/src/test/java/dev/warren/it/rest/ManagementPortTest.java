@@ -9,13 +9,11 @@ import dev.warren.it.kit.TestBroker;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators see of a producer, and strangers do not. */
-@Tag(Ci.IN_PROCESS)
 class ManagementPortTest {
 
   private static final String PROMETHEUS = "/actuator/prometheus";

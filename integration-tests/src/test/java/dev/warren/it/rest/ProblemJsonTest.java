@@ -2,13 +2,11 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.TestBroker;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whatever is wrong with a request, and whoever finds it first (the container, a filter, Spring, a
  * controller), the answer is a problem document, on both ports.
  */
-@Tag(Ci.IN_PROCESS)
 class ProblemJsonTest {
 
   private static final String TASKS = "/api/v1/tasks";

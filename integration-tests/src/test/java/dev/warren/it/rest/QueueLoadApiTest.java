@@ -2,7 +2,6 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -17,12 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** The load of a queue counts work that the queue's length does not show. */
-@Tag(Ci.IN_PROCESS)
 class QueueLoadApiTest {
 
   private static final String QUEUE = TestBroker.uniqueName("load");

@@ -27,7 +27,6 @@ import tools.jackson.databind.JsonNode;
 
 /** What a caller can ask of a task over REST: later, again, not at all; with a real worker. */
 @Tag(Ci.MAIN_JOB)
-@Tag(Ci.IN_PROCESS)
 class RestTaskLifeTest {
 
   private static final String QUEUE = TestBroker.uniqueName("rest");

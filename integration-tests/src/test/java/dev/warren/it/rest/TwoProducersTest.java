@@ -2,7 +2,6 @@ package dev.warren.it.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -24,13 +23,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Two producers on one database: whatever one of them takes or records, the other one tells. */
-@Tag(Ci.IN_PROCESS)
 class TwoProducersTest {
 
   private static final String QUEUE = TestBroker.uniqueName("two");

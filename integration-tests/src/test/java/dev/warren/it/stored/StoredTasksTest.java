@@ -55,7 +55,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** A task from Java is the same stored task as one over REST. */
-@Tag(Ci.IN_PROCESS)
 @Tag(Ci.EACH_VERSION)
 class StoredTasksTest {
 
@@ -320,7 +319,7 @@ class StoredTasksTest {
 
   @Test
   void whatAClientChangesIsInTheAudit() {
-    String caller = TestBroker.isInProcess() ? "engine:application" : "broker:client";
+    String caller = "broker:client";
     TaskId<Integer> id = tasks.enqueue(COUNT.with(tag).countdown(Duration.ofHours(1)));
     tasks.signal(id, Signal.of("approved", String.class), "not for the audit");
     tasks.cancel(id);

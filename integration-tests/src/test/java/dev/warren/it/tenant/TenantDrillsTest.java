@@ -24,7 +24,6 @@ import dev.warren.TaskStatus.Wait;
 import dev.warren.Warren;
 import dev.warren.cli.Main;
 import dev.warren.cli.exit.ExitCode;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -54,7 +53,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -62,7 +60,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Each drill goes from its symptom to its remedy by the command line alone. */
-@Tag(Ci.IN_PROCESS)
 class TenantDrillsTest {
   private static final String STORE =
       "jdbc:h2:mem:"

@@ -1,4 +1,4 @@
-package dev.warren.transport;
+package dev.warren.rabbit.deadletter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,6 +26,8 @@ import dev.warren.rabbit.HeldLetters;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.publish.Answers;
 import dev.warren.rabbit.publish.ConfirmedPublisher;
+import dev.warren.transport.DeadLetter;
+import dev.warren.transport.DeadLetters;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -38,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which messages stay in a dead-letter queue after each call. The queue is a list in memory. */
-class DeadLettersTest {
+class RabbitDeadLettersTest {
 
   private static final String DEAD = "jobs.dead";
 
@@ -47,7 +49,7 @@ class DeadLettersTest {
   private final Channel channel = mock(Channel.class);
   private final ConfirmedPublisher publisher = mock(ConfirmedPublisher.class);
   private final Broker broker = mock(Broker.class);
-  private final DeadLetters letters = new DeadLetters(broker);
+  private final DeadLetters letters = new RabbitDeadLetters(broker);
   private long lastTag;
 
   @BeforeEach
@@ -80,7 +82,7 @@ class DeadLettersTest {
 
   @Test
   void listingShowsTheOldestMessagesAndLeavesAllInTheirOrder() {
-    assertThat(letters.list("jobs", 2, 0))
+    assertThat(letters.list("jobs", 2, 0, all -> true))
         .extracting(DeadLetter::messageId)
         .containsExactly("a", "b");
     assertThat(ready).containsExactly("a", "b", "c");
@@ -159,7 +161,7 @@ class DeadLettersTest {
   }
 
   private String key(int index) {
-    return letters.list("jobs", 10, 0).get(index).key();
+    return letters.list("jobs", 10, 0, all -> true).get(index).key();
   }
 
   private void brokerAnswers(String names) {
