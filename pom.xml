@@ -61,6 +61,7 @@
     <module>examples/tutorial</module>
     <module>dist</module>
     <module>examples/shop</module>
+    <module>examples/slow-service</module>
     <module>integration-tests</module>
     <module>benchmark</module>
   </modules>

@@ -360,6 +360,17 @@ public final class TaskCall<R> implements Callable<R> {
   }
 
   /**
+   * Returns this call with a cost, such as its tokens or pages, which the rates of its {@link
+   * #limits} count. The engine refuses a cost above a limit's burst or, without one, above the
+   * count of its rate. A cost that the task declares goes before this one.
+   *
+   * @param cost 1 to 999,999,999; the default is 1
+   */
+  public TaskCall<R> cost(int cost) {
+    return stored("cost", cost);
+  }
+
+  /**
    * Returns this call as one that starts after the earlier ordered calls of its {@link #key} have
    * finished, whatever their outcome is.
    */

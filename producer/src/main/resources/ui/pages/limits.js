@@ -2,6 +2,7 @@
 import { html, nothing } from "../lib/lit-html.js";
 import { get, getTagged, remove } from "../api.js";
 import { act, withId } from "../parts/actions.js";
+import { chart } from "../parts/chart.js";
 import { create, replace } from "../parts/conflicts.js";
 import { prepare } from "../parts/dialogs.js";
 import { card, chip, count, empty, named, number, time } from "../parts/format.js";
@@ -11,25 +12,29 @@ import { keyLink, limitLink, limitLinks, retry, searchLink, skip } from "../part
 
 /**
  * @typedef {{concurrent?: number, rate?: string, burst?: number}} Rule
- * @typedef {Rule & {name: string, perKey?: Rule, admitted: number, waiting: number, closedUntil?: string, beforePause?: Rule}} Limit
+ * @typedef {{concurrent?: number, perSecond?: number}} Value
+ * @typedef {Value & {why: string, refusedAt?: string, history?: (Value & {at: string})[]}} Present
+ * @typedef {Rule & {name: string, perKey?: Rule, admitted: number, waiting: number, closedUntil?: string, beforePause?: Rule, present: Present}} Limit
  * @typedef {{queue: string, key: string, limits: string[], inOrder: boolean, waiting: number, stoppedBy: string, stoppedAt: string, isPaused?: boolean}} Key
  * @typedef {(definition: object) => Promise<unknown>} Save
  * @typedef {Omit<import("../parts/actions.js").Action, "target">} Question
- * @typedef {{query: URLSearchParams, may: (...scopes: string[]) => boolean, refresh: () => void, summary: Promise<import("../parts/summary.js").Summary>}} Page
+ * @typedef {{query: URLSearchParams, may: (...scopes: string[]) => boolean, refresh: () => void, update: () => void, state: Record<string, any>, summary: Promise<import("../parts/summary.js").Summary>}} Page
  */
 
 export const title = () => "Limits and keys";
 
 const MAX_KEYS = 50; // of a list
+const BARS = 60;
+const MIN_BAR_MILLIS = 5000;
 
 /** @param {Page} page */
 export async function load(page) {
   const [{ limits }, stopped, { overview }] = await Promise.all([get("limits"), get("keys", { stopped: true }), page.summary]);
   const chosen = page.query.get("under");
   const under = limits.find((/** @type {Limit} */ one) => one.name === chosen)?.name; // it may have been deleted
-  const { keys } = await get("keys", { under });
+  const [{ keys }, shown] = await Promise.all([get("keys", { under }), under && get(["limits", under])]);
   for (const one of keys) one.isPaused = overview?.problems.some((/** @type {any} */ { code, name }) => code === "key-paused" && name === one.key);
-  return { limits, under, stopped: stopped.keys, keys: keys.filter((/** @type {Key} */ one) => one.waiting > 0) };
+  return { limits, under, shown, stopped: stopped.keys, keys: keys.filter((/** @type {Key} */ one) => one.waiting > 0) };
 }
 
 /**
@@ -156,6 +161,32 @@ const words = ({ concurrent, rate, burst }) =>
   [concurrent !== undefined && `${number(concurrent)} at a time`, rate, burst && `burst ${number(burst)}`].filter(Boolean).join(", ") || "–";
 
 /** @param {Limit} limit */
+function allowed({ present: { concurrent, perSecond, why, refusedAt } }) {
+  if (why === "ceiling") return html`<span class="muted">its ceiling</span>`;
+  const numbers = words({ concurrent, rate: perSecond === undefined ? undefined : `${perSecond}/s` });
+  return html`${why === "probing" ? "one probe at a time" : numbers}<span class="sub">refused ${time(refusedAt)}</span>`;
+}
+
+/**
+ * Charts one number of a limit since its first change of the last hour.
+ *
+ * @param {Page} page
+ * @param {Limit} limit
+ * @param {keyof Value} field
+ * @param {string} name
+ */
+function valueCard(page, { name: limit, present: { history = [], ...now } }, field, name) {
+  if (!history.some((one) => one[field] !== undefined)) return nothing;
+  const first = Date.parse(history[0].at);
+  const step = MIN_BAR_MILLIS * Math.max(1, Math.ceil((Date.now() - first) / BARS / MIN_BAR_MILLIS));
+  const at = Array.from({ length: BARS }, (_, i) => (Math.floor(Date.now() / step) - BARS + 1 + i) * step);
+  const values = at.map((begin) => history.findLast((one) => Date.parse(one.at) < begin + step)?.[field] ?? null);
+  const title = `${name} under ${limit}`;
+  const lines = [{ name, colour: "c0", values, all: number(now[field]) }];
+  return card(title, html`<div class="body">${chart({ title, lines, at, least: 2, state: (page.state[field] ??= {}), update: page.update })}</div>`);
+}
+
+/** @param {Limit} limit */
 const use = ({ admitted, concurrent }) => (concurrent
   ? html`<progress max=${concurrent} value=${admitted} aria-label="Permits in use"></progress> ${number(admitted)} / ${number(concurrent)}`
   : number(admitted));
@@ -169,7 +200,8 @@ const limitColumns = (page) => ({
   admitted: { label: "Admitted", kind: "fit nowrap", by: (one) => one.admitted, cell: (one) => use(one) },
   waiting: { label: "Waiting", kind: "number", by: (one) => one.waiting, cell: (one) =>
     html`<a href=${searchLink(`limit:${one.name} waiting:turn`)}>${number(one.waiting)}</a>` },
-  total: { label: "In total", cell: (one) => html`${words(one)}${one.closedUntil ? html`<span class="sub">opens ${time(one.closedUntil)}</span>` : nothing}` },
+  total: { label: "Ceiling", cell: (one) => html`${words(one)}${one.closedUntil ? html`<span class="sub">opens ${time(one.closedUntil)}</span>` : nothing}` },
+  present: { label: "Now", cell: allowed },
   perKey: { label: "For each key", cell: (one) => words(one.perKey ?? {}) },
   actions: { label: unseen("Actions"), kind: "fit nowrap", cell: (one) => [
     button(page, "operate", "Change", () => change(page, one, edit)),
@@ -203,14 +235,15 @@ const stoppedColumns = (page) => ({
 
 /**
  * @param {Page} page
- * @param {{limits: Limit[], under?: string, stopped: Key[], keys: Key[]}} data
+ * @param {{limits: Limit[], under?: string, shown?: Limit, stopped: Key[], keys: Key[]}} data
  */
-export const view = (page, { limits, under, stopped, keys }) => html`
+export const view = (page, { limits, under, shown, stopped, keys }) => html`
   <div class="head"><h1>Limits and keys</h1><div class="actions">${button(page, "operate", "New limit", () => act(page, { ...edit(), target: "A new limit" }))}</div></div>
   ${stopped.length ? card("Stopped keys", table(stoppedColumns(page), stopped), stopped.length < MAX_KEYS ? nothing : html`<span class="muted">the first ${MAX_KEYS}; <a href=${searchLink(OPEN_FAILURES)}>all failed tasks</a></span>`) : nothing}
   ${card("Limits", limits.length
     ? table(limitColumns(page), limits, page)
     : empty("No limits yet", "A limit bounds how many tasks run at a time, or start in a time, over all workers."))}
+  ${shown ? [valueCard(page, shown, "concurrent", "Tasks at a time"), valueCard(page, shown, "perSecond", "Rate per second")] : nothing}
   ${card(under ? `Longest backlogs under ${under}` : "Longest backlogs",
     keys.length ? table(KEY_COLUMNS, keys) : empty("No task waits for its turn", "Tasks with a key or a limit wait here."),
     html`<span>${under ? html`<a href="#/limits">All keys</a> · ` : nothing}<a href=${searchLink(`${under ? `limit:${under} ` : ""}waiting:turn`)}>All tasks that wait</a></span>`)}`;

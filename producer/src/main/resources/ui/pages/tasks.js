@@ -73,12 +73,12 @@ export async function load(page) {
   const q = search(page.query);
   const by = /(^|\s)state:(failed|succeeded|revoked|cancell?ed|expired)/i.test(q) ? "task" : "outcome"; // one outcome is one colour
   try {
-    const [found, counts, [chart]] = await Promise.all([
+    const [found, counts, [chart, waitChart]] = await Promise.all([
       list(page),
       sourceOf(page) === everySource(page) ? page.summary.then((all) => all.counts) : optional(get(["tasks", "counts"], { source: sourceOf(page) }), {}),
-      hasChart(page) ? series(page, [{ by, q }]) : [],
+      hasChart(page) ? series(page, [{ by, q }, ...(/(^|\s)key:/i.test(q) ? [{ metric: "wait", by: "queue", limit: 1, q, isInBars: true }] : [])]) : [],
     ]);
-    return { ...found, counts, chart };
+    return { ...found, counts, chart, waitChart };
   } catch (e) {
     if (![403, 422].includes(e.status) || !page.query.get("q")) throw e;
     return { tasks: [], counts: {}, wrong: e.message }; // the form stays, so that the user can correct the search
@@ -199,6 +199,7 @@ export function view(page, data) {
       ${filters(page)}
     </div>
     ${wrong || !hasChart(page) ? nothing : html`<div class="low">${seriesCard(page, observes(page) ? "Stored and direct tasks over time" : "Tasks over time", chart, ranges(page))}</div>`}
+    ${data.waitChart ? html`<div class="low">${seriesCard(page, "Wait time", data.waitChart)}</div>` : nothing}
     ${warnings.map((text) => html`<p class="muted">${text}.</p>`)}
     ${card(hasChildren(page) ? "Newest first" : html`Newest first <span class="muted">without children</span>`, tasks.length ? table(shown, tasks) : none(page, data), tools(page, tasks))}
     <div class="head">

@@ -8,6 +8,7 @@ import { count, isoDuration, number, quoted, time, word } from "./format.js";
  * @typedef {object} Options
  * @property {string} [key]
  * @property {number} [weight]
+ * @property {number} [cost]
  * @property {boolean | "strict"} [inOrder]
  * @property {string[]} [limits]
  * @property {{key?: string, until?: string, within?: string}} [unique]
@@ -29,10 +30,11 @@ export const limitLink = (name) => html`<a href=${`#/limits?under=${encodeURICom
 export const limitLinks = (names) => names.map((name, index) => html`${index ? ", " : ""}${limitLink(name)}`);
 
 /** @param {Options} options */
-export const turnFacts = ({ key, weight, inOrder, limits, unique, debounce }) => [
+export const turnFacts = ({ key, weight, cost, inOrder, limits, unique, debounce }) => [
   ["Key", key ? html`${keyLink(key)}${weight ? `, weight ${weight}` : ""}` : null],
   ["Order", inOrder === "strict" ? "strict: a final failure stops the key" : inOrder ? "one task of the key at a time" : null],
   ["Limits", limits ? limitLinks(limits) : null],
+  ["Cost", cost ? number(cost) : null],
   ["Unique", unique && html`by ${unique.key ? html`<code>${unique.key}</code>` : "its arguments"}, ${unique.within ? `for ${isoDuration(unique.within)}` : `until it has ${unique.until}`}`],
   ["Debounce", debounce && html`by <code>${debounce.key}</code>, after ${isoDuration(debounce.quiet)} without a call, at the latest after ${isoDuration(debounce.longest)}`],
 ];
@@ -43,6 +45,7 @@ const gate = ({ limit, key }) => html`Limit ${limitLink(limit)}${key ? html`, fo
 /** @type {Record<string, (reason: Reason) => unknown>} */
 export const TURN_REASONS = {
   "limit-full": (one) => html`${gate(one)} has no free permit: ${count(one.admitted, "task holds one", "tasks hold one")}.`,
+  "limit-probing": (one) => html`${gate(one)} reopens after a refusal, and waits for its latest tasks to get through.`,
   "limit-paused": (one) => html`${gate(one)} is paused.`,
   "limit-rate": (one) => (one.until
     ? html`${gate(one)} waits for its rate, or a task has closed it. It opens ${time(one.until)}.`

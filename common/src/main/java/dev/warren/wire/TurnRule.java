@@ -14,13 +14,20 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The key and the limits that the code of a task declares. Heartbeats carry it as JSON.
+ * The key, the limits and the cost that the code of a task declares. Heartbeats carry it as JSON.
  *
  * @param parameter the name of the parameter that is the key; empty if there is none
  * @param position its place among the positional arguments
  * @param secret whether the parameter has a secret, so that the key is a digest of its argument
+ * @param cost the name of the parameter that is the cost; empty if there is none
  */
-public record TurnRule(String parameter, int position, List<String> limits, boolean secret) {
+public record TurnRule(
+    String parameter,
+    int position,
+    List<String> limits,
+    boolean secret,
+    String cost,
+    int costPosition) {
 
   /** The member of a heartbeat that has the rules by the names of their tasks. */
   public static final String MEMBER = "turns";
@@ -35,7 +42,9 @@ public record TurnRule(String parameter, int position, List<String> limits, bool
             rule.path("parameter").asString(""),
             rule.path("position").asInt(-1),
             rule.path("limits").valueStream().map(name -> name.asString("")).toList(),
-            rule.path("secret").asBoolean(false))
+            rule.path("secret").asBoolean(false),
+            rule.path("cost").asString(""),
+            rule.path("costPosition").asInt(-1))
         : null;
   }
 
@@ -43,7 +52,7 @@ public record TurnRule(String parameter, int position, List<String> limits, bool
    * Whether the argument that is the key is encoded or secret, so that the caller must name a key.
    */
   public boolean hidesKey(List<JsonNode> args, Map<String, JsonNode> kwargs) {
-    JsonNode value = argument(args, kwargs);
+    JsonNode value = argument(parameter, position, args, kwargs);
     return value != null && isHidden(value);
   }
 
@@ -51,8 +60,25 @@ public record TurnRule(String parameter, int position, List<String> limits, bool
     return Secrets.isMark(HintedJson.plain(value)) || Envelope.isIn(value);
   }
 
-  private @Nullable JsonNode argument(
+  /** Returns the argument that is the cost; null if there is none. */
+  public @Nullable JsonNode costArgument(
       List<? extends @Nullable Object> args, Map<String, ? extends @Nullable Object> kwargs) {
+    return argument(cost, costPosition, args, kwargs);
+  }
+
+  /** Returns the cost that an argument gives, rounded up and at least 1; 0 if it is no number. */
+  public static int cost(JsonNode value) {
+    JsonNode plain = HintedJson.plain(value);
+    return plain.isNumber()
+        ? (int) Math.clamp(Math.ceil(plain.numberValue().doubleValue()), 1, Turn.MAX_COST)
+        : 0;
+  }
+
+  private static @Nullable JsonNode argument(
+      String parameter,
+      int position,
+      List<? extends @Nullable Object> args,
+      Map<String, ? extends @Nullable Object> kwargs) {
     Object given =
         position >= 0 && position < args.size() ? args.get(position) : kwargs.get(parameter);
     return !parameter.isEmpty() && given instanceof JsonNode value ? value : null;
@@ -69,8 +95,12 @@ public record TurnRule(String parameter, int position, List<String> limits, bool
       List<? extends @Nullable Object> args,
       Map<String, ? extends @Nullable Object> kwargs,
       UnaryOperator<JsonNode> open) {
-    JsonNode value = argument(args, kwargs);
-    return new Turn(value == null ? "" : key(open.apply(value), secret), limits);
+    JsonNode value = argument(parameter, position, args, kwargs);
+    JsonNode amount = costArgument(args, kwargs);
+    return new Turn(
+        value == null ? "" : key(open.apply(value), secret),
+        limits,
+        amount == null ? 0 : cost(open.apply(amount)));
   }
 
   /** The key that an argument gives; empty if it is null, encoded or secret. */

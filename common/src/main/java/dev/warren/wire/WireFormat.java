@@ -66,6 +66,9 @@ public final class WireFormat {
   /** The header with the time since when no worker knows the task, as ISO-8601. */
   public static final String UNKNOWN_SINCE = "warren_unknown_since";
 
+  /** The header of an unknown task whose wait a worker has logged. */
+  public static final String UNKNOWN_REPORTED = "warren_unknown_reported";
+
   /** The header with the queue to which a worker forwards the message. */
   public static final String FORWARD_TO = "warren_forward_to";
 

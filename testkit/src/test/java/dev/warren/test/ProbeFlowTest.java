@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.StoredTasks;
 import dev.warren.TaskId;
 import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
 import dev.warren.Unique;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
@@ -52,6 +53,14 @@ class ProbeFlowTest {
       }
     }
 
+    @Task(value = "scan", key = "tenant", cost = "pages", limits = "ocr")
+    public void scan(String tenant, int pages) {
+      note(tenant + pages);
+    }
+
+    @Task(value = "rare", rateLimit = "1/h")
+    public void rare() {}
+
     @Task("loop")
     public void loop() {
       tasks.enqueue(LOOP.with().key("a").inOrder());
@@ -78,6 +87,38 @@ class ProbeFlowTest {
     probe.advance(ofMinutes(5));
 
     assertThat(journal).containsExactly("a@0", "b@0", "a@60");
+  }
+
+  @Test
+  void theItemsOfAMapHaveTheKeyAndTheCostThatTheirTaskDeclares() {
+    probe.limit("ocr", Map.of("rate", "60/m"));
+    TaskRef<Object> scan = TaskRef.of("scan", Object.class);
+    assertThatThrownBy(() -> tasks.enqueue(scan.with("a", 61)))
+        .hasMessageContaining("never allows more than 60");
+    tasks.map(scan.with("a"), List.of(30, 20, 10));
+    tasks.map(scan.with("b"), List.of(5));
+
+    probe.advance(ofMinutes(2));
+
+    assertThat(journal).containsExactly("a30@0", "b5@30", "a20@35", "a10@55");
+  }
+
+  @Test
+  void tasksThatTheirWorkerPutsOffHoldNoPermit() {
+    probe.limit("one", Map.of("concurrent", 1));
+    TaskRef<Object> rare = TaskRef.of("rare", Object.class);
+    tasks.enqueue(rare.with().limits("one"));
+    TaskId<Object> later = tasks.enqueue(rare.with().limits("one"));
+    TaskId<Object> unknown = tasks.enqueue(TaskRef.of("gone", Object.class).with().limits("one"));
+    tasks.enqueue(NOTE.with("known").limits("one"));
+
+    probe.advance(ofSeconds(5));
+    assertThat(journal).containsExactly("known@0");
+
+    probe.advance(ofMinutes(11));
+    assertThat(tasks.find(unknown).orElseThrow().state()).isEqualTo(TaskStatus.State.FAILED);
+    probe.advance(ofMinutes(120));
+    assertThat(tasks.find(later).orElseThrow().state()).isEqualTo(TaskStatus.State.SUCCEEDED);
   }
 
   @Test

@@ -48,7 +48,8 @@ public final class RetryLater extends RuntimeException {
 
   /**
    * Returns this exception as one that also closes a limit of the task for the wait, so that no
-   * other task under it starts. That holds even if no retry is left.
+   * other task under it starts. That holds even if no retry is left. The limit then lowers itself
+   * to what its partner takes, reopens gradually, and climbs back to its number.
    */
   public RetryLater closing(String limit) {
     return new RetryLater(after, String.valueOf(getMessage()), limit, false);

@@ -175,4 +175,11 @@ public @interface Task {
    * chunk from a Celery client, a task with followers, or a replacement.
    */
   String[] limits() default {};
+
+  /**
+   * The name of a numeric parameter whose value is the task's cost, such as its tokens or pages.
+   * The rates of its limits count that value, rounded up and at least 1. It is stored unencrypted.
+   * Empty to leave the cost to callers.
+   */
+  String cost() default "";
 }

@@ -26,6 +26,12 @@ final class FlowFlags {
       description = "The key's share of the turns. Default: 1")
   private @Nullable Integer weight;
 
+  @Option(
+      names = "--cost",
+      paramLabel = "N",
+      description = "What the rates of its limits count. Default: 1")
+  private @Nullable Integer cost;
+
   @Option(names = "--in-order", description = "One task of the key at a time, in order")
   private boolean inOrder;
 
@@ -97,6 +103,7 @@ final class FlowFlags {
     Map<String, String> options = new LinkedHashMap<>();
     JsonText.put(options, "key", key);
     JsonText.put(options, "weight", weight);
+    JsonText.put(options, "cost", cost);
     if (inOrder || strictlyInOrder) {
       options.put("inOrder", strictlyInOrder ? JsonText.quoted("strict") : "true");
     }

@@ -106,7 +106,7 @@ public final class LimitCommands {
     }
   }
 
-  @Command(name = "list", description = "Lists the limits with their use.")
+  @Command(name = "list", description = "Lists the limits with their use, and what they allow now.")
   static final class ListLimits extends ApiCommand {
     @Override
     public Integer call() {
@@ -114,7 +114,8 @@ public final class LimitCommands {
       return showList(
           answer,
           "limits",
-          Column.of("name", "admitted", "waiting", "concurrent", "rate", "burst", "perKey"));
+          Column.of(
+              "name", "admitted", "waiting", "concurrent", "rate", "burst", "perKey", "present"));
     }
   }
 

@@ -22,7 +22,7 @@ public record Column(String title, boolean isTime) {
    * Warren's own lists and maps, which people see without JSON's marks. Users' values keep them.
    */
   private static final Set<String> PLAIN =
-      Set.of("beforePause", "limits", "perKey", "runnableBy", "skipped");
+      Set.of("beforePause", "limits", "perKey", "present", "runnableBy", "skipped");
 
   /**
    * Returns columns for the fields of these names. Names that end with {@code At} are timestamps.
@@ -63,7 +63,10 @@ public record Column(String title, boolean isTime) {
       Stream<String> parts =
           value.isArray()
               ? value.valueStream().map(Column::plain)
-              : value.propertyStream().map(one -> one.getKey() + " " + plain(one.getValue()));
+              : value
+                  .propertyStream()
+                  .filter(one -> !one.getKey().equals("history"))
+                  .map(one -> one.getKey() + " " + plain(one.getValue()));
       return parts.collect(Collectors.joining(", "));
     }
     return title.equals("error") && value.has("type") && value.has("message")

@@ -120,6 +120,7 @@ record CallCheck(UUID id, TaskCall<?> call, Instant now) {
     switch (name) {
       case "maxRetries" -> between(name, value, 0, OptionRules.MOST_RETRIES);
       case "weight" -> between(name, value, 1, OptionRules.MOST_WEIGHT);
+      case "cost" -> between(name, value, 1, Turn.MAX_COST);
       case "key" -> text(name, value);
       case "labels" -> labels(value);
       case "limits" ->

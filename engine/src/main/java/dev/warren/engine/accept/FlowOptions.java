@@ -36,7 +36,8 @@ record FlowOptions(FieldErrors errors) {
         body.inOrder() == null ? Flow.Order.NONE : reader.order(body.inOrder()),
         body.limits() == null ? List.of() : reader.limits(body.limits()),
         body.unique() == null ? null : reader.unique(body.unique()),
-        body.debounce() == null ? null : reader.debounce(body.debounce()));
+        body.debounce() == null ? null : reader.debounce(body.debounce()),
+        body.cost());
   }
 
   /** Adds what the task's code declares, and checks what depends on that. */
@@ -48,12 +49,40 @@ record FlowOptions(FieldErrors errors) {
         errors.add(
             options.flow().limits().contains(limit) ? AT + "limits" : "/task",
             "needs a limit, but " + FlowRules.unknown(OneLine.of(limit)));
+      } else if (flow.cost() != null) {
+        long max = rules.maxCost(limit, flow.key(), flow.cost());
+        if (flow.cost() > max) {
+          errors.add(
+              AT + "cost",
+              "is %d, but limit '%s' never allows more than %d at once; split the task, or raise that limit's rate or burst"
+                  .formatted(flow.cost(), limit, max));
+        }
       }
     }
     if (flow.order() != Flow.Order.NONE && flow.key().isEmpty()) {
       errors.add(AT + "inOrder", "needs /options/key, within which the order holds");
     }
     return declared == null ? options : options.withFlow(flow);
+  }
+
+  /**
+   * Returns what a task's code declares for a call. The call's own cost stands in for its argument.
+   */
+  static Turn declared(TurnRule rule, NewTask call, ArrivalCipher cipher, FieldErrors errors) {
+    Flow flow = call.options().flow();
+    // A key is clear text, so a caller's own key goes before an argument that it has encrypted.
+    boolean opensKey = flow.key().isEmpty() && rule.hidesKey(call.args(), call.kwargs());
+    String key =
+        rule.of(call.args(), call.kwargs(), opensKey ? cipher::open : value -> value).key();
+    JsonNode amount = rule.costArgument(call.args(), call.kwargs());
+    int cost = amount == null ? 0 : TurnRule.cost(cipher.open(amount));
+    if (cost == 0 && !rule.cost().isEmpty() && flow.cost() == null) {
+      errors.add(
+          AT + "cost",
+          "is required, because the task's cost '%s' is missing, encoded or no number"
+              .formatted(OneLine.of(rule.cost())));
+    }
+    return new Turn(key, rule.limits(), cost);
   }
 
   /** Equal values have different envelopes, so an encoded argument cannot serve as a key. */

@@ -13,6 +13,7 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskOrigin;
 import dev.warren.wire.OptionRules;
+import dev.warren.wire.Turn;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.Timestamps;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -91,6 +92,11 @@ public record OptionsBody(
         @ErrorDetail("must be an integer from 1 to " + MOST_WEIGHT)
         @Schema(description = "the share of its key in the turns. Default: 1")
         @Nullable Integer weight,
+    @Min(1)
+        @Max(Turn.MAX_COST)
+        @ErrorDetail("must be an integer from 1 to " + Turn.MAX_COST)
+        @Schema(description = "what the rates of its limits count, such as tokens. Default: 1")
+        @Nullable Integer cost,
     @Schema(
             oneOf = {Boolean.class, String.class},
             description =

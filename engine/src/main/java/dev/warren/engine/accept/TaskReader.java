@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -228,14 +229,16 @@ public final class TaskReader implements Destinations {
             ? TaskOptions.NONE
             : labels.addTo(ignored.addTo(call.options().toOptions(asOf, errors)), errors);
     NewTask given = new NewTask(name, args, kwargs, queue, options);
-    // A key is clear text, so a caller's own key goes before an argument that it has encrypted.
     NewTask keyed =
         rule != null && options.flow().key().isEmpty() && rule.hidesKey(args, kwargs)
             ? given.with(cipher::open)
             : given;
     options =
         FlowOptions.completed(
-            options, rule == null ? null : rule.of(keyed.args(), keyed.kwargs()), flows, errors);
+            options,
+            rule == null ? null : FlowOptions.declared(rule, given, cipher, errors),
+            flows,
+            errors);
     JsonNode sealed = cipher.call(body);
     NewTask task =
         compared(new NewTask(name, args, kwargs, queue, options).calling(sealed), given, cipher);
@@ -357,6 +360,26 @@ public final class TaskReader implements Destinations {
     TurnRule rule = flows.declared(task);
     return FlowOptions.completed(
         read, rule == null ? null : new Turn("", rule.limits()), flows, errors);
+  }
+
+  /**
+   * Returns a function from the arguments of a group's item to its flow control, with the key and
+   * the cost that its task declares. The function throws as {@link #read(JsonNode)}.
+   */
+  public Function<List<JsonNode>, Flow> ofItems(String task, TaskOptions group) {
+    TurnRule rule = flows.declared(task);
+    if (rule == null || (rule.parameter().isEmpty() && rule.cost().isEmpty())) {
+      return _ -> group.flow();
+    }
+    ArrivalCipher cipher = ownCipher();
+    return args -> {
+      FieldErrors errors = new FieldErrors();
+      Turn turn =
+          FlowOptions.declared(rule, new NewTask(task, args, Map.of(), "", group), cipher, errors);
+      TaskOptions options = FlowOptions.completed(group, turn, flows, errors);
+      errors.raise();
+      return options.flow();
+    };
   }
 
   /** The queue's name. The error text lists the known queues, also for a wrong type. */

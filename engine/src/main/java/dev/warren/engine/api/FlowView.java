@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record FlowView(
     @Nullable String key,
     @Nullable Integer weight,
+    @Nullable Integer cost,
     @Schema(oneOf = {Boolean.class, String.class}) @Nullable Object inOrder,
     @Nullable List<String> limits,
     @Nullable UniqueView unique,
@@ -37,6 +38,7 @@ public record FlowView(
     return new FlowView(
         flow.key(),
         flow.weight() == 1 ? null : flow.weight(),
+        flow.cost(),
         switch (flow.order()) {
           case NONE -> null;
           case LOOSE -> true;

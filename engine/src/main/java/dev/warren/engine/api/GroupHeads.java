@@ -7,7 +7,10 @@ import dev.warren.engine.durable.GroupEnd;
 import dev.warren.engine.group.NewGroup;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskOptions;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,13 +18,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads what a group has beside its items. Thread-safe; never blocks. */
 public record GroupHeads(TaskReader tasks, RequestBinder binder, WarrenSettings settings) {
 
+  Function<List<JsonNode>, Flow> ofItems(String task, TaskOptions options) {
+    return tasks.ofItems(task, options);
+  }
+
   NewGroup read(JsonNode fields, FieldErrors errors) {
     GroupHeadBody head = binder.bind(fields, GroupHeadBody.class, errors);
     String task = TaskReader.itemsTask(head.task(), errors);
     String queue = tasks.queue(head.queue(), errors);
     TaskOptions options = tasks.options(task, head.options(), errors);
     int chunkSize = NewGroup.chunkSize(head.chunkSize(), options, errors);
-    return new NewGroup(task, queue, options, head.star(), chunkSize, end(head, errors));
+    return new NewGroup(
+        task, queue, options, head.star(), chunkSize, end(head, errors), ofItems(task, options));
   }
 
   private @Nullable GroupEnd end(GroupHeadBody head, FieldErrors errors) {

@@ -188,13 +188,17 @@ public record GroupsApi(
   private GroupItems.Page<JsonNode> copyFailed(TaskGroup source, int from, UUID id, int first) {
     GroupItems.Failed found = new GroupItems(store).failed(source.id(), from);
     StoredTask part = found.part();
+    TaskOptions options =
+        part == null ? TaskOptions.NONE : Resubmission.untimed(part.options(), TaskOrigin.CALL);
     NewGroup group =
         new NewGroup(
             source.task(),
             source.queue(),
-            part == null ? TaskOptions.NONE : Resubmission.untimed(part.options(), TaskOrigin.CALL),
+            options,
             part != null && Objects.requireNonNull(part.part()).star(),
-            source.chunkSize());
+            source.chunkSize(),
+            null,
+            heads.ofItems(source.task(), options));
     add(id, group, first, found.page().items());
     return found.page();
   }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.engine.flow.FlowReads;
+import dev.warren.engine.flow.Gate;
 import dev.warren.engine.flow.KeyLimits;
 import dev.warren.engine.flow.Limit;
 import dev.warren.engine.flow.LimitBody;
+import dev.warren.engine.flow.LimitHistory;
 import dev.warren.engine.flow.Limits;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.wire.OptionRules;
@@ -45,7 +47,34 @@ public record LimitsApi(
       int admitted,
       long waiting,
       @Nullable Instant closedUntil,
-      @Nullable RuleView beforePause) {
+      @Nullable RuleView beforePause,
+      PresentView present) {
+
+    /**
+     * What a limit allows now. Its own numbers are the ceiling.
+     *
+     * @param concurrent absent for any number, as is {@code perSecond}
+     * @param why {@code ceiling}, {@code lowered} after a refusal, or {@code probing} while no task
+     *     has got through since one
+     * @param history the changes of the last hour; only in the view of one limit
+     */
+    @JsonInclude(Include.NON_NULL)
+    public record PresentView(
+        @Nullable Integer concurrent,
+        @Nullable Double perSecond,
+        String why,
+        @Nullable Instant refusedAt,
+        @Nullable List<LimitHistory.LimitValue> history) {
+
+      static PresentView of(Gate.Value value, @Nullable List<LimitHistory.LimitValue> history) {
+        String why =
+            value.refusedAt() == null
+                ? "ceiling"
+                : value.closedSince() == null ? "lowered" : "probing";
+        return new PresentView(
+            value.concurrent(), value.perSecond(), why, value.refusedAt(), history);
+      }
+    }
 
     /** The total of a limit, or its part for each key. */
     @JsonInclude(Include.NON_NULL)
@@ -57,7 +86,8 @@ public record LimitsApi(
       }
     }
 
-    static LimitView of(String name, FlowReads.Use use) {
+    static LimitView of(
+        String name, FlowReads.Use use, @Nullable List<LimitHistory.LimitValue> history) {
       Limit.Rule perKey = use.limit().perKey();
       Limit.Rule beforePause = use.limit().beforePause();
       return new LimitView(
@@ -67,7 +97,8 @@ public record LimitsApi(
           use.admitted(),
           use.waiting(),
           use.closedUntil(),
-          beforePause == null ? null : RuleView.of(beforePause));
+          beforePause == null ? null : RuleView.of(beforePause),
+          PresentView.of(use.value(), history));
     }
   }
 
@@ -99,7 +130,7 @@ public record LimitsApi(
   /** Returns all limits, by name. */
   public List<LimitView> list() {
     return reads.uses(clock.instant()).entrySet().stream()
-        .map(one -> LimitView.of(one.getKey(), one.getValue()))
+        .map(one -> LimitView.of(one.getKey(), one.getValue(), null))
         .toList();
   }
 
@@ -112,7 +143,7 @@ public record LimitsApi(
     if (use == null) {
       throw unknown(name);
     }
-    return new Tagged(LimitView.of(name, use), use.limit().entityTag());
+    return new Tagged(LimitView.of(name, use, reads.history(name)), use.limit().entityTag());
   }
 
   /** Creates or replaces a limit from a {@link LimitBody}. Returns whether it is new. */

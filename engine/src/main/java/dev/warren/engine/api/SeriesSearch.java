@@ -17,13 +17,14 @@ import java.util.stream.Collectors;
 /**
  * A search for tasks, as far as it applies to their counts.
  *
- * @param filter its conditions on queue, task and worker
+ * @param filter its conditions on queue, task, worker and key
  * @param ends the final states that it names; empty if it names no state, or only others
  * @param ignored the fields that do not apply
  */
 record SeriesSearch(TaskFilter filter, Set<TaskOutcome> ends, List<String> ignored) {
 
-  private static final Set<Field> KNOWN = EnumSet.of(Field.QUEUE, Field.TASK, Field.WORKER);
+  private static final Set<Field> KNOWN =
+      EnumSet.of(Field.QUEUE, Field.TASK, Field.WORKER, Field.KEY);
 
   static SeriesSearch of(TaskFilter search) {
     List<Condition> all = search.conditions();

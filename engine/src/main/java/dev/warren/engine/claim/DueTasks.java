@@ -262,5 +262,13 @@ public final class DueTasks {
         .param("unknown", TaskError.NOT_REGISTERED)
         .param("names", SqlValues.texts(names))
         .update();
+    database
+        .standalone(
+            "update turn_request set due_at = :now where due_at > :now and kind = 'TURN' and task_id in (select id from task"
+                + " where state = 'RETRYING' and error_type = :unknown and task = any(:names))")
+        .param("now", SqlValues.time(now))
+        .param("unknown", TaskError.NOT_REGISTERED)
+        .param("names", SqlValues.texts(names))
+        .update();
   }
 }

@@ -108,6 +108,17 @@ public final class HandedOutTasks {
     Instant now = DatabaseTime.micros(clock.instant());
     database.rowCache().evict(locked);
     claims.revokeCancelled(locked, now);
+    makeDue(database, after, locked, why, now);
+  }
+
+  /** Makes tasks due again that this transaction has locked. */
+  public static void makeDue(
+      Database database,
+      AfterCommit after,
+      List<UUID> locked,
+      Function<UUID, GiveBack> why,
+      Instant now) {
+    database.rowCache().evict(locked);
     List<StoredTask> tasks =
         new TaskReads(database)
             .findAll(locked).stream().filter(task -> !task.state().isFinished()).toList();
@@ -122,7 +133,7 @@ public final class HandedOutTasks {
             .toList());
     after.changed(due);
     after.due(due.stream().filter(task -> why.apply(task.id()).delay().isZero()).toList());
-    if (tasks.size() < locked.size()) {
+    if (tasks.size() < locked.size() || tasks.stream().anyMatch(StoredTask::takesTurns)) {
       after.wakeAdmission(false);
     }
   }
@@ -158,7 +169,7 @@ public final class HandedOutTasks {
     return draft.done();
   }
 
-  /** A delayed task is heard of in the future, so the admission gives its place to another. */
+  /** A delayed task is heard of in the future, so the admission takes its place and its permits. */
   private static void bind(ParameterBinder to, StoredTask task, GiveBack why, Instant now)
       throws SQLException {
     Instant later = why.delay().isZero() ? null : now.plus(why.delay());

@@ -244,7 +244,8 @@ public final class OutboxClaims {
       database
           .sql(
               """
-              update task set publish_at = null, heard_at = :now, due_at = null, accepted = true,
+              update task set publish_at = null, heard_at = :now, accepted = true,
+                due_at = case when state = 'RETRYING' and error_type = 'NotRegistered' then due_at end,
                 state = case when state = 'SCHEDULED' then 'QUEUED' else state end
               where id = any(:ids)
               """,

@@ -8,8 +8,10 @@ import dev.warren.engine.task.ScheduledTick;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
+import dev.warren.engine.task.TaskState;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.RetryBudget;
+import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.Turn;
@@ -58,6 +60,7 @@ public record TaskMessages(
    */
   private static final Duration SAME_TIME = Duration.ofSeconds(2);
 
+  private static final Duration UNKNOWN_LOGGED_WITHIN = Duration.ofSeconds(3);
   private static final Duration LONGEST_TRACE = Duration.ofHours(1);
 
   /**
@@ -79,6 +82,16 @@ public record TaskMessages(
     }
     if (task.takesTurns()) {
       more.put(Turn.HEADER, options.flow().turn().text());
+    }
+    Instant unknownSince = task.dueAt();
+    if (unknownSince != null
+        && task.state() == TaskState.RETRYING
+        && task.error() != null
+        && task.error().type().equals(TaskError.NOT_REGISTERED)) { // a worker has given it back
+      more.put(WireFormat.UNKNOWN_SINCE, unknownSince.toString());
+      if (clock.instant().isAfter(unknownSince.plus(UNKNOWN_LOGGED_WITHIN))) {
+        more.put(WireFormat.UNKNOWN_REPORTED, true);
+      }
     }
     if (losses > 0) {
       more.put(WireFormat.LOST_ATTEMPTS, losses);

@@ -193,6 +193,7 @@ record ChildCalls(StepTables tables, StepMachine.CallRules calls, Instant now) {
         .put("softTimeLimit", IntakeFormat.seconds(workflow.softTimeLimit()))
         .put("timeLimit", IntakeFormat.seconds(workflow.timeLimit()));
     Flow flow = workflow.flow();
+    options.put("cost", flow.cost());
     if (!flow.limits().isEmpty()) {
       flow.limits().forEach(options.putArray("limits")::add);
       if (!flow.key().isEmpty()) { // a limit counts by key

@@ -30,6 +30,8 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.RepairState;
 import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,6 +71,15 @@ public final class Repairs {
       where error_type not in ('%s', '%s', 'RetryLater') group by task
       """
           .formatted(TaskError.NOT_REGISTERED, TaskError.SNOOZE);
+
+  /** A snooze counts as an attempt, and not as a retry. */
+  private static final String SNOOZING =
+      """
+      select task, count(*) as tasks, sum(retries) as failures from (
+        select task, error_type, attempts, retries, submitted_at, eta from task where state = 'RETRYING' limit 20000) waiting
+      where error_type = :snooze and attempts - retries >= :snoozes and coalesce(eta, submitted_at) < :before
+      group by task
+      """;
 
   private final Database database;
   private final StepStore store;
@@ -237,13 +248,24 @@ public final class Repairs {
         });
   }
 
+  /** As {@link #retrying}, for the tasks that were due before a time and have snoozed so often. */
+  public List<Retrying> snoozing(Instant before, int snoozes) {
+    return database
+        .standalone(SNOOZING)
+        .param("snooze", TaskError.SNOOZE)
+        .param("snoozes", snoozes)
+        .param("before", SqlValues.time(before))
+        .query(Repairs::retryingOf)
+        .list();
+  }
+
+  private static Retrying retryingOf(ResultSet row, int index) throws SQLException {
+    return new Retrying(TaskRows.text(row, "task"), row.getLong("tasks"), row.getLong("failures"));
+  }
+
   /** Returns the tasks that wait for a retry, by name. In a storm, it counts only some of them. */
   public List<Retrying> retrying() {
-    return database
-        .standalone(RETRYING)
-        .query((row, index) ->
-            new Retrying(TaskRows.text(row, "task"), row.getLong("tasks"), row.getLong("failures")))
-        .list();
+    return database.standalone(RETRYING).query(Repairs::retryingOf).list();
   }
 
   /**

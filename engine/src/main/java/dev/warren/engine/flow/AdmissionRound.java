@@ -59,6 +59,10 @@ public final class AdmissionRound {
   private static final String PLAIN_INDEX_SCANS =
       "set_config('enable_bitmapscan', 'off', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true), set_config('plan_cache_mode', 'force_generic_plan', true)";
 
+  /** The server ends the session of an engine that freezes with the lock, so the others go on. */
+  private static final String SHORT_STANDSTILL =
+      ", set_config('idle_in_transaction_session_timeout', '1500ms', true)";
+
   private static final Duration NEVER = Duration.ofDays(1);
 
   private final Database database;
@@ -106,7 +110,7 @@ public final class AdmissionRound {
     database
         .sql(
             "select %s from admission_lock where one = 1 for update"
-                .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS : "one"))
+                .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS + SHORT_STANDSTILL : "one"))
         .query(row -> {});
   }
 
@@ -143,7 +147,7 @@ public final class AdmissionRound {
       Gates gates = limits.gates(now);
       LaneRows lanes = new LaneRows(database);
       TurnChanges changes = new TurnChanges(database, lanes, gates, now);
-      changes.countPermits();
+      changes.countPermits(true);
       // After the permits, because a task that has just ended may close its limit.
       Timers timers = timers(now);
       if (!changes.freed().isEmpty() && !timers.request.isAfter(TurnRequests.FIRST)) {
@@ -159,13 +163,14 @@ public final class AdmissionRound {
       Choice choice =
           new Choice(
               gates,
+              new HeadCosts(turns),
               lanes::ready,
               queue -> queues.window.applyAsInt(queue) - changes.unstarted(queue));
       List<UUID> admitted = heads(choice.of(lanes.sets(), MOST_ADMITTED));
-      turns.admit(admitted);
+      turns.admit(admitted, now);
       lanes.write();
       lanes.writeSets();
-      limits.write(gates);
+      limits.write(gates, now);
       List<Parked> parked = lockParked(admitted);
       List<Claim> claims = publish(parked, queues, now);
       if (hasDue || claims.size() < parked.size()) {
@@ -235,7 +240,7 @@ public final class AdmissionRound {
       (lease == null ? due : leased).add(task.id);
       until = lease == null ? until : lease;
     }
-    database.batch(
+    database.batchAtOnce(
         "update task set publish_at = ? where id = ?", due, (to, id) -> to.timestamp(now).id(id));
     return new TaskReads(database).leased(leased, DatabaseTime.micros(until));
   }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Choice {
 
   private final Gates gates;
+  private final HeadCosts costs;
   private final BiFunction<LaneSet, Integer, List<Lane>> ready;
   private final ToIntFunction<String> window;
   private final Map<String, Integer> rooms = new HashMap<>();
@@ -40,9 +41,13 @@ public final class Choice {
    * @param ready reads up to so many lanes of a set, those with the lowest pass
    * @param window how many more tasks a queue takes
    */
-  public Choice(
-      Gates gates, BiFunction<LaneSet, Integer, List<Lane>> ready, ToIntFunction<String> window) {
+  Choice(
+      Gates gates,
+      HeadCosts costs,
+      BiFunction<LaneSet, Integer, List<Lane>> ready,
+      ToIntFunction<String> window) {
     this.gates = gates;
+    this.costs = costs;
     this.ready = ready;
     this.window = window;
   }
@@ -77,11 +82,16 @@ public final class Choice {
     }
     for (Gate gate : gates.of(set.limits, null)) {
       room = Math.min(room, gate.room());
-      if (gate.block() == Gate.Block.CLOSED && (next == null || gate.openAt().isBefore(next))) {
-        next = gate.openAt();
-      }
+      wakeFor(gate);
     }
     return room;
+  }
+
+  private void wakeFor(Gate gate) {
+    Instant opensAt = gate.opensAt();
+    if (opensAt != null && (next == null || opensAt.isBefore(next))) {
+      next = opensAt;
+    }
   }
 
   /** A key that is at its limit stays in its set, with up to two lanes. */
@@ -98,8 +108,15 @@ public final class Choice {
     for (Lane lane = line.lanes.poll(); lane != null; lane = line.lanes.poll()) {
       List<Gate> its = gates.of(line.set.limits, lane.key);
       Gate closed = its.stream().filter(gate -> gate.block() != null).findFirst().orElse(null);
+      int cost =
+          closed == null && its.stream().anyMatch(Gate::countsCost)
+              ? costs.of(lane, chosen.getOrDefault(lane, 0), line.lanes)
+              : 1;
+      if (cost > 1) {
+        closed = lackingTokens(its, cost);
+      }
       if (closed == null) {
-        its.forEach(Gate::admit);
+        its.forEach(gate -> gate.admit(cost));
         rooms.merge(lane.queue, -1, Integer::sum);
         chosen.merge(lane, 1, Integer::sum);
         lane.waiting--;
@@ -110,12 +127,29 @@ public final class Choice {
         }
         return true;
       }
+      wakeFor(closed);
+      if (closed.id().key() == null) {
+        return false; // the lane stays the first of its set
+      }
       if (closed.restsUntil() != null) {
         lane.notBefore = closed.restsUntil();
         hasMore = true; // other lanes move up
       }
     }
     return false;
+  }
+
+  /**
+   * Asks the gates of the key first, so that a task which waits for those holds no other key up.
+   */
+  private static @Nullable Gate lackingTokens(List<Gate> gates, int cost) {
+    for (Gate gate :
+        gates.stream().sorted(Comparator.comparing(one -> one.id().key() == null)).toList()) {
+      if (!gate.reserve(cost)) {
+        return gate;
+      }
+    }
+    return null;
   }
 
   /** When a limit opens that has held tasks back; null if none has. */
@@ -126,7 +160,7 @@ public final class Choice {
   /** Whether a window is full, or a rate keeps places for tasks that have not started. */
   public boolean awaitsStarts() {
     return rooms.values().stream().anyMatch(room -> room <= 0)
-        || gates.all().stream().anyMatch(Gate::hasUnstarted);
+        || gates.all().stream().anyMatch(Gate::awaitsStarts);
   }
 
   /** Whether another choice may find more tasks at once. */

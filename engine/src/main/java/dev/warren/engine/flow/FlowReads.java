@@ -56,7 +56,8 @@ public final class FlowReads {
    *
    * @param closedUntil the time of its next token, if it has to wait for that
    */
-  public record Use(Limit limit, int admitted, long waiting, @Nullable Instant closedUntil) {}
+  public record Use(
+      Limit limit, int admitted, long waiting, @Nullable Instant closedUntil, Gate.Value value) {}
 
   /**
    * The waiting tasks of a key.
@@ -88,7 +89,7 @@ public final class FlowReads {
 
   private Gates gates(Instant now) {
     Gates gates = limits.gates(now);
-    new TurnChanges(database, new LaneRows(database), gates, now).countPermits();
+    new TurnChanges(database, new LaneRows(database), gates, now).countPermits(false);
     return gates;
   }
 
@@ -119,7 +120,7 @@ public final class FlowReads {
     Map<String, List<LaneSet>> byQueue =
         lanes.sets().stream().collect(Collectors.groupingBy(set -> set.queue));
     byQueue.forEach((queue, sets) ->
-        new Choice(gates(now), lanes::ready, any -> MOST_COUNTED)
+        new Choice(gates(now), new HeadCosts(turns), lanes::ready, any -> MOST_COUNTED)
             .of(sets, MOST_COUNTED)
             .values()
             .forEach(count -> counts.merge(queue, (long) count, Long::sum)));
@@ -150,10 +151,31 @@ public final class FlowReads {
                 Objects.requireNonNull(all.get(name)),
                 gate.admitted(),
                 waiting.getOrDefault(name, 0L),
-                gate.openAt().isAfter(now) ? gate.openAt() : null));
+                gate.openAt().isAfter(now) ? gate.openAt() : null,
+                gate.value()));
       }
       return uses;
     });
+  }
+
+  /** Returns the limits that are closed or probe, and have let no task through since a time. */
+  public SortedMap<String, Use> closedSince(Instant since, Instant now) {
+    if (!database.read(
+        () -> database.exists("select 1 from gate where gate_key = '' and adaptive is not null"))) {
+      return new TreeMap<>();
+    }
+    SortedMap<String, Use> uses = uses(now);
+    uses.values()
+        .removeIf(use ->
+            use.value.closedSince() == null
+                || use.value.closedSince().isAfter(since)
+                || (use.waiting == 0 && use.closedUntil == null));
+    return uses;
+  }
+
+  /** Returns the values that a limit has had in the last hour, the oldest first. */
+  public List<LimitHistory.LimitValue> history(String limit) {
+    return new LimitHistory(database).of(limit);
   }
 
   /**

@@ -15,6 +15,11 @@ public interface FlowRules {
       }
 
       @Override
+      public long maxCost(String limit, String key, int cost) {
+        return Long.MAX_VALUE;
+      }
+
+      @Override
       public @Nullable TurnRule declared(String task) {
         return rules.declared(task);
       }
@@ -23,6 +28,12 @@ public interface FlowRules {
 
   /** Whether a limit exists. May block for the database. */
   boolean hasLimit(String name);
+
+  /**
+   * Returns the highest cost that fits a limit and key, or any number from {@code cost} up if that
+   * fits. May block.
+   */
+  long maxCost(String limit, String key, int cost);
 
   /** What the code of a task declares, as far as its workers have told; or null. */
   @Nullable TurnRule declared(String task);

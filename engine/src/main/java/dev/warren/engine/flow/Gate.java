@@ -1,24 +1,33 @@
 package dev.warren.engine.flow;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a limit, or of one of its keys, during one round of the admission. Not thread-safe.
  *
- * <p>The rate is a token bucket, kept as the time of the next token. A task that is admitted and
- * has not started keeps its place in the bucket. So the bucket does not fill behind tasks that wait
- * for their workers, and no more than the burst start when these return.
+ * <p>The rate is a token bucket, kept as the time of the next token. A task takes as many tokens as
+ * it costs. A task that is admitted and has not started keeps its place in the bucket. So the
+ * bucket does not fill behind tasks that wait for their workers, and no more than the burst start
+ * when these return. After a refusal, an {@link AdaptiveLimit} holds the gate below its numbers.
  */
 public final class Gate {
 
   private static final double NANOS = 1e9;
+  private static final double MICROS = 1e6;
+  private static final MathContext SHOWN_DIGITS = new MathContext(4);
   private static final Duration LONGEST_REFILL = Duration.ofDays(3660);
 
   /** A change of the limit wakes the lanes earlier. */
   private static final Duration WHILE_PAUSED = Duration.ofDays(1);
+
+  /** Long enough for a nightly batch to begin with what the last one has learned. */
+  private static final Duration REMEMBERED_FOR = Duration.ofDays(2);
 
   /**
    * Names a gate.
@@ -31,10 +40,26 @@ public final class Gate {
    * What outlasts a round.
    *
    * @param openAt the earliest time of the next admission
+   * @param unstarted the cost of the admitted tasks that have not started
+   * @param adaptive null while the gate is at its ceiling
    */
-  public record Bucket(Instant openAt, int unstarted) {
-    static final Bucket FULL = new Bucket(Instant.EPOCH, 0);
+  public record Bucket(Instant openAt, int unstarted, @Nullable AdaptiveLimit adaptive) {
+    static final Bucket FULL = new Bucket(Instant.EPOCH, 0, null);
   }
+
+  /**
+   * What a gate allows now, which is at most its ceiling.
+   *
+   * @param concurrent null for any number
+   * @param perSecond null for any rate
+   * @param refusedAt the last refusal; null at the ceiling
+   * @param closedSince since when no task has got through; null if one has since that refusal
+   */
+  public record Value(
+      @Nullable Integer concurrent,
+      @Nullable Double perSecond,
+      @Nullable Instant refusedAt,
+      @Nullable Instant closedSince) {}
 
   /** Why a gate admits no task. */
   public enum Block {
@@ -45,47 +70,64 @@ public final class Gate {
     /** A burst of tasks is admitted, and has not started. */
     UNSTARTED,
     /** Its next token is not due, or a task has closed it. */
-    CLOSED
+    CLOSED,
+    /** It reopens, and waits for its latest tasks to get through. */
+    PROBING
   }
 
   private final Id id;
-  private final int most;
+  private final int ceiling;
   private final int burst;
-  private final boolean isPaused;
+  private final double perSecond;
   private final long interval; // nanoseconds between two tokens; 0 without a rate
   private final Instant now;
   private final Bucket stored;
+  private @Nullable AdaptiveLimit adaptive;
   private Instant openAt;
   private int admitted;
+  private int ended;
   private int unstarted;
+  private int unconfirmed;
+  private @Nullable Instant nextConfirmation;
+  private int needed = 1; // the tokens of the task that is next
   private boolean isChanged;
 
   Gate(Id id, Limit.Rule rule, Bucket stored, Instant now) {
-    double perSecond = rule.perSecond();
     this.id = id;
-    this.most = Objects.requireNonNullElse(rule.concurrent(), Integer.MAX_VALUE);
+    this.perSecond = rule.perSecond();
+    this.ceiling = Objects.requireNonNullElse(rule.concurrent(), Integer.MAX_VALUE);
     this.burst = rule.burstInEffect();
-    this.isPaused = most == 0 || perSecond == 0;
     this.interval = perSecond == 0 ? 0 : (long) (NANOS / perSecond);
     this.now = now;
     this.stored = stored;
     this.openAt = stored.openAt;
+    this.adaptive = stored.adaptive;
     keepPlaces(stored.unstarted);
   }
 
   private void keepPlaces(int places) {
     if (interval > 0) {
-      notBefore(now.minus(refill(burst - places - 1L)));
+      openAt = latest(openAt, now.minus(refill(burst - places - 1L)));
     }
   }
 
   private Duration refill(long tokens) {
     Duration time = Duration.ofNanos(interval).multipliedBy(tokens);
-    return time.compareTo(LONGEST_REFILL) > 0 ? LONGEST_REFILL : time;
+    return time.abs().compareTo(LONGEST_REFILL) > 0
+        ? LONGEST_REFILL.multipliedBy(Long.signum(tokens))
+        : time;
   }
 
-  private void notBefore(Instant time) {
-    openAt = time.isAfter(openAt) ? time : openAt;
+  private static Instant latest(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+
+  private static double seconds(Instant time) {
+    return time.getEpochSecond() + time.getNano() / NANOS;
+  }
+
+  private static Instant instant(double seconds) {
+    return Instant.EPOCH.plus(Math.round(seconds * MICROS), ChronoUnit.MICROS);
   }
 
   public Id id() {
@@ -96,8 +138,23 @@ public final class Gate {
     return admitted;
   }
 
+  /** Returns when the rate, the learned pace and any closing allow the next task. */
   public Instant openAt() {
-    return openAt;
+    Instant tokens = needed == 1 ? openAt : openAt.plus(refill(needed - 1L));
+    return adaptive == null ? tokens : latest(tokens, instant(adaptive.nextStart()));
+  }
+
+  public Value value() {
+    double rate = adaptive == null ? perSecond : Math.min(perSecond, adaptive.rate());
+    return new Value(
+        permits() == Integer.MAX_VALUE ? null : permits(),
+        Double.isInfinite(rate) ? null : new BigDecimal(rate, SHOWN_DIGITS).doubleValue(),
+        adaptive == null ? null : instant(adaptive.refusal().at()),
+        adaptive != null && adaptive.isProbing() ? instant(adaptive.refusal().since()) : null);
+  }
+
+  private int permits() {
+    return adaptive == null ? ceiling : Math.min(ceiling, adaptive.permits());
   }
 
   /**
@@ -105,59 +162,123 @@ public final class Gate {
    */
   @Nullable Instant restsUntil() {
     Block block = block();
-    return block == Block.PAUSED ? now.plus(WHILE_PAUSED) : block == Block.CLOSED ? openAt : null;
+    return block == Block.PAUSED ? now.plus(WHILE_PAUSED) : block == Block.CLOSED ? openAt() : null;
+  }
+
+  /** Returns when time alone may open this gate; null if it is open, or waits for a task. */
+  @Nullable Instant opensAt() {
+    Block block = block();
+    return block == Block.CLOSED ? openAt() : block == Block.PROBING ? nextConfirmation : null;
   }
 
   /** Counts a task that an earlier round has admitted. */
-  void hold(boolean hasStarted) {
+  void hold(int cost, boolean hasStarted, Instant admittedAt) {
     admitted++;
     if (!hasStarted && interval > 0) {
-      unstarted++;
+      unstarted = (int) Math.min(Integer.MAX_VALUE, (long) unstarted + cost);
+    }
+    if (adaptive != null) {
+      Instant confirmed = instant(seconds(admittedAt) + adaptive.confirmedAfter());
+      if (!hasStarted || confirmed.isAfter(now)) {
+        unconfirmed++;
+      }
+      if (confirmed.isAfter(now)
+          && (nextConfirmation == null || confirmed.isBefore(nextConfirmation))) {
+        nextConfirmation = confirmed;
+      }
     }
   }
 
-  boolean hasUnstarted() {
-    return unstarted > 0;
+  /** Counts a task whose permit this round frees. */
+  void release() {
+    ended++;
+  }
+
+  /** Returns whether the start of a task may open this gate. */
+  boolean awaitsStarts() {
+    return unstarted > 0 || block() == Block.PROBING;
   }
 
   /** Returns null if the gate admits a task now. */
   public @Nullable Block block() {
-    if (isPaused) {
+    if (ceiling == 0 || perSecond == 0) {
       return Block.PAUSED;
     }
-    if (admitted >= most) {
+    if (admitted >= permits()) {
       return Block.FULL;
     }
-    if (unstarted >= burst) {
+    if (unstarted > burst - needed) {
       return Block.UNSTARTED;
     }
-    return openAt.isAfter(now) ? Block.CLOSED : null;
+    if (openAt().isAfter(now)) {
+      return Block.CLOSED;
+    }
+    return adaptive != null && adaptive.window(unconfirmed) <= 0 ? Block.PROBING : null;
   }
 
   /** At least as many as it admits now. */
   int room() {
-    return block() != null ? 0 : Math.min(most - admitted, burst - unstarted);
+    return block() != null ? 0 : Math.min(permits() - admitted, burst - unstarted);
   }
 
-  void admit() {
-    hold(false);
-    openAt = openAt.plusNanos(interval);
-    isChanged |= interval > 0;
+  boolean countsCost() {
+    return interval > 0 || adaptive != null;
   }
 
-  /** Admits nothing before a time. */
-  public void close(Instant until) {
-    notBefore(until);
+  /**
+   * Returns whether an open gate has the tokens for a cost. If not, it stays blocked for this
+   * round, so that cheaper tasks cannot starve this one. A cost above the burst needs a full
+   * bucket, and leaves a debt.
+   */
+  boolean reserve(int cost) {
+    needed = interval > 0 ? Math.min(cost, burst) : 1;
+    if (block() != null) {
+      return false;
+    }
+    needed = 1;
+    return true;
+  }
+
+  void admit(int cost) {
+    openAt = openAt.plus(refill(cost));
+    isChanged |= countsCost();
+    if (adaptive != null) {
+      boolean isAtCeiling = admitted + 1 >= ceiling || openAt.isAfter(now);
+      adaptive = adaptive.started(seconds(now), cost, admitted, isAtCeiling);
+    }
+    hold(cost, false, now);
+  }
+
+  /** Admits nothing for a time, and learns from the refusal of a task that has asked for that. */
+  void close(Duration wait, Instant admittedAt) {
+    openAt = latest(openAt, now.plus(wait));
+    adaptive =
+        AdaptiveLimit.refused(
+            adaptive, seconds(now), seconds(admittedAt), admitted + ended, wait.toMillis() / 1e3);
     isChanged = true;
   }
 
   /** The bucket to store; null if the stored one is still right. */
   public @Nullable Bucket changed() {
-    return isChanged || unstarted != stored.unstarted ? new Bucket(openAt, unstarted) : null;
+    return isChanged || unstarted != stored.unstarted
+        ? new Bucket(openAt, unstarted, adaptive)
+        : null;
   }
 
-  /** From when on the bucket is full, unless more tasks are admitted. */
+  /** Returns whether this round has changed what the gate has learned, enough to chart it. */
+  boolean hasNewValue(int stepSeconds) {
+    AdaptiveLimit before = stored.adaptive;
+    if (before == null || adaptive == null) {
+      return before != null || adaptive != null;
+    }
+    return !before.refusal().equals(adaptive.refusal())
+        || (long) before.climb().last() / stepSeconds
+            != (long) adaptive.climb().last() / stepSeconds;
+  }
+
+  /** From when on the row can go, unless more tasks are admitted. */
   public Instant fullAt() {
-    return openAt.plus(refill(burst));
+    Instant full = openAt.plus(refill(burst));
+    return adaptive == null ? full : latest(full, now).plus(REMEMBERED_FOR);
   }
 }

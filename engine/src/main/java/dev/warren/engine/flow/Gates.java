@@ -2,6 +2,7 @@ package dev.warren.engine.flow;
 
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,9 @@ public final class Gates {
   private final OwnKeys own;
   private final Instant now;
   private final Map<Gate.Id, Gate> gates = new HashMap<>();
+  private final Map<Path, List<Gate>> byTurn = new HashMap<>();
+
+  private record Path(List<String> limits, @Nullable String key) {}
 
   /**
    * The keys that have numbers of their own.
@@ -96,14 +100,19 @@ public final class Gates {
    * @param key null for only those of the totals
    */
   public List<Gate> of(List<String> names, @Nullable String key) {
-    List<Gate.Id> ids = ids(names, key);
-    read(new HashSet<>(ids));
-    return ids.stream().map(gates::get).filter(Objects::nonNull).toList();
+    return byTurn.computeIfAbsent(
+        new Path(names, key),
+        _ -> {
+          List<Gate.Id> ids = ids(names, key);
+          read(new HashSet<>(ids));
+          return ids.stream().map(gates::get).filter(Objects::nonNull).toList();
+        });
   }
 
   /** Whether one of these limits restricts the tasks of a key. */
   boolean restrictKeys(List<String> names) {
     return names.stream().anyMatch(own.limits::contains)
+        || gates.values().stream().anyMatch(gate -> gate.id().key() != null && gate.countsCost())
         || names.stream()
             .map(limits::get)
             .anyMatch(limit -> limit != null && !limit.perKey().equals(Limit.Rule.NONE));
@@ -120,16 +129,21 @@ public final class Gates {
   }
 
   /** Counts a task that an earlier round has admitted. */
-  public void hold(Turn turn, boolean hasStarted) {
-    of(turn.limits(), turn.key()).forEach(gate -> gate.hold(hasStarted));
+  public void hold(Turn turn, boolean hasStarted, Instant admittedAt) {
+    of(turn.limits(), turn.key()).forEach(gate -> gate.hold(turn.tokens(), hasStarted, admittedAt));
+  }
+
+  /** Counts a task whose permits this round frees. */
+  void release(Turn turn) {
+    of(turn.limits(), turn.key()).forEach(Gate::release);
   }
 
   /** Closes what the failure of a task asks for. A task closes only limits of its own. */
-  public void close(Turn turn, @Nullable TurnNote note) {
-    if (note != null && note.closes() != null && turn.limits().contains(note.closes())) {
+  public void close(Turn turn, TurnNote note, Instant admittedAt) {
+    if (note.closes() != null && turn.limits().contains(note.closes())) {
       for (Gate gate : of(List.of(note.closes()), turn.key())) {
         if (note.keyOnly() == (gate.id().key() != null)) {
-          gate.close(now.plusMillis(note.millis()));
+          gate.close(Duration.ofMillis(note.millis()), admittedAt);
         }
       }
     }

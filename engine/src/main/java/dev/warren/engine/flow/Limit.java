@@ -46,6 +46,15 @@ public record Limit(
           concurrent == null ? other.concurrent : concurrent, ofRate.rate, ofRate.burst);
     }
 
+    /** Returns the highest cost that fits. A rate of 0 is a pause, which refuses nothing. */
+    long maxCost() {
+      RateText given = rate == null ? null : RateText.parse(rate);
+      if (given == null || given.perSecond() == 0) {
+        return Long.MAX_VALUE;
+      }
+      return burst != null ? burst : Math.max(burstInEffect(), given.count().longValue());
+    }
+
     /** The burst that holds. */
     public int burstInEffect() {
       return burst != null ? burst : (int) Math.max(1, Math.ceil(perSecond()));

@@ -30,7 +30,7 @@ public record LimitBody(
         @Schema(
             oneOf = {String.class, BigDecimal.class},
             description =
-                "how many may start in a time, as 100/s, 5/min or 10/30s; a number is per second")
+                "how many may start in a time, or their cost, as 100/s, 5/min or 10/30s; a number is per second")
         @Nullable JsonNode rate,
     @Min(1)
         @Max(MOST)
@@ -44,7 +44,8 @@ public record LimitBody(
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode admitted,
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode waiting,
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode closedUntil,
-    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode beforePause) {
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode beforePause,
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode present) {
 
   static final String IGNORED = "ignored, so that the view of a limit can be sent back";
 

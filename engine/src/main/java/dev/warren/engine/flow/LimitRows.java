@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The limits and their buckets. Thread-safe. Each public call is one transaction, and throws {@link
@@ -35,6 +36,10 @@ public final class LimitRows implements OldRows {
   public LimitRows(Database database, AfterCommit after) {
     this.after = after;
     this.database = database;
+  }
+
+  KeyLimits keys() {
+    return new KeyLimits(database, after);
   }
 
   /** All limits by name. */
@@ -89,6 +94,7 @@ public final class LimitRows implements OldRows {
   private void changed(String name, boolean hasNewRate) {
     if (hasNewRate) {
       database.sql("delete from gate where limit_name = ?").param(name).update();
+      database.sql("delete from limit_value where limit_name = ?").param(name).update();
     }
     database
         .sql(
@@ -151,7 +157,7 @@ public final class LimitRows implements OldRows {
     return new Gates(
         limits,
         hasBuckets.get() ? this::buckets : ids -> Map.of(),
-        new Gates.OwnKeys(withOwnKeys, new KeyLimits(database, after)::of),
+        new Gates.OwnKeys(withOwnKeys, keys()::of),
         now);
   }
 
@@ -162,10 +168,16 @@ public final class LimitRows implements OldRows {
         .param("keys", SqlValues.texts(ids.stream().map(LimitRows::key).distinct().toList()))
         .query(row -> {
           String key = TaskRows.text(row, "gate_key");
+          String adaptive = row.getString("adaptive");
           buckets.put(
               new Gate.Id(
                   TaskRows.text(row, "limit_name"), key.equals(TOTAL) ? null : key.substring(1)),
-              new Gate.Bucket(TaskRows.instant(row, "open_at"), row.getInt("unstarted")));
+              new Gate.Bucket(
+                  TaskRows.instant(row, "open_at"),
+                  row.getInt("unstarted"),
+                  adaptive == null
+                      ? null
+                      : JsonMapper.shared().readValue(adaptive, AdaptiveLimit.class)));
         });
     return buckets;
   }
@@ -174,22 +186,27 @@ public final class LimitRows implements OldRows {
     return id.key() == null ? TOTAL : "=" + id.key();
   }
 
-  void write(Gates gates) {
+  void write(Gates gates, Instant now) {
+    new LimitHistory(database).add(gates.all(), now);
     Database.ItemBinding<Gate> binding =
         (to, gate) -> {
           Gate.Bucket bucket = Objects.requireNonNull(gate.changed());
           to.timestamp(bucket.openAt()).count(bucket.unstarted()).timestamp(gate.fullAt());
+          to.text(
+              bucket.adaptive() == null
+                  ? null
+                  : JsonMapper.shared().writeValueAsString(bucket.adaptive()));
           to.text(key(gate.id())).text(gate.id().limit());
         };
     List<Gate> changed =
         new ArrayList<>(gates.all().stream().filter(gate -> gate.changed() != null).toList());
     changed.removeAll(
         database.changed(
-            "update gate set open_at = ?, unstarted = ?, full_at = ? where gate_key = ? and limit_name = ?",
+            "update gate set open_at = ?, unstarted = ?, full_at = ?, adaptive = ? where gate_key = ? and limit_name = ?",
             changed,
             binding));
     database.batch(
-        "insert into gate (open_at, unstarted, full_at, gate_key, limit_name) values (?, ?, ?, ?, ?)",
+        "insert into gate (open_at, unstarted, full_at, adaptive, gate_key, limit_name) values (?, ?, ?, ?, ?, ?)",
         changed,
         binding);
   }
@@ -201,6 +218,7 @@ public final class LimitRows implements OldRows {
         .standalone("delete from gate where full_at < :now and unstarted = 0")
         .param("now", SqlValues.time(now))
         .update();
+    new LimitHistory(database).prune(now);
     return false;
   }
 }

@@ -25,7 +25,7 @@ public final class Limits implements FlowRules {
   private final WorkerRegistry workers;
   private final Map<String, Limit> ofSettings;
   private volatile boolean isDeclared;
-  private volatile Read<Set<String>> names = new Read<>(Set.of(), KNOWN_FOR);
+  private volatile Read<Map<String, Limit>> known = new Read<>(Map.of(), KNOWN_FOR);
   private volatile Read<Map<String, TurnRule>> rules = new Read<>(Map.of(), KNOWN_FOR);
 
   private record Read<T>(T value, long at) {
@@ -58,23 +58,37 @@ public final class Limits implements FlowRules {
   public void readAgain() {
     isDeclared = ofSettings.isEmpty();
     declare();
-    readNames();
+    readLimits();
     rules = new Read<>(Map.of(), KNOWN_FOR);
   }
 
   @Override
   public boolean hasLimit(String name) {
-    Read<Set<String>> read = names;
-    if (read.isOlderThan(read.value.contains(name) ? KNOWN_FOR : UNKNOWN_FOR)) {
+    Read<Map<String, Limit>> read = known;
+    if (read.isOlderThan(read.value.containsKey(name) ? KNOWN_FOR : UNKNOWN_FOR)) {
       declare();
-      read = readNames();
+      read = readLimits();
     }
-    return read.value.contains(name);
+    return read.value.containsKey(name);
   }
 
-  private Read<Set<String>> readNames() {
-    Read<Set<String>> read = new Read<>(rows.all().keySet(), Duration.ZERO);
-    names = read;
+  /** Only a key's own numbers may be higher, so they are read if the usual ones are too low. */
+  @Override
+  public long maxCost(String name, String key, int cost) {
+    Limit limit = known.value.get(name);
+    if (limit == null) {
+      return Long.MAX_VALUE;
+    }
+    Limit.Rule ofKey = limit.perKey();
+    if (cost > ofKey.maxCost()) {
+      ofKey = rows.keys().find(name, key).orElse(Limit.Rule.NONE).or(ofKey);
+    }
+    return Math.min(limit.total().maxCost(), ofKey.maxCost());
+  }
+
+  private Read<Map<String, Limit>> readLimits() {
+    Read<Map<String, Limit>> read = new Read<>(rows.all(), Duration.ZERO);
+    known = read;
     return read;
   }
 
@@ -103,22 +117,22 @@ public final class Limits implements FlowRules {
    *     precondition-failed}
    */
   public boolean put(String name, Limit limit, Precondition expected) {
-    Set<String> known = readNames().value;
-    if (known.size() >= LimitRows.MOST && !known.contains(name)) {
+    Set<String> names = readLimits().value.keySet();
+    if (names.size() >= LimitRows.MOST && !names.contains(name)) {
       throw new RefusalException(
           Refusal.INVALID_LIMIT,
           "there are %d limits already; delete one, or use one limit with perKey"
-              .formatted(known.size()));
+              .formatted(names.size()));
     }
     boolean isNew = rows.put(name, limit, expected);
-    readNames();
+    readLimits();
     return isNew;
   }
 
   /** Deletes a limit, which frees its tasks. Returns whether it existed. */
   public boolean delete(String name, Precondition expected) {
     boolean existed = rows.delete(name, expected);
-    readNames();
+    readLimits();
     return existed;
   }
 }

@@ -59,6 +59,7 @@ final class TurnChanges {
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(1);
 
   private static final int RETURNING = -1;
+  private static final int REFUSALS_IN_PLACE = 10;
 
   /** The end of an undo asks for a review sooner. */
   private static final Duration LOOK_AT_UNDO = Duration.ofMinutes(1);
@@ -75,6 +76,7 @@ final class TurnChanges {
   private final Map<UUID, List<UUID>> predecessors = new HashMap<>(); // of retries
   private final Map<UUID, TurnOf> stored = new HashMap<>();
   private final Map<UUID, TurnOf> turns = new HashMap<>();
+  private final Map<UUID, Instant> admittedAt = new HashMap<>();
   private final Map<String, Integer> unstarted = new HashMap<>();
   private final Map<String, Integer> freed = new HashMap<>();
   private final List<Request> later = new ArrayList<>();
@@ -99,17 +101,34 @@ final class TurnChanges {
     this.takeovers = new KeyTakeovers(database);
   }
 
-  /** Counts the permits in the gates, and frees the others. */
-  void countPermits() {
+  /**
+   * Counts the permits in the gates, and frees the others.
+   *
+   * @param parks false for a reader, which must not write
+   */
+  void countPermits(boolean parks) {
+    List<Request> givenBack = new ArrayList<>();
     List<TurnOf> admitted = new ArrayList<>();
     Map<UUID, Whereabouts> tasks = new HashMap<>();
     rows.admittedWithTasks(row -> {
       TurnOf turn = TurnRows.turn(row, 0);
       admitted.add(turn);
+      admittedAt.put(
+          turn.task(), Objects.requireNonNullElse(TaskRows.timestamp(row, "admitted_at"), now));
       if (row.getString("state") != null) {
         tasks.put(turn.task(), whereabouts(row));
       }
+      Instant dueAt = TaskRows.timestamp(row, "publish_at");
+      if (!turn.turn().limits().isEmpty()
+          && dueAt != null
+          && dueAt.isAfter(now)
+          && dueAt.equals(TaskRows.timestamp(row, "heard_at"))) {
+        givenBack.add(Request.of(turn.task(), Kind.TURN, dueAt));
+      }
     });
+    if (parks) {
+      park(givenBack, tasks);
+    }
     gates.load(admitted.stream().map(TurnOf::turn).toList());
     List<TurnOf> ended = new ArrayList<>();
     for (TurnOf turn : admitted) {
@@ -118,15 +137,29 @@ final class TurnChanges {
       Whereabouts task = tasks.getOrDefault(turn.task(), Whereabouts.DELETED);
       if (task.isOut()) {
         boolean hasStarted = task.state == TaskState.STARTED;
-        gates.hold(turn.turn(), hasStarted);
+        gates.hold(turn.turn(), hasStarted, admittedAt.getOrDefault(turn.task(), now));
         unstarted.merge(turn.queue(), hasStarted || task.isDeferred ? 0 : 1, Integer::sum);
       } else {
         ended.add(turn);
+        gates.release(turn.turn());
         freed.merge(turn.queue(), 1, Integer::sum);
       }
     }
     loadLanes(ended.stream().filter(turn -> turn.order() != Flow.Order.NONE));
     ended.forEach(turn -> review(turn, tasks.getOrDefault(turn.task(), Whereabouts.DELETED)));
+  }
+
+  /** A task that a worker has given back until a later time needs a new permit then. */
+  private void park(List<Request> givenBack, Map<UUID, Whereabouts> tasks) {
+    for (Request one :
+        database.changed(
+            "update task set publish_at = null, heard_at = null where id = ? and publish_at = ? and finished_at is null",
+            givenBack,
+            (to, request) -> to.id(request.task()).timestamp(request.dueAt()))) {
+      database.rowCache().evict(List.of(one.task()));
+      tasks.computeIfPresent(one.task(), (_, task) -> new Whereabouts(task.state, true, false));
+      later.add(one);
+    }
   }
 
   private void loadLanes(Stream<TurnOf> of) {
@@ -169,7 +202,7 @@ final class TurnChanges {
       }
     } else if (!waits && turn.order() != Flow.Order.NONE) {
       turns.put(turn.task(), turn.at(task.isParked ? Stage.HOLDING : Stage.ADMITTED));
-    } else if (!waits && task.isParked) {
+    } else if (turn.stage() == Stage.ADMITTED && task.isParked) {
       remove(turn);
     }
   }
@@ -231,7 +264,7 @@ final class TurnChanges {
         review(turn, place);
       }
       if (task != null) {
-        gates.close(task.options().flow().turn(), TurnNote.read(request.closing()));
+        close(task, place, TurnNote.read(request.closing()));
         if (place.isParked && !place.state.isFinished()) {
           takeParked(request, task);
         } else if (turn == null && request.kind() == Kind.TURN && stopsKeyUnrun(task)) {
@@ -239,6 +272,30 @@ final class TurnChanges {
         }
       }
     }
+  }
+
+  /** Closes a limit for a refused task, whose turn stays so that it keeps its place. */
+  private void close(StoredTask task, Whereabouts place, @Nullable TurnNote note) {
+    if (note == null) {
+      return;
+    }
+    gates.close(task.options().flow().turn(), note, admittedAt.getOrDefault(task.id(), now));
+    TurnOf turn = stored.get(task.id());
+    if (turn != null
+        && turn.stage() == Stage.ADMITTED
+        && place.isParked
+        && !place.state.isFinished()) {
+      turns.put(task.id(), turn.at(Stage.HOLDING));
+    }
+  }
+
+  /**
+   * Returns the number of a refused task in its lane. A task that is always refused would be every
+   * probe and stop its limit, so it falls back by doubling distances.
+   */
+  private static long placeAfterRefusal(StoredTask task, long before, long last) {
+    int excess = Math.min(task.attempts() - REFUSALS_IN_PLACE, Integer.SIZE);
+    return excess <= 0 ? before : Math.min(last, before + (1L << excess));
   }
 
   private static boolean stopsKeyUnrun(StoredTask task) {
@@ -387,6 +444,9 @@ final class TurnChanges {
     boolean replaces = holder != null && holder.stage() == Stage.WAITING; // refused, or yielding
     long position =
         holder != null && (replaces || holder.place().seq() < 0) ? holder.place().seq() : seq;
+    if (holder != null && returns && flow.order() == Flow.Order.NONE) {
+      position = placeAfterRefusal(task, holder.place().seq(), seq);
+    }
     TurnOf failed = holder == null ? firstYielding(task) : null;
     if (failed != null) {
       position = yieldKey(failed) - Place.RANGE + seq;

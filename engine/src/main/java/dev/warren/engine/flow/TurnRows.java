@@ -7,6 +7,7 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.Turn;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class TurnRows {
   enum Stage {
     WAITING,
     ADMITTED,
-    /** It holds its ordered key and no permit: it backs off, sleeps, or has stopped the key. */
+    /** It holds no permit, but its ordered key, or its place after a refusal. */
     HOLDING
   }
 
@@ -59,7 +60,7 @@ public final class TurnRows {
             : "task on id = task_id";
     database
         .sql(
-            "select turn.*, state, heard_at, %s as parked from turn left join %s where admitted = true"
+            "select turn.*, state, heard_at, publish_at, %s as parked from turn left join %s where admitted = true"
                 .formatted(TaskRows.PARKED, task))
         .query(each);
   }
@@ -78,7 +79,10 @@ public final class TurnRows {
     return new TurnOf(
         TaskRows.uuid(row, "task_id"),
         TaskRows.text(row, "queue"),
-        new Turn(TaskRows.text(row, "lane_key"), Turn.names(TaskRows.text(row, "limits"))),
+        new Turn(
+            TaskRows.text(row, "lane_key"),
+            Turn.names(TaskRows.text(row, "limits")),
+            row.getInt("cost")),
         Flow.Order.valueOf(TaskRows.text(row, "ordering")),
         new Place(TaskRows.uuid(row, "lane_id"), row.getInt("turn_rank"), row.getLong("seq")),
         row.getBoolean("admitted")
@@ -93,6 +97,16 @@ public final class TurnRows {
         .param("lane", lane)
         .param("count", count)
         .query((row, index) -> TaskRows.uuid(row, "task_id"))
+        .list();
+  }
+
+  /** Returns the costs of the first waiting tasks of a lane. */
+  List<Integer> costs(UUID lane, int count) {
+    return database
+        .sql(HEAD.formatted("cost", ":lane", ":count"))
+        .param("lane", lane)
+        .param("count", count)
+        .query((row, index) -> row.getInt("cost"))
         .list();
   }
 
@@ -144,28 +158,34 @@ public final class TurnRows {
 
   void insert(Collection<TurnOf> turns) {
     database.batch(
-        "insert into turn (task_id, lane_id, queue, lane_key, limits, ordering, turn_rank, seq, waits_in, admitted) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        "insert into turn (task_id, lane_id, queue, lane_key, limits, ordering, turn_rank, seq, waits_in, admitted, cost) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
         List.copyOf(turns),
         (to, one) -> {
           to.id(one.task).id(one.place.lane).text(one.queue).text(one.turn.key());
           to.text(String.join(",", one.turn.limits())).text(one.order.name());
           to.count(one.place.rank).number(one.place.seq);
           to.id(one.stage == Stage.WAITING ? one.place.lane : null);
-          to.flag(one.stage == Stage.ADMITTED ? Boolean.TRUE : null);
+          to.flag(one.stage == Stage.ADMITTED ? Boolean.TRUE : null).count(one.turn.cost());
         });
   }
 
-  void admit(Collection<UUID> tasks) {
-    change("update turn set waits_in = null, admitted = true where task_id = any(:ids)", tasks);
+  void admit(Collection<UUID> tasks, Instant now) {
+    if (!tasks.isEmpty()) {
+      database
+          .sql(
+              "update turn set waits_in = null, admitted = true, admitted_at = :now where task_id = any(:ids)")
+          .param("now", SqlValues.time(now))
+          .param("ids", SqlValues.ids(tasks))
+          .update();
+    }
   }
 
   void delete(Collection<UUID> tasks) {
-    change("delete from turn where task_id = any(:ids)", tasks);
-  }
-
-  private void change(String sql, Collection<UUID> tasks) {
     if (!tasks.isEmpty()) {
-      database.sql(sql).param("ids", SqlValues.ids(tasks)).update();
+      database
+          .sql("delete from turn where task_id = any(:ids)")
+          .param("ids", SqlValues.ids(tasks))
+          .update();
     }
   }
 }

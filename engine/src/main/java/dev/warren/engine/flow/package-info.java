@@ -26,6 +26,10 @@
  *   <li>An admitted task keeps its place in the burst until it starts. So workers that return do
  *       not start a pile of tasks at once. With a {@code burst} of 1, the rate stays a little below
  *       its limit.
+ *   <li>A limit's number is a ceiling. After a refusal, {@link
+ *       dev.warren.engine.flow.AdaptiveLimit} learns both permits and a pace, because one slot can
+ *       exceed a small quota. It steers by refusals only: latency misleads when tasks differ in
+ *       length. Its state is in the gate's row, so all engines share it and it outlasts a restart.
  * </ul>
  */
 @NullMarked

@@ -74,7 +74,7 @@ final class Chunker {
     items++;
   }
 
-  /** Completes the last part. */
+  /** Completes the present part. */
   void end() {
     if (items > 0) {
       cut();

@@ -13,6 +13,7 @@ import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.CallerContext;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.GroupRows;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.NewRow;
@@ -24,6 +25,7 @@ import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -264,16 +266,23 @@ public final class GroupLifecycle {
 
   /** Releases the next parts from an item on. Returns where to go on, or -1 if none was left. */
   private int releaseSome(UUID group, int from, Instant now) {
+    List<UUID> inTurn = new ArrayList<>();
     List<UUID> parts =
         database
             .sql(
-                "select id from task where "
+                "select id, flow from task where "
                     + UNRELEASED
                     + " and first_item >= :from order by first_item limit :limit for update")
             .param("group", group)
             .param("from", from)
             .param("limit", RELEASED_AT_ONCE)
-            .query(UUID.class)
+            .query((row, index) -> {
+              UUID id = TaskRows.uuid(row, "id");
+              if (Flow.read(row.getString("flow")).takesTurns()) {
+                inTurn.add(id);
+              }
+              return id;
+            })
             .list();
     if (parts.isEmpty()) {
       return -1;
@@ -282,21 +291,20 @@ public final class GroupLifecycle {
     after.wakeRelay();
     StoredTask last = new TaskReads(database).find(parts.get(parts.size() - 1)).orElseThrow();
     int next = Objects.requireNonNull(last.part()).first() + 1;
-    if (last.takesTurns()) {
+    if (!inTurn.isEmpty()) {
       TurnRequests.add(
-          database, after, parts.stream().map(part -> Request.of(part, Kind.TURN, null)).toList());
+          database, after, inTurn.stream().map(part -> Request.of(part, Kind.TURN, null)).toList());
       database
           .sql("update task set accepted = true where id = any(:ids)")
-          .param("ids", SqlValues.ids(parts))
+          .param("ids", SqlValues.ids(inTurn))
           .update();
-      return next;
     }
     database
         .sql(
             "update task set publish_at = greatest(coalesce(due_at, :now), :now), accepted = true"
                 + " where id = any(:ids)")
         .param("now", SqlValues.time(now))
-        .param("ids", SqlValues.ids(parts))
+        .param("ids", SqlValues.ids(parts.stream().filter(part -> !inTurn.contains(part)).toList()))
         .update();
     return next;
   }

@@ -65,6 +65,7 @@ public final class GroupUpload implements AutoCloseable {
   private final Instant now;
   private final Chunker cutter;
   private final List<NewRow> batch = new ArrayList<>(BATCH);
+  private Flow flow; // of the items that the cutter holds
   private int batchBytes;
   private int items;
   private int parts; // that are stored
@@ -76,6 +77,7 @@ public final class GroupUpload implements AutoCloseable {
     this.first = first;
     this.items = first;
     this.group = group;
+    this.flow = group.options().flow();
     this.store = groups.store();
     this.queries = groups.queries();
     this.capacity = groups.capacity();
@@ -98,6 +100,11 @@ public final class GroupUpload implements AutoCloseable {
    * @throws StoreUnavailableException if the database is unavailable
    */
   public void add(JsonNode item) {
+    Flow its = group.ofItem().apply(group.star() ? item.valueStream().toList() : List.of(item));
+    if (!its.equals(flow)) { // a part has one key and one cost
+      cutter.end();
+      flow = its;
+    }
     cutter.add(json.writeValueAsString(payloads.cipher(id + " " + items).item(item, group.star())));
     items++;
   }
@@ -190,12 +197,10 @@ public final class GroupUpload implements AutoCloseable {
             StoreIds.nextPart(now.toEpochMilli()),
             group.task(),
             group.queue(),
-            group.options(),
+            group.options().withFlow(flow),
             now,
             place);
-    NewRow row =
-        new NewRow(
-            task, part.args(), NO_KWARGS, null, group.options().flow().equals(Flow.NONE), null);
+    NewRow row = new NewRow(task, part.args(), NO_KWARGS, null, flow.equals(Flow.NONE), null);
     batch.add(group.end() == null ? row : StepEnds.childOf(GroupEnd.idFor(id), "", row));
     batchBytes += part.bytes();
     if (batch.size() >= BATCH || batchBytes >= BATCH_BYTES) {

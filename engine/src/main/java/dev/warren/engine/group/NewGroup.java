@@ -4,8 +4,11 @@ import dev.warren.engine.durable.GroupEnd;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskOptions;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Many calls of one task that a caller asks for, without the calls; checked, but not submitted.
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param star whether an item is the list of a call's arguments rather than the only one
  * @param chunkSize at most so many items travel in one message
  * @param end what follows the group, or null
+ * @param ofItem gives the flow control of an item, by its arguments
  */
 public record NewGroup(
     String task,
@@ -23,13 +27,14 @@ public record NewGroup(
     TaskOptions options,
     boolean star,
     int chunkSize,
-    @Nullable GroupEnd end) {
+    @Nullable GroupEnd end,
+    Function<List<JsonNode>, Flow> ofItem) {
   public static final int MAX_CHUNK = 1_000;
   public static final int DEFAULT_CHUNK = 100;
 
   /** A group that nothing follows. */
   public NewGroup(String task, String queue, TaskOptions options, boolean star, int chunkSize) {
-    this(task, queue, options, star, chunkSize, null);
+    this(task, queue, options, star, chunkSize, null, _ -> options.flow());
   }
 
   /**
@@ -49,11 +54,11 @@ public record NewGroup(
 
   /** Returns this group with parts that belong to a trace, or to none. */
   public NewGroup tracedBy(@Nullable String parent) {
-    return new NewGroup(task, queue, options.tracedBy(parent), star, chunkSize, end);
+    return new NewGroup(task, queue, options.tracedBy(parent), star, chunkSize, end, ofItem);
   }
 
   /** Marks the group as a map that a Java program has stored. */
   public NewGroup fromJava() {
-    return new NewGroup(task, queue, options.fromJava(), star, chunkSize, end);
+    return new NewGroup(task, queue, options.fromJava(), star, chunkSize, end, ofItem);
   }
 }

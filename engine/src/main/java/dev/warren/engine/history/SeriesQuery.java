@@ -9,7 +9,7 @@ import java.util.Set;
  * A question about the past.
  *
  * @param by each value of it has a series of its own
- * @param filter conditions on queue, task and worker
+ * @param filter conditions on queue, task, worker and key
  * @param outcomes which tasks count
  * @param from the start of the first point, in seconds since 1970
  * @param to the end of the last point, in seconds since 1970

@@ -12,6 +12,8 @@ import java.util.Map;
  * <ul>
  *   <li>C1: At most {@value #MOST} combinations of queue, task, worker and outcome have a count of
  *       their own. The rest is counted under the name {@value #OTHER}, by outcome.
+ *   <li>C2: As many combinations with a key have a count of their own. The rest is counted without
+ *       its key.
  * </ul>
  */
 public final class TaskCounts {
@@ -20,8 +22,9 @@ public final class TaskCounts {
   static final String OTHER = CountedTask.OTHER;
 
   private Map<Key, Times> counts = new HashMap<>(); // guarded by this
+  private int keyed; // of the counts; guarded by this
 
-  private record Key(String queue, String task, String worker, TaskOutcome outcome) {}
+  private record Key(String queue, String task, String worker, TaskOutcome outcome, String key) {}
 
   private static final class Times {
     private final Durations run = new Durations();
@@ -34,6 +37,7 @@ public final class TaskCounts {
    *
    * @param runTimes see {@link Durations#toText}
    * @param waitTimes see {@link Durations#toText}
+   * @param key empty if the tasks have none, or none with a count of its own
    */
   public record Count(
       String queue,
@@ -42,18 +46,36 @@ public final class TaskCounts {
       TaskOutcome outcome,
       long tasks,
       String runTimes,
-      String waitTimes) {}
+      String waitTimes,
+      String key) {
+
+    /** Creates one without a key. */
+    public Count(
+        String queue,
+        String task,
+        String worker,
+        TaskOutcome outcome,
+        long tasks,
+        String runTimes,
+        String waitTimes) {
+      this(queue, task, worker, outcome, tasks, runTimes, waitTimes, "");
+    }
+  }
 
   /** Counts a task. */
   public synchronized void add(CountedTask task) {
-    Key key = new Key(task.queue(), task.task(), task.worker(), task.outcome());
-    Times times = counts.get(key);
-    if (times == null) {
-      times =
-          counts.computeIfAbsent(
-              counts.size() < MOST ? key : new Key(OTHER, OTHER, OTHER, task.outcome()),
-              added -> new Times());
+    Key key = new Key(task.queue(), task.task(), task.worker(), task.outcome(), task.key());
+    if (!key.key.isEmpty() && !counts.containsKey(key)) {
+      if (keyed < MOST) {
+        keyed++;
+      } else {
+        key = new Key(task.queue(), task.task(), task.worker(), task.outcome(), "");
+      }
     }
+    if (key.key.isEmpty() && !counts.containsKey(key) && counts.size() - keyed >= MOST) {
+      key = new Key(OTHER, OTHER, OTHER, task.outcome(), "");
+    }
+    Times times = counts.computeIfAbsent(key, added -> new Times());
     times.tasks++;
     if (task.ranFor() != null) {
       times.run.add(task.ranFor());
@@ -69,6 +91,7 @@ public final class TaskCounts {
     synchronized (this) {
       taken = counts;
       counts = new HashMap<>();
+      keyed = 0;
     }
     return taken.entrySet().stream().map(entry -> count(entry.getKey(), entry.getValue())).toList();
   }
@@ -81,6 +104,7 @@ public final class TaskCounts {
         key.outcome,
         times.tasks,
         times.run.toText(),
-        times.wait.toText());
+        times.wait.toText(),
+        key.key);
   }
 }

@@ -8,8 +8,10 @@ import dev.warren.engine.history.SeriesQuery.Metric;
 import dev.warren.engine.history.SeriesQuery.Point;
 import dev.warren.engine.history.TaskCounts.Count;
 import dev.warren.engine.search.TaskConditions;
+import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.wire.Turn;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -56,8 +58,8 @@ public final class TaskSeries implements OldRows {
   private static final String INSERT =
       """
       insert into task_series (step, bucket, queue, task, worker, outcome, tasks, run_times,
-        wait_times)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?)
+        wait_times, flow)
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
       """;
 
   private static final String POINTS =
@@ -66,12 +68,15 @@ public final class TaskSeries implements OldRows {
       from task_series %s and outcome = any(:outcomes) %s group by point, name
       """;
 
+  /** Only the keys with the most tasks stay apart, so that the number of rows is bounded. */
   private static final String MERGED =
       """
-      select queue, task, worker, outcome, sum(tasks) as tasks, count(*) as merged,
+      select queue, task, worker, outcome, kept, sum(tasks) as tasks, count(*) as merged,
         string_agg(run_times, ' ') as run_times, string_agg(wait_times, ' ') as wait_times
-      from task_series %s
-      group by queue, task, worker, outcome
+      from (
+        select s.*, case when dense_rank() over (order by of_key desc, flow) <= %d then flow end as kept
+        from (select task_series.*, sum(tasks) over (partition by flow) as of_key from task_series %s) s) ranked
+      group by queue, task, worker, outcome, kept
       """;
 
   private final Database database;
@@ -102,7 +107,8 @@ public final class TaskSeries implements OldRows {
                 .text(count.outcome().name())
                 .number(count.tasks())
                 .text(count.runTimes())
-                .text(count.waitTimes()));
+                .text(count.waitTimes())
+                .text(Flow.NONE.with(new Turn(count.key(), List.of())).text()));
   }
 
   // --- reading -----------------------------------------------------------------------------------
@@ -278,7 +284,7 @@ public final class TaskSeries implements OldRows {
     long[] merged = {0};
     List<Count> counts = new ArrayList<>();
     database
-        .sql(MERGED.formatted(rows))
+        .sql(MERGED.formatted(TaskCounts.MOST, rows))
         .query(row -> {
           merged[0] += row.getLong("merged");
           counts.add(merged(row));
@@ -297,7 +303,8 @@ public final class TaskSeries implements OldRows {
         TaskOutcome.valueOf(TaskRows.text(row, "outcome")),
         row.getLong("tasks"),
         compact(TaskRows.text(row, "run_times")),
-        compact(TaskRows.text(row, "wait_times")));
+        compact(TaskRows.text(row, "wait_times")),
+        Flow.read(row.getString("kept")).key());
   }
 
   private static String compact(String times) {

@@ -39,6 +39,8 @@ final class FlowMeters implements AutoCloseable {
   private final GaugeRows admitted;
   private final GaugeRows waiting;
   private final GaugeRows concurrent;
+  private final GaugeRows presentConcurrent;
+  private final GaugeRows presentRate;
   private final GaugeRows keys;
   private final RefreshedValue<Reading> reading = RefreshedValue.ofStore(this::readCached);
   private final SerialScheduler thread = new SerialScheduler("warren-flow-meters");
@@ -50,6 +52,12 @@ final class FlowMeters implements AutoCloseable {
     admitted = new GaugeRows(registry, "warren.limit.admitted", null, "tasks that hold a permit");
     waiting = new GaugeRows(registry, "warren.limit.waiting", null, "due tasks without a permit");
     concurrent = new GaugeRows(registry, "warren.limit.concurrent", null, "the number of permits");
+    presentConcurrent =
+        new GaugeRows(
+            registry, "warren.limit.present.concurrent", null, "the permits that it allows now");
+    presentRate =
+        new GaugeRows(
+            registry, "warren.limit.present.rate", null, "the cost per second that it allows now");
     keys =
         new GaugeRows(registry, "warren.key.waiting", null, "due tasks of the keys with the most");
   }
@@ -66,9 +74,12 @@ final class FlowMeters implements AutoCloseable {
       limits(admitted, now, FlowReads.Use::admitted);
       limits(waiting, now, FlowReads.Use::waiting);
       limits(concurrent, now, use -> use.limit().total().concurrent());
+      limits(presentConcurrent, now, use -> use.value().concurrent());
+      limits(presentRate, now, use -> use.value().perSecond());
       keys.show(now.keys);
     } catch (RuntimeException e) {
-      List.of(admitted, waiting, concurrent, keys).forEach(GaugeRows::showUnknown);
+      List.of(admitted, waiting, concurrent, presentConcurrent, presentRate, keys)
+          .forEach(GaugeRows::showUnknown);
       log.debug("Failed to measure limits and keys", e);
     }
   }

@@ -31,6 +31,7 @@ public enum Cause {
   TASKS_FAILING(Level.FAIL, "task", "Read their errors", "task list --state failed --task %s"),
   MANY_FAILING(Level.FAIL, "task", "Read their errors", "task list --state failed"),
   LIMIT_PAUSED(Level.FAIL, "limit", "Resume or raise it", "limit resume %s"),
+  LIMIT_CLOSED(Level.FAIL, "limit", "Check the service that its tasks call", "limit get %s"),
   KEY_PAUSED(Level.FAIL, "key", "Raise or delete the key's own limit", "limit key %l %s"),
   KEY_STOPPED(Level.FAIL, "key", "Retry or skip that task", "limit keys --stopped"),
   TASKS_HELD(
@@ -56,6 +57,11 @@ public enum Cause {
   QUEUE_PAUSED(Level.WARN, "queue", "Resume it", "queue resume %s"),
   QUEUE_FULL(Level.WARN, "queue", "Start more workers", "queue load %s"),
   TASKS_RETRYING(Level.WARN, "task", "Read their errors", "task list --state retrying --task %s"),
+  TASKS_SNOOZING(
+      Level.WARN,
+      "task",
+      "Check what they wait for, or cancel them",
+      "task list --state retrying --task %s"),
   LONG_WAIT(Level.WARN, "queue", "Start more workers", "queue load %s"),
   LONG_TURN(
       Level.WARN, "queue", "Raise the limit, or end the task that holds the key", "limit keys"),

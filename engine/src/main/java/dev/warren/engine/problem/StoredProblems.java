@@ -35,6 +35,9 @@ record StoredProblems(
   private static final Duration MISSED_WITHIN = Duration.ofHours(1);
   private static final Duration LATE = Duration.ofMinutes(1);
   private static final Duration FAILED_WITHIN = Duration.ofMinutes(5);
+  private static final Duration LONG_CLOSED = Duration.ofMinutes(5);
+  private static final Duration LONG_SNOOZING = Duration.ofHours(1);
+  private static final int MIN_SNOOZES = 5;
   private static final int MAX_SCHEDULED_NAMES = 200;
   private static final int FEWEST_FAILURES = 20;
   private static final double FAILED_SHARE = 0.05;
@@ -67,6 +70,10 @@ record StoredProblems(
     List<FlowReads.KeyBacklog> stopped = flow.longest(null, true, ProblemList.MOST_OF_A_CAUSE);
     stopped.forEach(key -> found.add(stopped(key)));
     flow.paused(now, ProblemList.MOST_OF_A_CAUSE).forEach(limit -> found.add(paused(limit, now)));
+    addClosed(found, now);
+    repairs
+        .snoozing(now.minus(LONG_SNOOZING), MIN_SNOOZES)
+        .forEach(some -> found.add(snoozing(some, now)));
     repairs.needed(now).forEach(needed -> found.add(repair(needed)));
     List<TaskSeries.Ends> ends = series.ends(now.minus(FAILED_WITHIN));
     if (!failures(ends, now).isEmpty()) {
@@ -99,6 +106,24 @@ record StoredProblems(
           return new TaskSeries.Ends(one.task(), one.failed() - count, one.succeeded() + count);
         })
         .toList();
+  }
+
+  private void addClosed(List<FoundProblem> found, Instant now) {
+    flow.closedSince(now.minus(LONG_CLOSED), now)
+        .forEach((name, use) -> {
+          String detail =
+              "No task has got through since its partner refused one, and %s behind it"
+                  .formatted(waiting(use.waiting()));
+          Instant since = Objects.requireNonNull(use.value().closedSince());
+          found.add(new FoundProblem(Cause.LIMIT_CLOSED, name, use.waiting(), detail, since));
+        });
+  }
+
+  private static FoundProblem snoozing(Repairs.Retrying some, Instant now) {
+    String detail =
+        counted(some.tasks(), "of its tasks keeps", "of its tasks keep")
+            + " snoozing after more than an hour";
+    return new FoundProblem(Cause.TASKS_SNOOZING, some.task(), some.tasks(), detail, now);
   }
 
   private static FoundProblem stopped(FlowReads.KeyBacklog key) {

@@ -5,6 +5,7 @@ import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.ParameterBinder;
+import dev.warren.engine.dispatch.HandedOutTasks;
 import dev.warren.engine.flow.TurnRequests;
 import dev.warren.engine.flow.TurnRequests.Kind;
 import dev.warren.engine.flow.TurnRequests.Request;
@@ -35,6 +36,7 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
+import dev.warren.wire.step.GiveBack;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +46,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -72,6 +75,11 @@ public final class ResultUpdates {
 
   /** A deferred task counts as away for this much longer, because it may well be deferred again. */
   private static final Duration WAY_BACK = Duration.ofSeconds(30);
+
+  private static final String NO_COPY = '"' + GiveBack.NO_COPY + '"';
+
+  /** A worker whose clock is behind would get its task again at once. */
+  private static final Duration MIN_GIVEN_BACK = Duration.ofMillis(100);
 
   private static final Duration SKIP_FOR = Duration.ofSeconds(2);
 
@@ -159,6 +167,14 @@ public final class ResultUpdates {
         .filter(task -> task.state() == TaskState.RETRYING && batch.cancelled.contains(task.id()))
         .filter(task -> task.steps().isDurable())
         .forEach(task -> relatives.cancelChildren(task, now));
+    if (!batch.givenBack.isEmpty()) {
+      HandedOutTasks.makeDue(
+          database,
+          after,
+          List.copyOf(batch.givenBack.keySet()),
+          id -> Objects.requireNonNull(batch.givenBack.get(id)),
+          now);
+    }
     FailPoint.S12_BEFORE_COMMIT.hit();
     return new Applied(shown, List.copyOf(batch.late.values()), batch.unknown, locked);
   }
@@ -264,6 +280,7 @@ public final class ResultUpdates {
     private final Set<UUID> returned = new HashSet<>();
     private final Map<UUID, String> closings = new HashMap<>();
     private final Map<UUID, Instant> deferred = new HashMap<>();
+    private final Map<UUID, GiveBack> givenBack = new HashMap<>();
     private int unknown;
 
     Batch(Instant now, List<TaskReads.Locked> locked) {
@@ -285,6 +302,8 @@ public final class ResultUpdates {
         unknown++;
       } else if (before.state().isFinished()) {
         takeLate(before, update);
+      } else if (update.status() == TaskStatus.RETRY && NO_COPY.equals(update.result())) {
+        giveBack(before, update);
       } else if (isDeferral(update)) {
         defer(before, update);
       } else if (note != null
@@ -345,6 +364,22 @@ public final class ResultUpdates {
       return update.status() == TaskStatus.RETRY
           && update.error() != null
           && update.error().type().equals(TaskError.DEFERRED);
+    }
+
+    private void giveBack(StoredTask task, TaskUpdate notice) {
+      if (task.steps().accepts(notice.extras().ticket(), notice.extras().lineage())) {
+        Instant dueAt = TaskStateMachine.timestamp(notice.extras().dueAt());
+        givenBack.put(
+            task.id(),
+            new GiveBack(
+                task.state() == TaskState.STARTED
+                    ? GiveBack.Reason.STOPPED
+                    : GiveBack.Reason.UNBEGUN,
+                dueAt == null || dueAt.isBefore(now.plus(MIN_GIVEN_BACK))
+                    ? MIN_GIVEN_BACK
+                    : Duration.between(now, dueAt),
+                isDeferral(notice) ? null : notice.error()));
+      }
     }
 
     private void defer(StoredTask task, TaskUpdate notice) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     succeeded nor failed
  * @param waitedFor from its submission, or its eta, to its start; null as above, and if it started
  *     more than once
+ * @param key empty if it has none
  */
 public record CountedTask(
     String queue,
@@ -23,7 +24,19 @@ public record CountedTask(
     String worker,
     TaskOutcome outcome,
     @Nullable Duration ranFor,
-    @Nullable Duration waitedFor) {
+    @Nullable Duration waitedFor,
+    String key) {
+
+  /** Creates one without a key. */
+  public CountedTask(
+      String queue,
+      String task,
+      String worker,
+      TaskOutcome outcome,
+      @Nullable Duration ranFor,
+      @Nullable Duration waitedFor) {
+    this(queue, task, worker, outcome, ranFor, waitedFor, "");
+  }
 
   /** Stands for a name that is unknown, or has no count of its own. */
   public static final String OTHER = "other";
@@ -33,7 +46,8 @@ public record CountedTask(
 
   /** A task without times. */
   public static CountedTask of(StoredTask task, TaskOutcome outcome) {
-    return new CountedTask(task.queue(), task.task(), worker(task), outcome, null, null);
+    return new CountedTask(
+        task.queue(), task.task(), worker(task), outcome, null, null, task.options().flow().key());
   }
 
   /**
@@ -59,7 +73,8 @@ public record CountedTask(
         endedAt == null ? null : Duration.between(startedAt, endedAt),
         task.attempts() > 1 || task.generation() > 0
             ? null
-            : Duration.between(dueAt(task), Objects.requireNonNull(task.firstStartedAt())));
+            : Duration.between(dueAt(task), Objects.requireNonNull(task.firstStartedAt())),
+        task.options().flow().key());
   }
 
   private static @Nullable TaskOutcome outcome(TaskState state) {

@@ -19,6 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param key empty if there is none
  * @param limits sorted names
+ * @param cost what a rate counts; null for 1
  */
 public record Flow(
     String key,
@@ -26,9 +27,10 @@ public record Flow(
     Order order,
     List<String> limits,
     @Nullable Uniqueness unique,
-    @Nullable Debounce debounce) {
+    @Nullable Debounce debounce,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer cost) {
 
-  public static final Flow NONE = new Flow("", 1, Order.NONE, List.of(), null, null);
+  public static final Flow NONE = new Flow("", 1, Order.NONE, List.of(), null, null, null);
 
   /** Whether the tasks of a key run one after the other. */
   public enum Order {
@@ -93,10 +95,10 @@ public record Flow(
   }
 
   public Turn turn() {
-    return new Turn(key, limits);
+    return new Turn(key, limits, Objects.requireNonNullElse(cost, 0));
   }
 
-  /** These options with what the task's code declares. Its key wins, or a caller could choose. */
+  /** These options with what the task's code declares. Its key and cost win over the caller's. */
   public Flow with(Turn declared) {
     return new Flow(
         declared.key().isEmpty() ? key : declared.key(),
@@ -104,7 +106,8 @@ public record Flow(
         order,
         Stream.concat(limits.stream(), declared.limits().stream()).toList(),
         unique,
-        debounce);
+        debounce,
+        declared.cost() == 0 ? cost : Integer.valueOf(declared.cost()));
   }
 
   /** These options of a call that is unique by its arguments. */
@@ -116,12 +119,13 @@ public record Flow(
         order,
         limits,
         new Uniqueness(null, by.untilStarted, by.within, digest),
-        debounce);
+        debounce,
+        cost);
   }
 
   /** These options for a call that is to run now. */
   public Flow undebounced() {
-    return new Flow(key, weight, order, limits, unique, null);
+    return new Flow(key, weight, order, limits, unique, null, cost);
   }
 
   /** Whether the task holds an order or a limit while it runs. */

@@ -198,7 +198,7 @@ public final class TaskReads {
       return List.of(); // an idle relay runs only one query
     }
     database.rowCache().evict(due);
-    database.batch(
+    database.batchAtOnce(
         "update task set publish_at = ?, accepted = true where id = ?",
         due,
         (to, id) -> to.timestamp(until).id(id));

@@ -38,6 +38,13 @@ final class FlowReasons {
     return reasons;
   }
 
+  private static String lowered(Gate gate) {
+    Gate.Value value = gate.value();
+    return value.refusedAt() == null
+        ? ""
+        : "; it allows %d since a refusal".formatted(value.concurrent());
+  }
+
   private static Reason of(Gate gate) {
     String key = gate.id().key();
     String limit =
@@ -45,7 +52,12 @@ final class FlowReasons {
     Reason reason =
         switch (Objects.requireNonNull(gate.block())) {
           case PAUSED -> Reason.of("limit-paused", limit + " is 0");
-          case FULL -> Reason.of("limit-full", limit + " has no free permit");
+          case FULL -> Reason.of("limit-full", limit + " has no free permit" + lowered(gate));
+          case PROBING ->
+              Reason.of(
+                  "limit-probing",
+                  limit
+                      + " reopens after a refusal, and waits for its latest tasks to get through");
           case UNSTARTED ->
               Reason.of("limit-rate", limit + " waits until admitted tasks have started");
           case CLOSED ->

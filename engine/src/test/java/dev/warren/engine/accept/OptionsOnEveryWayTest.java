@@ -45,6 +45,7 @@ class OptionsOnEveryWayTest {
           entry("headers", List.of("{'a':'1'}", "{'a':'2'}")),
           entry("onFailure", List.of("{'task':'a'}", "{'task':'b'}")),
           entry("key", List.of("'a'", "'b'")),
+          entry("cost", List.of("2", "3")),
           entry("weight", List.of("2", "3")),
           entry("inOrder", List.of("true,'key':'k'", "'strict','key':'k'")),
           entry("limits", List.of("'a'", "'b'")),

@@ -90,7 +90,7 @@ class TaskReaderTest {
         "{'task':'t','args':{}} | /args must be an array",
         "{'task':'t','kwargs':[]} | /kwargs must be an object",
         "{'task':'t','options':[]} | /options must be an object",
-        "{'task':'t','options':{'retry':1}} | /options/retry is not known; known are countdown, debounce, eta, expires, headers, inOrder, key, labels, limits, maxRetries, onFailure, priority, retryDelay, softTimeLimit, timeLimit, unique, weight",
+        "{'task':'t','options':{'retry':1}} | /options/retry is not known; known are cost, countdown, debounce, eta, expires, headers, inOrder, key, labels, limits, maxRetries, onFailure, priority, retryDelay, softTimeLimit, timeLimit, unique, weight",
         "{'task':'t','Args':[]} | /Args is not known; known are args, kwargs, options, queue, task",
         "{'task':'t','a/b~':1} | /a~1b~0 is not known",
         "{'task':'t','queue':'slow'} | /queue must be one of the queues that this producer knows (warren.queues.<name>.max-length): tasks, fast",

@@ -2,8 +2,10 @@ package dev.warren.engine.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.mockito.Mockito.mock;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.dispatch.HandedOutTasks;
 import dev.warren.engine.load.Backlog;
 import dev.warren.engine.load.Backlogs;
 import dev.warren.engine.submit.Arrival;
@@ -19,6 +21,7 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
+import dev.warren.wire.step.GiveBack;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -417,7 +420,91 @@ public abstract class AdmissionContract extends FlowFixture {
     assertThat(succeed(admit())).isEqualTo(keyOnly ? List.of(b) : List.of());
     assertThat(admit()).isEmpty();
     clock.tick(MINUTE);
-    assertThat(admit()).hasSize(1).isSubsetOf(a.get(1), b);
+    assertThat(admit()).hasSize(1).isSubsetOf(a.get(0), b);
+  }
+
+  private void refuse(List<UUID> ids, boolean keyOnly) {
+    ids.forEach(id -> fail(id, MINUTE, new TurnNote(null, "crm", keyOnly, MINUTE.toMillis())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLimitReopensWithItsFirstRefusedTaskAndStaysBelowTheRefusedLoad(boolean keyOnly) {
+    limit("crm", "{'concurrent':20}");
+    List<UUID> all = submit(40, "'key':'a','limits':'crm'");
+    start(admit());
+    refuse(all.subList(5, 20), keyOnly);
+    assertThat(admit()).isEmpty();
+    succeed(all.subList(0, 5));
+    clock.tick(MINUTE);
+
+    List<UUID> running = new ArrayList<>(start(admit()));
+    assertThat(running).containsExactly(all.get(5));
+    for (int i = 0; i < 10; i++) {
+      clock.tick(Duration.ofMillis(100));
+      running.addAll(start(admit()));
+    }
+
+    assertThat(running).isEqualTo(all.subList(5, 10));
+    assertThat(reads.uses(clock.instant()).get("crm").value().concurrent())
+        .isEqualTo(keyOnly ? 20 : 5);
+    assertThat(reads.history("crm")).hasSize(keyOnly ? 0 : 2);
+    submit(9, "'key':'b','limits':'crm'");
+    assertThat(admit()).hasSize(keyOnly ? 9 : 0);
+  }
+
+  @Test
+  void aTaskThatIsAlwaysRefusedDoesNotStopItsLimitForGood() {
+    limit("crm", "{'concurrent':1}");
+    List<UUID> both = submit(2, "'limits':'crm'");
+
+    for (int i = 0; i < 11; i++) {
+      assertThat(admit()).containsExactly(both.get(0));
+      refuse(both.subList(0, 1), false);
+      admit();
+      clock.tick(MINUTE);
+    }
+
+    assertThat(reads.closedSince(clock.instant().minusSeconds(300), clock.instant()))
+        .containsKey("crm");
+    assertThat(admit()).containsExactly(both.get(1));
+  }
+
+  @Test
+  void aRateCountsCostsAndCheapTasksDoNotStarveACostlyOne() {
+    limit("r", "{'rate':'10/s','burst':100}");
+    submit(2, "'key':'a','limits':'r','cost':50");
+    assertThat(succeed(admit())).hasSize(2);
+    UUID costly = submit("'key':'a','limits':'r','cost':80");
+    admit();
+    submit(50, "'key':'b','limits':'r'");
+
+    List<UUID> started = new ArrayList<>();
+    for (int second = 0; second < 7; second++) {
+      clock.tick(Duration.ofSeconds(1));
+      started.addAll(succeed(admit()));
+    }
+    assertThat(started).doesNotContain(costly).hasSizeLessThan(2);
+    clock.tick(Duration.ofSeconds(2));
+
+    assertThat(admit()).startsWith(costly);
+  }
+
+  @Test
+  void aTaskThatIsGivenBackUntilLaterHoldsNoPermitMeanwhile() {
+    limit("one", "{'concurrent':1}");
+    List<UUID> both = submit(2, "'limits':'one'");
+    admit();
+
+    new HandedOutTasks(store.database, mock(), new AfterCommit(), clock)
+        .giveBack(List.of(new HandedOutTasks.Return(both.get(0), 0, 0, GiveBack.after(MINUTE))));
+
+    assertThat(admit()).containsExactly(both.get(1));
+    clock.tick(MINUTE);
+    assertThat(store.claimDue(clock.instant(), clock.instant(), 9, Set.of())).isEmpty();
+    assertThat(admit()).isEmpty();
+    succeed(both.subList(1, 2));
+    assertThat(admit()).containsExactly(both.get(0));
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
+import dev.warren.engine.search.TaskFilterReader;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.Idempotency;
@@ -30,6 +31,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +99,28 @@ public abstract class SeriesContract {
             new Count("q", "t", "", TaskOutcome.SUBMITTED, 2, "", ""),
             new Count("q", "t", "", TaskOutcome.REVOKED, 1, "", ""),
             new Count("q", "t", "w", TaskOutcome.SUCCEEDED, 1, "6:1", "4:1"));
+  }
+
+  @Test
+  void theKeysWithTheMostTasksKeepTheirOwnCountsWhenRowsAreSummedUp() {
+    series.add(
+        NOW.minusSeconds(900),
+        IntStream.rangeClosed(1, 300)
+            .mapToObj(i -> new Count("q", "t", "w", TaskOutcome.SUCCEEDED, i, "", "", "k" + i))
+            .toList());
+    series.tidy(NOW, Duration.ofMinutes(1));
+
+    assertThat(Stream.of("key:k300", "key:k30", "queue:q"))
+        .map(search ->
+            read(
+                    Metric.THROUGHPUT,
+                    new TaskFilterReader("q", NOW).read(search),
+                    Duration.ofHours(1),
+                    300)
+                .stream()
+                .mapToLong(Point::tasks)
+                .sum())
+        .containsExactly(300L, 0L, 45_150L);
   }
 
   private static UUID added(TaskStore store) {

@@ -132,6 +132,7 @@ public final class StoreFixture {
                 "dev/warren/engine/migration/V41__waits_tries_and_undo_steps.sql"),
             new ClassPathResource("dev/warren/engine/migration/V43__values_from_java.sql"),
             new ClassPathResource("dev/warren/engine/migration/V47__instance_leases.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V49__adaptive_limits.sql"),
             new ClassPathResource("dev/warren/engine/migration/V44__item_errors.sql")),
         source);
     return source;

@@ -33,7 +33,7 @@ public record SeriesController(HistoryApi history, ReadLimiter readLimiter, Cloc
               "a timestamp with an offset, or an age such as 15m. Default: 100 steps before 'to'")
           @Nullable String from,
       @QueryParam("a timestamp with an offset. Default: now") @Nullable String to,
-      @QueryParam("a search with the fields queue, task, worker and state") @Nullable String q,
+      @QueryParam("a search with the fields queue, task, worker, key and state") @Nullable String q,
       @QueryParam("how many series at most; the rest is 'others'. Default: 7")
           @Min(1)
           @Max(Parameters.LARGEST_PAGE)

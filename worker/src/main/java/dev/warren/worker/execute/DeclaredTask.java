@@ -273,8 +273,9 @@ public record DeclaredTask(
   private void registerTurn(TaskRegistry registry) {
     String named = annotation == null ? "" : annotation.key();
     List<String> limits = annotation == null ? List.of() : List.of(annotation.limits());
+    String cost = annotation == null ? "" : annotation.cost();
     int marked = markedKey();
-    if (named.isEmpty() && limits.isEmpty() && marked < 0) {
+    if (named.isEmpty() && cost.isEmpty() && limits.isEmpty() && marked < 0) {
       return;
     }
     List<String> known =
@@ -286,6 +287,12 @@ public record DeclaredTask(
       throw new ConfigurationException(
           "@Task(\"%s\", key = \"%s\"): the key is the name of a parameter, one of %s"
               .formatted(name(), named, marked < 0 ? known : "[" + key + "], which has @TaskKey"),
+          null);
+    }
+    if (!cost.isEmpty() && !known.contains(cost)) {
+      throw new ConfigurationException(
+          "@Task(\"%s\", cost = \"%s\"): the cost is the name of a parameter, one of %s"
+              .formatted(name(), cost, known),
           null);
     }
     if (limits.size() > Turn.MOST_LIMITS
@@ -304,7 +311,13 @@ public record DeclaredTask(
           name());
     }
     TurnRule turn =
-        new TurnRule(key, known.indexOf(key), limits, registry.secrets().of(name()).areIn(key));
+        new TurnRule(
+            key,
+            known.indexOf(key),
+            limits,
+            registry.secrets().of(name()).areIn(key),
+            cost,
+            known.indexOf(cost));
     names.forEach(name -> registry.turnRules().put(name, turn));
   }
 

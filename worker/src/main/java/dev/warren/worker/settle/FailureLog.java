@@ -56,6 +56,9 @@ public final class FailureLog {
 
   /** Logs that a task has failed, and will be retried. */
   public void retried(TaskMessage task, Outcome outcome) {
+    if (!isWorthALine(task, outcome)) {
+      return;
+    }
     log.info(
         "task {} {} failed, and runs again in {}: {}",
         ChunkMessage.called(task),
@@ -69,7 +72,7 @@ public final class FailureLog {
     String error = line(outcome.error());
     if (outcome.isHeld()) {
       log.warn("task {} {} is held until it is repaired: {}", task.task(), task.id(), error);
-    } else {
+    } else if (isWorthALine(task, outcome)) {
       log.info(
           "task {} {} {}, and the store sends it again at {}: {}",
           ChunkMessage.called(task),
@@ -78,6 +81,15 @@ public final class FailureLog {
           dueAt,
           error);
     }
+  }
+
+  /**
+   * A partner that refuses makes thousands of tasks snooze, so a name logs one of them a minute.
+   */
+  private boolean isWorthALine(TaskMessage task, Outcome retry) {
+    return EndNote.in(retry.value()) != EndNote.SNOOZED
+        || log.isDebugEnabled()
+        || kinds.tryAcquire(ChunkMessage.called(task) + " " + TaskError.SNOOZE);
   }
 
   /** Says why a task runs again. */

@@ -5,6 +5,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.GiveBack;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.execute.Outcome;
 import java.time.Clock;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +67,10 @@ final class TaskDelays {
       String why = FailureLog.line(outcome.error());
       log.warn("task {} {} waits for a worker that knows it: {}", task.task(), task.id(), why);
     }
+    if (holdsPermits(delivery, task)) {
+      giveBack(delivery, task, wait.pause(), outcome.error());
+      return true;
+    }
     if (wait.isReportDue() || delivery.hasClaimed()) { // each claim has shown the task as running
       replies.announce(
           delivery, task, new TaskReport(TaskStatus.RETRY, null, outcome.error(), null));
@@ -78,6 +84,10 @@ final class TaskDelays {
    * queue.
    */
   void defer(Delivery delivery, TaskMessage task, Duration wait, Map<String, Object> headers) {
+    if (holdsPermits(delivery, task)) {
+      giveBack(delivery, task, wait, new TaskError(TaskError.DEFERRED, "", null));
+      return;
+    }
     if (delivery.message().headers().containsKey(Turn.HEADER) && Life.of(task.headers()) != null) {
       replies.announce(
           delivery,
@@ -86,6 +96,21 @@ final class TaskDelays {
               .dueAt(clock.instant().plus(wait)));
     }
     delay(delivery, wait, headers);
+  }
+
+  private static boolean holdsPermits(Delivery delivery, TaskMessage task) {
+    return Life.of(task.headers()) != null
+        && !Turn.read(delivery.message().headers().get(Turn.HEADER)).limits().isEmpty();
+  }
+
+  /** Lets the task wait in its store, because a copy on the broker would keep its permits. */
+  private void giveBack(
+      Delivery delivery, TaskMessage task, Duration wait, @Nullable TaskError why) {
+    TaskReport report =
+        new TaskReport(TaskStatus.RETRY, GiveBack.NO_COPY, why, null)
+            .dueAt(clock.instant().plus(wait));
+    delivery.willComeAgain();
+    delivery.ackAfter(replies.announceConfirmed(delivery, task, report));
   }
 
   /** Delays a task with additional headers. Dead-letters it if the copy has no room for them. */

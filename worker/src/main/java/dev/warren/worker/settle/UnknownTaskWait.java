@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record UnknownTaskWait(Duration pause, Map<String, Object> headers, boolean isReportDue) {
 
-  private static final String REPORTED = "warren_unknown_reported";
+  private static final String REPORTED = WireFormat.UNKNOWN_REPORTED;
 
   /** How long the task waits before the worker reports the wait. */
   private static final Duration QUIET = Duration.ofSeconds(1);
