@@ -109,14 +109,11 @@ class ProbeFlowTest {
     TaskRef<Object> rare = TaskRef.of("rare", Object.class);
     tasks.enqueue(rare.with().limits("one"));
     TaskId<Object> later = tasks.enqueue(rare.with().limits("one"));
-    TaskId<Object> unknown = tasks.enqueue(TaskRef.of("gone", Object.class).with().limits("one"));
     tasks.enqueue(NOTE.with("known").limits("one"));
 
     probe.advance(ofSeconds(5));
     assertThat(journal).containsExactly("known@0");
 
-    probe.advance(ofMinutes(11));
-    assertThat(tasks.find(unknown).orElseThrow().state()).isEqualTo(TaskStatus.State.FAILED);
     probe.advance(ofMinutes(120));
     assertThat(tasks.find(later).orElseThrow().state()).isEqualTo(TaskStatus.State.SUCCEEDED);
   }

@@ -14,10 +14,7 @@ public record GiveBack(Reason reason, Duration delay, @Nullable TaskError error)
 
   public static final GiveBack UNBEGUN = after(Duration.ZERO);
 
-  /**
-   * The value of a RETRY reply with which a worker gives a task back to its store, and keeps no
-   * copy on the broker.
-   */
+  /** The message of a deferral whose worker keeps no copy of the task on the broker. */
   public static final String NO_COPY = "given back";
 
   public enum Reason {

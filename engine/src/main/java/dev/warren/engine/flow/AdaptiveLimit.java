@@ -37,7 +37,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   private static final double MAX_RATE_CUT = 0.6;
 
   /** A closing costs throughput. The climb to the next one takes this many times as long. */
-  private static final double PLATEAU_PER_LOSS = 12;
+  private static final double PLATEAU_PER_LOSS = 24;
 
   private static final double MIN_PLATEAU = 3;
   private static final double MAX_PLATEAU = 300;
@@ -202,7 +202,9 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   }
 
   private static double factor(double progress) {
-    return progress < 1 ? CUT + (1 - CUT) * progress : Math.pow(2, Math.pow(3 * (progress - 1), 2));
+    return progress < 1
+        ? 1 - (1 - CUT) * Math.pow(1 - progress, 3)
+        : Math.pow(2, Math.pow(3 * (progress - 1), 2));
   }
 
   private Level present() {

@@ -173,7 +173,9 @@ public final class AdmissionRound {
       limits.write(gates, now);
       List<Parked> parked = lockParked(admitted);
       List<Claim> claims = publish(parked, queues, now);
-      if (hasDue || claims.size() < parked.size()) {
+      // Another engine's round may have admitted more than its own workers can claim.
+      boolean hasClaimable = changes.hasUnstarted(queue -> queues.lease.apply(queue) == null);
+      if (hasDue || hasClaimable || claims.size() < parked.size()) {
         after.wakeRelay();
       }
       if (!timers.first().isAfter(now) || changes.hasSetTimers()) {

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -509,6 +510,12 @@ final class TurnChanges {
   /** The admitted tasks of a queue that wait there for a slot. */
   int unstarted(String queue) {
     return unstarted.getOrDefault(queue, 0);
+  }
+
+  /** Returns whether admitted tasks wait for a slot in one of these queues. */
+  boolean hasUnstarted(Predicate<String> queues) {
+    return unstarted.entrySet().stream()
+        .anyMatch(one -> one.getValue() > 0 && queues.test(one.getKey()));
   }
 
   /** Whether it has added requests for a later time. */

@@ -76,8 +76,6 @@ public final class ResultUpdates {
   /** A deferred task counts as away for this much longer, because it may well be deferred again. */
   private static final Duration WAY_BACK = Duration.ofSeconds(30);
 
-  private static final String NO_COPY = '"' + GiveBack.NO_COPY + '"';
-
   /** A worker whose clock is behind would get its task again at once. */
   private static final Duration MIN_GIVEN_BACK = Duration.ofMillis(100);
 
@@ -302,7 +300,7 @@ public final class ResultUpdates {
         unknown++;
       } else if (before.state().isFinished()) {
         takeLate(before, update);
-      } else if (update.status() == TaskStatus.RETRY && NO_COPY.equals(update.result())) {
+      } else if (isGivenBack(before, update)) {
         giveBack(before, update);
       } else if (isDeferral(update)) {
         defer(before, update);
@@ -364,6 +362,19 @@ public final class ResultUpdates {
       return update.status() == TaskStatus.RETRY
           && update.error() != null
           && update.error().type().equals(TaskError.DEFERRED);
+    }
+
+    /**
+     * A task with limits waits in the store, because a copy on the broker would keep its permits.
+     */
+    private static boolean isGivenBack(StoredTask task, TaskUpdate update) {
+      TaskError why = update.error();
+      return update.status() == TaskStatus.RETRY
+          && why != null
+          && update.extras().dueAt() != null
+          && !task.options().flow().limits().isEmpty()
+          && (why.type().equals(TaskError.NOT_REGISTERED)
+              || why.message().equals(GiveBack.NO_COPY));
     }
 
     private void giveBack(StoredTask task, TaskUpdate notice) {

@@ -628,6 +628,13 @@ public abstract class AdmissionContract extends FlowFixture {
         .returns(0, StoredTask::attempts);
   }
 
+  /** A round that waits for longer than 2.5 s fails. */
+  protected void admitsWhileAnotherEngineIsFrozenWithTheLock() {
+    UUID id = submit("'key':'a'");
+
+    whileUncommitted(AdmissionRound::lock, false, () -> assertThat(admit()).containsExactly(id));
+  }
+
   private UUID refuse(String options) {
     NewRow row = call("t", "[]", options);
     new ArrivalRows(store.database, store.inserts, store.results, store.retention)

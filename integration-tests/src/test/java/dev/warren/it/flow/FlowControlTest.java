@@ -541,6 +541,19 @@ class FlowControlTest {
   }
 
   @Test
+  void tasksThatNoWorkerKnowsHoldNoPermits() throws Exception {
+    limit("{'concurrent':2}");
+    List<TaskId<Object>> unknown =
+        tasks.enqueueAll(
+            Collections.nCopies(2, TaskRef.of("f.gone", Object.class).with().limits(tag)));
+    try {
+      finish(notes(3, call -> call.limits(tag)));
+    } finally {
+      unknown.forEach(tasks::cancel);
+    }
+  }
+
+  @Test
   void thePartsOfALimitedGroupClaimTheirRunsAndGoOnAfterAFailedOne() {
     journal.gate.countDown();
     limit("{'concurrent':1}");

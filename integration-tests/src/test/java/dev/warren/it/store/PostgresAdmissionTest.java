@@ -3,6 +3,7 @@ package dev.warren.it.store;
 import dev.warren.engine.flow.AdmissionContract;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 
 class PostgresAdmissionTest extends AdmissionContract {
 
@@ -11,5 +12,10 @@ class PostgresAdmissionTest extends AdmissionContract {
   @Override
   protected DataSource emptyDatabase() {
     return database.migrated();
+  }
+
+  @Test
+  void anEngineThatFreezesWithTheLockHoldsNoOtherUp() {
+    admitsWhileAnotherEngineIsFrozenWithTheLock();
   }
 }

@@ -85,7 +85,7 @@ final class TaskDelays {
    */
   void defer(Delivery delivery, TaskMessage task, Duration wait, Map<String, Object> headers) {
     if (holdsPermits(delivery, task)) {
-      giveBack(delivery, task, wait, new TaskError(TaskError.DEFERRED, "", null));
+      giveBack(delivery, task, wait, new TaskError(TaskError.DEFERRED, GiveBack.NO_COPY, null));
       return;
     }
     if (delivery.message().headers().containsKey(Turn.HEADER) && Life.of(task.headers()) != null) {
@@ -107,8 +107,7 @@ final class TaskDelays {
   private void giveBack(
       Delivery delivery, TaskMessage task, Duration wait, @Nullable TaskError why) {
     TaskReport report =
-        new TaskReport(TaskStatus.RETRY, GiveBack.NO_COPY, why, null)
-            .dueAt(clock.instant().plus(wait));
+        new TaskReport(TaskStatus.RETRY, null, why, null).dueAt(clock.instant().plus(wait));
     delivery.willComeAgain();
     delivery.ackAfter(replies.announceConfirmed(delivery, task, report));
   }
