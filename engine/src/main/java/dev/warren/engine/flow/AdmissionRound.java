@@ -63,6 +63,11 @@ public final class AdmissionRound {
   private static final String SHORT_STANDSTILL =
       ", set_config('idle_in_transaction_session_timeout', '1500ms', true)";
 
+  /**
+   * Another engine's round does most of this one's work, so a queue for the lock would be waste.
+   */
+  private static final Duration WHILE_BUSY = Duration.ofMillis(50);
+
   private static final Duration NEVER = Duration.ofDays(1);
 
   private final Database database;
@@ -107,11 +112,13 @@ public final class AdmissionRound {
   }
 
   static void lock(Database database) {
-    database
-        .sql(
-            "select %s from admission_lock where one = 1 for update"
-                .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS + SHORT_STANDSTILL : "one"))
-        .query(row -> {});
+    lock(database, "");
+  }
+
+  private static boolean lock(Database database, String mode) {
+    return database.exists(
+        "select %s from admission_lock where one = 1 for update%s"
+            .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS + SHORT_STANDSTILL : "one", mode));
   }
 
   /** When a round may have work. Takes no lock. */
@@ -137,10 +144,12 @@ public final class AdmissionRound {
         .single();
   }
 
-  /** Runs a round. */
+  /** Runs a round, unless another engine is in one. */
   public Admitted run(Clock clock, Queues queues) {
     return database.write(() -> {
-      lock(database);
+      if (!lock(database, database.isPostgres() ? " skip locked" : "")) {
+        return new Admitted(List.of(), Map.of(), clock.instant().plus(WHILE_BUSY), true);
+      }
       Instant now = DatabaseTime.micros(clock.instant());
       // First, so that the permit of a task that asks again is seen as free.
       List<Request> requests = TurnRequests.due(database, now, MOST_REQUESTS);

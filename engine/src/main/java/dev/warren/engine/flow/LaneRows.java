@@ -194,7 +194,7 @@ final class LaneRows {
       }
     }
     database.batch("delete from lane where id = ?", idle, (to, lane) -> to.id(lane.id));
-    database.batch(
+    database.batchAtOnce(
         "update lane set limits = ?, weight = ?, waiting = ?, holder = ?, not_before = ?, ready_in = ?, pass = ? where id = ?",
         changed,
         LaneRows::bind);

@@ -628,11 +628,17 @@ public abstract class AdmissionContract extends FlowFixture {
         .returns(0, StoredTask::attempts);
   }
 
-  /** A round that waits for longer than 2.5 s fails. */
+  /** A change of a limit waits for the lock, and fails after 2.5 s. */
   protected void admitsWhileAnotherEngineIsFrozenWithTheLock() {
     UUID id = submit("'key':'a'");
 
-    whileUncommitted(AdmissionRound::lock, false, () -> assertThat(admit()).containsExactly(id));
+    whileUncommitted(
+        AdmissionRound::lock,
+        false,
+        () -> {
+          limit("any", "{}");
+          assertThat(admit()).containsExactly(id);
+        });
   }
 
   private UUID refuse(String options) {
