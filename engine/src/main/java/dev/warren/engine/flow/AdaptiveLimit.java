@@ -52,6 +52,11 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   private static final double PAUSE_PER_OUTAGE = 0.05;
   private static final double MAX_PROBE_PAUSE = 60;
 
+  /**
+   * The partner may not count costs at all, so one costly task must not stop the limit for hours.
+   */
+  private static final double MAX_INTERVAL = 300;
+
   /** Rounds are not exactly on time, so the pace may catch up by this much. */
   private static final double PACE_SLACK = 0.05;
 
@@ -146,7 +151,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
     if (refusal.pending) {
       return reopened(now, held).started(now, cost, held, isAtCeiling);
     }
-    double interval = cost / rate();
+    double interval = Math.min(cost / rate(), MAX_INTERVAL);
     boolean isPaced = interval > 0 && now < climb.next + PACE_SLACK + interval / 2;
     boolean binds = isAtCeiling || isPaced || held + 1 >= CUT * permits(); // I4
     double step = Math.min((now - climb.last) / climb.plateau, 1.0 / MIN_STARTS_PER_PLATEAU);
@@ -238,7 +243,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   }
 
   /** Returns whether no call is known to have got through since the last refusal. */
-  boolean isProbing() {
-    return refusal.pending || climb.starts <= 1;
+  boolean isProbing(int unconfirmed) {
+    return refusal.pending || climb.starts <= unconfirmed;
   }
 }

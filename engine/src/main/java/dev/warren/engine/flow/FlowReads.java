@@ -100,9 +100,7 @@ public final class FlowReads {
     return database.read(() ->
         new Held(
             flow.key(),
-            gates(now).of(flow.limits(), flow.key()).stream()
-                .filter(gate -> gate.block() != null)
-                .toList(),
+            blocking(flow.turn(), now),
             database
                 .sql("select holder from lane where id = ? and holder <> ?")
                 .params(lane, task.id())
@@ -111,6 +109,12 @@ public final class FlowReads {
                 .flatMap(new TaskReads(database)::find)
                 .orElse(null),
             Math.floorMod(turns.heads(lane, MOST_COUNTED).indexOf(task.id()), MOST_COUNTED + 1)));
+  }
+
+  private List<Gate> blocking(Turn turn, Instant now) {
+    List<Gate> its = gates(now).of(turn.limits(), turn.key());
+    its.forEach(Gate::refillPermits);
+    return its.stream().filter(gate -> !gate.reserve(turn.tokens())).toList();
   }
 
   /** By queue, the waiting tasks that only slots are missing for; counted up to 10,000. */

@@ -150,7 +150,9 @@ public final class Gate {
         permits() == Integer.MAX_VALUE ? null : permits(),
         Double.isInfinite(rate) ? null : new BigDecimal(rate, SHOWN_DIGITS).doubleValue(),
         adaptive == null ? null : instant(adaptive.refusal().at()),
-        adaptive != null && adaptive.isProbing() ? instant(adaptive.refusal().since()) : null);
+        adaptive != null && adaptive.isProbing(unconfirmed)
+            ? instant(adaptive.refusal().since())
+            : null);
   }
 
   private int permits() {
@@ -192,6 +194,12 @@ public final class Gate {
   /** Counts a task whose permit this round frees. */
   void release() {
     ended++;
+  }
+
+  /** Counts the freed permits as taken, as they will be once the next round has run. */
+  void refillPermits() {
+    admitted += ended;
+    ended = 0;
   }
 
   /** Returns whether the start of a task may open this gate. */

@@ -102,7 +102,7 @@ class MetricsTest {
         .put(
             "/api/v1/schedules/metered",
             "{\"when\":[{\"every\":\"1s\"}],\"limit\":1,\"task\":\"metered.tick\"}");
-    producer.rest().put("/api/v1/limits/closed", "{\"concurrent\":0}");
+    producer.rest().put("/api/v1/limits/closed", "{\"concurrent\":0,\"rate\":5}");
     TaskApi.id(
         producer
             .rest()

@@ -86,7 +86,7 @@ public final class FailureLog {
   /**
    * A partner that refuses makes thousands of tasks snooze, so a name logs one of them a minute.
    */
-  private boolean isWorthALine(TaskMessage task, Outcome retry) {
+  boolean isWorthALine(TaskMessage task, Outcome retry) {
     return EndNote.in(retry.value()) != EndNote.SNOOZED
         || log.isDebugEnabled()
         || kinds.tryAcquire(ChunkMessage.called(task) + " " + TaskError.SNOOZE);

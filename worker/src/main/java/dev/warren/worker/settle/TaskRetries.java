@@ -91,13 +91,15 @@ final class TaskRetries {
     if (!delivery.canBeCopied(headers)) {
       headers.keySet().removeAll(List.of(ERRORS, TraceHeaders.PREVIOUS));
     }
-    log.info(
-        "task {} {} {}, and runs again at {}: {}",
-        task.task(),
-        task.id(),
-        FailureLog.verb(outcome),
-        eta,
-        error);
+    if (failures.isWorthALine(task, outcome)) {
+      log.info(
+          "task {} {} {}, and runs again at {}: {}",
+          task.task(),
+          task.id(),
+          FailureLog.verb(outcome),
+          eta,
+          error);
+    }
     events.ended(delivery.queue(), task, outcome, startedAt);
     TaskReport report = TaskReport.of(TaskStatus.RETRY, outcome, startedAt).dueAt(eta);
     delivery.willComeAgain();

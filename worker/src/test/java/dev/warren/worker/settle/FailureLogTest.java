@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.step.EndNote;
+import dev.warren.worker.execute.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,22 @@ class FailureLogTest {
     now += Duration.ofMinutes(1).toNanos();
     failures.failed(task(), error("Error"));
     assertThat(traces(output)).isEqualTo(3);
+  }
+
+  @Test
+  void aNameLogsOneSnoozeAMinute(CapturedOutput output) {
+    Outcome snooze =
+        new Outcome(
+            Outcome.Kind.RETRY,
+            EndNote.SNOOZED.beside(null),
+            error(TaskError.SNOOZE),
+            Duration.ZERO,
+            List.of());
+
+    failures.retriedByStore(task(), snooze, Instant.EPOCH);
+    failures.retriedByStore(task(), snooze, Instant.EPOCH);
+
+    assertThat(output).containsOnlyOnce("snoozes");
   }
 
   private static long traces(CapturedOutput output) {
