@@ -114,7 +114,7 @@ class ProbeFlowTest {
     probe.advance(ofSeconds(5));
     assertThat(journal).containsExactly("known@0");
 
-    probe.advance(ofMinutes(120));
+    probe.advance(Duration.ofHours(2));
     assertThat(tasks.find(later).orElseThrow().state()).isEqualTo(TaskStatus.State.SUCCEEDED);
   }
 

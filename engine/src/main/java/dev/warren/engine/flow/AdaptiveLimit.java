@@ -43,8 +43,14 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   private static final double MAX_PLATEAU = 300;
   private static final int MIN_STARTS_PER_PLATEAU = 16;
 
+  /** Beyond its level, a limit first doubles within a third of its plateau. */
+  private static final double GROWTH = 3;
+
+  /** A busy engine hears of a refusal late, and a limit must not run far ahead meanwhile. */
+  private static final double MIN_DOUBLING_TIME = 2;
+
   /** The progress at which the level has grown 65,000-fold. */
-  private static final double RECOVERED = 7 / 3.0;
+  private static final double RECOVERED = 1 + 4 / GROWTH;
 
   /** The first refusal has queued behind a whole ceiling of starts, so its lag is not typical. */
   private static final double MAX_FIRST_LAG = 0.1;
@@ -154,7 +160,9 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
     double interval = Math.min(cost / rate(), MAX_INTERVAL);
     boolean isPaced = interval > 0 && now < climb.next + PACE_SLACK + interval / 2;
     boolean binds = isAtCeiling || isPaced || held + 1 >= CUT * permits(); // I4
-    double step = Math.min((now - climb.last) / climb.plateau, 1.0 / MIN_STARTS_PER_PLATEAU);
+    double doublingsPerPlateau = 2 * GROWTH * GROWTH * (climb.progress - 1);
+    double plateau = Math.max(climb.plateau, MIN_DOUBLING_TIME * doublingsPerPlateau);
+    double step = Math.min((now - climb.last) / plateau, 1.0 / MIN_STARTS_PER_PLATEAU);
     Climb next =
         new Climb(
             climb.since,
@@ -209,7 +217,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   private static double factor(double progress) {
     return progress < 1
         ? 1 - (1 - CUT) * Math.pow(1 - progress, 3)
-        : Math.pow(2, Math.pow(3 * (progress - 1), 2));
+        : Math.pow(2, Math.pow(GROWTH * (progress - 1), 2));
   }
 
   private Level present() {

@@ -146,13 +146,13 @@ public final class Gate {
 
   public Value value() {
     double rate = adaptive == null ? perSecond : Math.min(perSecond, adaptive.rate());
+    boolean isProbing = adaptive != null && adaptive.isProbing(unconfirmed);
+    int permits = isProbing ? Math.min(1, ceiling) : permits();
     return new Value(
-        permits() == Integer.MAX_VALUE ? null : permits(),
+        permits == Integer.MAX_VALUE ? null : permits,
         Double.isInfinite(rate) ? null : new BigDecimal(rate, SHOWN_DIGITS).doubleValue(),
         adaptive == null ? null : instant(adaptive.refusal().at()),
-        adaptive != null && adaptive.isProbing(unconfirmed)
-            ? instant(adaptive.refusal().since())
-            : null);
+        adaptive != null && isProbing ? instant(adaptive.refusal().since()) : null);
   }
 
   private int permits() {
@@ -280,6 +280,7 @@ public final class Gate {
       return before != null || adaptive != null;
     }
     return !before.refusal().equals(adaptive.refusal())
+        || (before.climb().starts() == 1 && adaptive.climb().starts() > 1)
         || (long) before.climb().last() / stepSeconds
             != (long) adaptive.climb().last() / stepSeconds;
   }
