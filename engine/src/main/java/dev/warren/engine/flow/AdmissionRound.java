@@ -59,6 +59,15 @@ public final class AdmissionRound {
   private static final String PLAIN_INDEX_SCANS =
       "set_config('enable_bitmapscan', 'off', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true), set_config('plan_cache_mode', 'force_generic_plan', true)";
 
+  /** The server ends the session of an engine that freezes with the lock, so the others go on. */
+  private static final String SHORT_STANDSTILL =
+      ", set_config('idle_in_transaction_session_timeout', '1500ms', true)";
+
+  /**
+   * Another engine's round does most of this one's work, so a queue for the lock would be waste.
+   */
+  private static final Duration WHILE_BUSY = Duration.ofMillis(50);
+
   private static final Duration NEVER = Duration.ofDays(1);
 
   private final Database database;
@@ -103,11 +112,13 @@ public final class AdmissionRound {
   }
 
   static void lock(Database database) {
-    database
-        .sql(
-            "select %s from admission_lock where one = 1 for update"
-                .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS : "one"))
-        .query(row -> {});
+    lock(database, "");
+  }
+
+  private static boolean lock(Database database, String mode) {
+    return database.exists(
+        "select %s from admission_lock where one = 1 for update%s"
+            .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS + SHORT_STANDSTILL : "one", mode));
   }
 
   /** When a round may have work. Takes no lock. */
@@ -133,17 +144,19 @@ public final class AdmissionRound {
         .single();
   }
 
-  /** Runs a round. */
+  /** Runs a round, unless another engine is in one. */
   public Admitted run(Clock clock, Queues queues) {
     return database.write(() -> {
-      lock(database);
+      if (!lock(database, database.isPostgres() ? " skip locked" : "")) {
+        return new Admitted(List.of(), Map.of(), clock.instant().plus(WHILE_BUSY), true);
+      }
       Instant now = DatabaseTime.micros(clock.instant());
       // First, so that the permit of a task that asks again is seen as free.
       List<Request> requests = TurnRequests.due(database, now, MOST_REQUESTS);
       Gates gates = limits.gates(now);
       LaneRows lanes = new LaneRows(database);
       TurnChanges changes = new TurnChanges(database, lanes, gates, now);
-      changes.countPermits();
+      changes.countPermits(true);
       // After the permits, because a task that has just ended may close its limit.
       Timers timers = timers(now);
       if (!changes.freed().isEmpty() && !timers.request.isAfter(TurnRequests.FIRST)) {
@@ -159,16 +172,19 @@ public final class AdmissionRound {
       Choice choice =
           new Choice(
               gates,
+              new HeadCosts(turns),
               lanes::ready,
               queue -> queues.window.applyAsInt(queue) - changes.unstarted(queue));
       List<UUID> admitted = heads(choice.of(lanes.sets(), MOST_ADMITTED));
-      turns.admit(admitted);
+      turns.admit(admitted, now);
       lanes.write();
       lanes.writeSets();
-      limits.write(gates);
+      limits.write(gates, now);
       List<Parked> parked = lockParked(admitted);
       List<Claim> claims = publish(parked, queues, now);
-      if (hasDue || claims.size() < parked.size()) {
+      // Another engine's round may have admitted more than its own workers can claim.
+      boolean hasClaimable = changes.hasUnstarted(queue -> queues.lease.apply(queue) == null);
+      if (hasDue || hasClaimable || claims.size() < parked.size()) {
         after.wakeRelay();
       }
       if (!timers.first().isAfter(now) || changes.hasSetTimers()) {
@@ -235,7 +251,7 @@ public final class AdmissionRound {
       (lease == null ? due : leased).add(task.id);
       until = lease == null ? until : lease;
     }
-    database.batch(
+    database.batchAtOnce(
         "update task set publish_at = ? where id = ?", due, (to, id) -> to.timestamp(now).id(id));
     return new TaskReads(database).leased(leased, DatabaseTime.micros(until));
   }

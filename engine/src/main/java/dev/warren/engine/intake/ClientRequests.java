@@ -194,7 +194,7 @@ record ClientRequests(
    * The answers have the arguments and steps of all tasks, so they go only where no client reads.
    */
   private Object rehearse(Request request) {
-    if (!request.from.queue().startsWith(StepAnswer.QUEUES)) {
+    if (request.from.within() == null && !request.from.queue().startsWith(StepAnswer.QUEUES)) {
       throw new IllegalArgumentException("only a worker can rehearse");
     }
     JsonNode body = request.body;

@@ -58,7 +58,7 @@ public final class FailureLog {
     String error = line(outcome.error());
     if (outcome.isHeld()) {
       log.warn("task {} {} is held until it is repaired: {}", task.task(), task.id(), error);
-    } else {
+    } else if (isWorthALine(task, outcome)) {
       log.info(
           "task {} {} {}, and the store sends it again at {}: {}",
           ChunkMessage.called(task),
@@ -77,6 +77,9 @@ public final class FailureLog {
 
   /** Logs that a direct task runs again. */
   void retried(TaskMessage task, Outcome.Retry retry, Instant dueAt) {
+    if (!isWorthALine(task, retry)) {
+      return;
+    }
     log.info(
         "task {} {} {}, and runs again at {}: {}",
         ChunkMessage.called(task),
@@ -84,6 +87,15 @@ public final class FailureLog {
         verb(retry),
         dueAt,
         line(retry.error()));
+  }
+
+  /**
+   * A partner that refuses makes thousands of tasks snooze, so a name logs one of them a minute.
+   */
+  private boolean isWorthALine(TaskMessage task, Outcome.Retry retry) {
+    return !retry.isSnooze()
+        || log.isDebugEnabled()
+        || kinds.tryAcquire(ChunkMessage.called(task) + " " + TaskError.SNOOZE);
   }
 
   private static String verb(Outcome.Retry retry) {
