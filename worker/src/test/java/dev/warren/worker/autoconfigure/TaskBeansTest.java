@@ -1,5 +1,6 @@
 package dev.warren.worker.autoconfigure;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -178,10 +179,10 @@ class TaskBeansTest {
     TaskMessage message =
         TaskMessage.of("id", task, JSON.readTree(args).valueStream().toList(), named);
     Outcome outcome = new ThreadExecutor(registry, TIMER).run(message, () -> false, report -> {});
-    return outcome.kind()
+    return outcome.getClass().getSimpleName().toUpperCase(Locale.ROOT)
         + " "
         + (outcome.error() == null
-            ? JSON.writeValueAsString(outcome.value())
+            ? JSON.writeValueAsString(result(outcome))
             : outcome.error().message());
   }
 

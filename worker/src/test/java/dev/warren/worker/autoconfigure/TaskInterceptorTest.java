@@ -1,5 +1,6 @@
 package dev.warren.worker.autoconfigure;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,7 +73,7 @@ class TaskInterceptorTest {
   void interceptorsNestByTheirOrder() {
     start(Tasks.class, new Noting(2, notes), new Noting(1, notes));
 
-    assertThat(run("half", 8).value()).isEqualTo(4);
+    assertThat(result(run("half", 8))).isEqualTo(4);
     assertThat(notes).containsExactly("1 enters half", "2 enters half", "2 leaves", "1 leaves");
   }
 
@@ -80,7 +81,7 @@ class TaskInterceptorTest {
   void anInterceptorRunsForEachItemOfAMap() {
     start(Tasks.class, new Noting(1, notes));
 
-    assertThat(run("celery.map", Map.of("task", "half"), List.of(2, 4)).value())
+    assertThat(result(run("celery.map", Map.of("task", "half"), List.of(2, 4))))
         .isEqualTo(List.of(1, 2));
     assertThat(notes).containsExactly("1 enters half", "1 leaves", "1 enters half", "1 leaves");
   }
@@ -91,7 +92,7 @@ class TaskInterceptorTest {
 
     Outcome outcome = run("half", 3);
 
-    assertThat(outcome.kind()).isEqualTo(Outcome.Kind.RETRY);
+    assertThat(outcome).isInstanceOf(Outcome.Retry.class);
     assertThat(outcome.error().type()).isEqualTo("IOException");
   }
 
@@ -101,7 +102,7 @@ class TaskInterceptorTest {
 
     Outcome outcome = run("half", 8);
 
-    assertThat(outcome.kind()).isEqualTo(Outcome.Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     assertThat(outcome.error().message()).contains("TaskInterceptorTest", "without running");
   }
 

@@ -1,5 +1,6 @@
 package dev.warren.worker.autoconfigure;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -128,8 +129,8 @@ class TypedBeansTest {
 
   private Object run(String task, Object... arguments) {
     List<Object> args = List.of(arguments).stream().<Object>map(mapper::valueToTree).toList();
-    return new ThreadExecutor(registry, timer)
-        .run(TaskMessage.of("id", task, args, Map.of()), () -> false, progress -> {})
-        .value();
+    return result(
+        new ThreadExecutor(registry, timer)
+            .run(TaskMessage.of("id", task, args, Map.of()), () -> false, progress -> {}));
   }
 }

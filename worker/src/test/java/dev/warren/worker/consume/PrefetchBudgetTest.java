@@ -37,14 +37,15 @@ class PrefetchBudgetTest {
     List<Integer> prefetches = new ArrayList<>();
     try (var factory = mockStatic(SlotConsumer.class, RETURNS_MOCKS)) {
       factory
-          .when(() -> SlotConsumer.ahead(any(), any(), any(), any(), any()))
+          .when(() -> SlotConsumer.ahead(any(), any(), any(), any(), any(), any()))
           .thenAnswer(call -> {
             prefetches.add(call.<Map<String, Integer>>getArgument(3).get("q"));
-            receivers.add(call.getArgument(4));
+            receivers.add(call.getArgument(5));
             return mock(SlotConsumer.class);
           });
-      WorkerQueues queues = new WorkerQueues(List.of(new ConsumedQueue("q", 1)), queue -> false);
-      Consumers consumers = new Consumers(mock(RETURNS_MOCKS), mock(), mock(), queues, 1);
+      WorkerQueues queues = new WorkerQueues(List.of(new ConsumedQueue("q", 1)));
+      Consumers consumers =
+          new Consumers(mock(RETURNS_MOCKS), mock(), mock(), queues, queue -> false, mock(), 1);
       consumers.start();
       AdaptivePrefetch batches = new AdaptivePrefetch();
       batches.atLeast(1_000_000); // too many large calls for any heap

@@ -6,8 +6,9 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import dev.warren.worker.consume.Consumers;
 import dev.warren.worker.control.WorkerPauses.Change;
+import dev.warren.worker.job.Source;
+import dev.warren.worker.job.WorkerQueues;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -19,20 +20,22 @@ class WorkerPausesTest {
 
   private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
 
-  private final Consumers consumers = mock(Consumers.class);
+  private final Source source = mock(Source.class);
+  private final WorkerQueues queues = mock(WorkerQueues.class);
   private boolean isPaused;
   private final WorkerPauses pauses =
       new WorkerPauses(
-          consumers,
+          source,
+          queues,
           Clock.fixed(NOW, ZoneOffset.UTC),
           mock(ScheduledExecutorService.class),
           Runnable::run);
 
   @BeforeEach
   void rememberPauses() {
-    when(consumers.isPaused("q")).thenAnswer(call -> isPaused);
-    doAnswer(call -> isPaused = true).when(consumers).pause("q");
-    doAnswer(call -> isPaused = false).when(consumers).resume("q");
+    when(queues.isPaused("q")).thenAnswer(call -> isPaused);
+    doAnswer(call -> isPaused = true).when(source).pause("q");
+    doAnswer(call -> isPaused = false).when(source).resume("q");
   }
 
   @Test
@@ -40,15 +43,15 @@ class WorkerPausesTest {
     pauses.note(new Change("q", false, null, 3));
     pauses.note(new Change("q", true, null, 2));
     pauses.enforce();
-    verify(consumers, never()).pause("q");
+    verify(source, never()).pause("q");
 
     pauses.note(new Change("q", true, null, 4));
     pauses.enforce();
-    verify(consumers).pause("q");
+    verify(source).pause("q");
 
     pauses.note(new Change("q", false, null, 5));
     pauses.enforce();
-    verify(consumers).resume("q");
+    verify(source).resume("q");
   }
 
   @Test
@@ -56,6 +59,6 @@ class WorkerPausesTest {
     pauses.note(new Change("q", true, NOW, 1));
     pauses.enforce();
 
-    verify(consumers, never()).pause("q");
+    verify(source, never()).pause("q");
   }
 }

@@ -13,6 +13,7 @@ import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.job.Job;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
 import dev.warren.worker.settle.TestDeliveries;
@@ -95,8 +96,9 @@ class LostAttemptsTest {
             OUTAGE - 1,
             "x-death",
             List.of(Map.of("queue", Topology.newRunningQueue(), "reason", "expired")));
-    assertThat(attempts.isTooOften(classified(TestDeliveries.delivery("q", true, null, 1, record))))
-        .isTrue();
+    Delivery lost = classified(TestDeliveries.delivery("q", true, null, 1, record));
+    assertThat(attempts.isTooOften(lost)).isTrue();
+    assertThat(attempts.losses(lost)).isEqualTo(new Job.Losses(MOST, MOST, true));
 
     when(link.lastOutageMillis()).thenReturn(OUTAGE);
     assertThat(

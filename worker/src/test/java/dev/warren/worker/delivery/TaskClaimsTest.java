@@ -19,6 +19,7 @@ import dev.warren.wire.step.Ticket;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
+import dev.warren.worker.job.StoreRuns;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.PauseDetector;
 import dev.warren.worker.settle.TestDeliveries;
@@ -41,16 +42,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TaskClaimsTest {
   private final WireFormat wire = new WireFormat(10_000);
   private final StepClient engine = mock();
-  private final Delivery delivery = mock();
   private final TaskClaims runs =
       new TaskClaims(
-          new TaskRegistry(wire),
+          new StoreRuns(new TaskRegistry(wire), WorkerProperties.defaults(), WarrenTelemetry.NONE),
           engine,
-          wire,
-          WarrenTelemetry.NONE,
-          mock(),
-          mock(),
-          WorkerProperties.defaults(),
           Clock.systemUTC());
 
   @ParameterizedTest
@@ -73,12 +68,7 @@ class TaskClaimsTest {
   void whatArrivesBeforeAPauseOrSoonAfterItAsksAlsoInTheNextWorker() {
     AtomicLong now = new AtomicLong();
     PauseDetector pauses = new PauseDetector(now::get);
-    Supplier<Delivery> arrival =
-        () -> {
-          Delivery one = delivery(Map.of(Life.HEADER, 1L));
-          one.arrives(pauses);
-          return one;
-        };
+    Supplier<Delivery> arrival = () -> TestDeliveries.arriving(pauses, Map.of(Life.HEADER, 1L));
     Delivery before = arrival.get();
     assertThat(runs.mustClaim(before, stored())).isFalse();
 
@@ -108,17 +98,17 @@ class TaskClaimsTest {
       boolean pauses, Verdict now, boolean begins) throws Exception {
     AtomicLong time = new AtomicLong();
     PauseDetector detector = new PauseDetector(time::get);
-    Delivery ordered = delivery(Map.of(Life.HEADER, 1L, Ticket.CLAIM, "lineage"));
-    ordered.arrives(detector);
+    Delivery ordered =
+        TestDeliveries.arriving(detector, Map.of(Life.HEADER, 1L, Ticket.CLAIM, "lineage"));
     StepAnswer granted = mock(RETURNS_MOCKS);
     when(granted.verdict()).thenReturn(Verdict.GO_ON);
     when(engine.askBriefly(any(), any())).thenReturn(granted);
     when(engine.ask(any(), any(), any())).thenReturn(StepAnswer.of(now));
-    when(engine.isInProcess()).thenReturn(true);
     AtomicBoolean hasBegun = new AtomicBoolean();
     TaskRegistry registry = new TaskRegistry(wire);
     registry.register("any", new Work(hasBegun), Work.class.getMethod("run"));
-    StepRun run = Objects.requireNonNull(runs.claim(ordered, stored(), false));
+    StepRun run = Objects.requireNonNull(runs.open(ordered, stored()));
+    assertThat(run.claim()).isNull();
 
     time.addAndGet(Duration.ofSeconds(pauses ? 30 : 1).toNanos());
     detector.tick();
@@ -146,20 +136,13 @@ class TaskClaimsTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aGrantedRunBeginsOnlyIfItsDeliveryHasOutlastedTheClaim(boolean staysOpen) {
-    TaskMessage task = TaskMessage.of(UUID.randomUUID().toString(), "any", List.of(), Map.of());
-    StepAnswer granted = mock(RETURNS_MOCKS);
-    when(granted.verdict()).thenReturn(Verdict.GO_ON);
-    when(delivery.message()).thenReturn(wire.writeTask(task));
-    when(delivery.claims()).thenReturn(new Ticket(0, 0));
-    AtomicBoolean isOpen = new AtomicBoolean(true);
-    when(delivery.isOpen()).thenAnswer(call -> isOpen.get());
-    when(engine.askBriefly(any(), any()))
-        .thenAnswer(call -> {
-          isOpen.set(staysOpen);
-          return granted;
-        });
+    Delivery delivery = mock();
+    when(delivery.isOpen()).thenReturn(staysOpen);
+    WaitingDeliveries.Parts parts =
+        new WaitingDeliveries.Parts(mock(), mock(), mock(), runs, mock(), nanos -> {});
+    DeliveredJob job = new DeliveredJob(delivery, stored(), parts, mock());
 
-    assertThat(runs.claim(delivery, task, false) != null).isEqualTo(staysOpen);
+    assertThat(job.granted(mock(RETURNS_MOCKS))).isEqualTo(staysOpen);
     verify(delivery, times(staysOpen ? 0 : 1)).abandon();
   }
 }

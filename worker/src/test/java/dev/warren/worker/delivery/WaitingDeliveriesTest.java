@@ -2,7 +2,10 @@ package dev.warren.worker.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
@@ -11,155 +14,190 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import dev.warren.concurrent.Threads;
-import dev.warren.wire.TaskMessage;
+import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
-import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.job.Job;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.job.RunningTasks;
+import dev.warren.worker.settle.ContinuationPublisher;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Settlement;
 import dev.warren.worker.settle.TestDeliveries;
 import dev.warren.worker.slot.SlotThreads;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.mockito.ArgumentCaptor;
 import org.mockito.InOrder;
 
-/** Slots take deliveries in turn, and do what the admission says. */
+/** A slot takes deliveries in turn. Those whose message needs no attention become jobs. */
 class WaitingDeliveriesTest {
 
   private static final int DEADLINE = 30_000;
+  private static final String BODY = "[[], {}, {}]";
 
-  private final SlotThreads threads = new SlotThreads(1, Threads.named("test-slot"));
-  private final LostAttempts lostAttempts = mock(LostAttempts.class);
-  private final AdmissionPolicy policy = mock(AdmissionPolicy.class);
-  private final TaskRunner runner = mock(TaskRunner.class);
-  private final Settlement settlement = mock(Settlement.class);
-  private final WaitingDeliveries slots =
-      new WaitingDeliveries(
-          threads,
-          List.of(new ConsumedQueue("q", 1)),
-          lostAttempts,
-          policy,
-          runner,
-          settlement,
-          mock());
+  /** What keeps a delivery from becoming a job, in the order of the checks. */
+  private enum Obstacle {
+    CLOSED_CHANNEL,
+    DEAD_LETTERED,
+    LOST,
+    FOR_ANOTHER_QUEUE,
+    UNREADABLE
+  }
 
-  @Test
-  void aDeliveryThatIsAdmittedRunsInASlot() {
-    Delivery delivery = delivery();
-    TaskMessage task = task();
-    when(policy.admit(delivery)).thenReturn(AdmissionDecision.of(AdmissionDecision.Kind.RUN, task));
+  private final JobLifecycle lifecycle = mock(RETURNS_DEEP_STUBS);
+  private final LostAttempts lostAttempts = mock();
+  private final Settlement settlement = mock();
+  private final WaitingDeliveries waiting;
 
-    slots.accept(delivery);
-
-    verify(runner, timeout(DEADLINE)).run(delivery, task);
+  WaitingDeliveriesTest() {
+    when(lifecycle.slots().threads()).thenReturn(new SlotThreads(1, Threads.named("test-slot")));
+    waiting =
+        new WaitingDeliveries(
+            new WaitingDeliveries.Parts(
+                lifecycle, settlement, lostAttempts, mock(), mock(), nanos -> {}),
+            List.of(new ConsumedQueue("q", 1)),
+            new WireFormat(10_000));
   }
 
   @Test
   void aSlotWaitsForRoomAmongTheUnsentRepliesBeforeItTakesATask() {
-    Delivery delivery = delivery();
-    when(policy.admit(delivery))
-        .thenReturn(AdmissionDecision.of(AdmissionDecision.Kind.RUN, task()));
+    Delivery delivery = delivery(headers());
 
-    slots.accept(delivery);
+    waiting.accept(delivery);
 
-    InOrder order = inOrder(settlement, policy);
-    order.verify(settlement, timeout(DEADLINE)).awaitRoom(any());
-    order.verify(policy, timeout(DEADLINE)).admit(delivery);
+    verify(lifecycle, timeout(DEADLINE)).handle(jobOf(delivery));
+    InOrder order = inOrder(settlement, lifecycle);
+    order.verify(settlement).awaitRoom(any());
+    order.verify(lifecycle).handle(any());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theFirstObstacleDecides(Obstacle first) {
+    Set<Obstacle> all = EnumSet.range(first, Obstacle.UNREADABLE);
+    Map<String, Object> headers =
+        all.contains(Obstacle.DEAD_LETTERED) ? dead("rejected") : headers();
+    if (all.contains(Obstacle.FOR_ANOTHER_QUEUE)) {
+      headers.put(ContinuationPublisher.TARGET, "other");
+    }
+    Delivery delivery =
+        TestDeliveries.task("q", !all.contains(Obstacle.CLOSED_CHANNEL), false, headers, "no task");
+    when(lostAttempts.mayRunAgain(delivery)).thenReturn(all.contains(Obstacle.LOST));
+
+    waiting.accept(delivery);
+
+    switch (first) {
+      case CLOSED_CHANNEL ->
+          assertThat(delivery.done()).succeedsWithin(Duration.ofMillis(DEADLINE));
+      case DEAD_LETTERED ->
+          verify(settlement, timeout(DEADLINE)).deadLetter(eq(delivery), eq("rejected"), any());
+      case LOST -> verify(lostAttempts, timeout(DEADLINE)).requeue(delivery);
+      case FOR_ANOTHER_QUEUE -> verify(settlement, timeout(DEADLINE)).forward(delivery);
+      case UNREADABLE ->
+          verify(settlement, timeout(DEADLINE)).deadLetter(eq(delivery), any(), any());
+    }
+    verify(lifecycle, never()).handle(any());
   }
 
   @Test
-  void aTaskThatHasExpiredEndsWithoutARun() {
-    Delivery delivery = delivery();
-    TaskMessage task = task();
-    Outcome expired = Outcome.expired();
-    when(policy.admit(delivery)).thenReturn(AdmissionDecision.settle(task, expired));
+  void aMessageThatAFullQueueDeadLetteredAtTheBrokersStartRuns() {
+    Delivery delivery = delivery(dead("maxlen"));
 
-    slots.accept(delivery);
+    waiting.accept(delivery);
 
-    verify(runner, timeout(DEADLINE)).endUnrun(delivery, task, expired);
+    verify(lifecycle, timeout(DEADLINE)).handle(jobOf(delivery));
   }
 
   @Test
-  void aRevokedLastAttemptIsRecordedBecauseItsUndoReplayMayEndTheWorker() {
-    Delivery last = delivery();
+  void aLastAttemptBeginsOnlyIfItsStartIsRecorded() {
+    Delivery last = delivery(headers());
     last.markLastAttempt(0);
-    TaskMessage task = task();
-    Outcome revoked = Outcome.revoked();
-    when(policy.admit(last)).thenReturn(AdmissionDecision.settle(task, revoked));
-    when(lostAttempts.recordStart(last)).thenReturn(true);
+    when(lostAttempts.recordStart(last)).thenReturn(false, true);
+    ArgumentCaptor<Job> job = ArgumentCaptor.captor();
 
-    slots.accept(last);
+    waiting.accept(last);
 
-    verify(runner, timeout(DEADLINE)).endUnrun(last, task, revoked);
-    verify(lostAttempts).recordStart(last);
+    verify(lifecycle, timeout(DEADLINE)).handle(job.capture());
+    assertThat(job.getValue().mayBegin()).isFalse();
+    assertThat(job.getValue().mayBegin()).isTrue();
   }
 
   @Test
   void aCopyIsHeldIfAnEarlierRunWasCutOffWhileItWaited() {
-    Delivery copy = delivery();
-    Delivery next = delivery();
-    when(runner.holdBehindEarlierRun(copy)).thenReturn(false, true);
-    when(policy.admit(next)).thenReturn(AdmissionDecision.of(AdmissionDecision.Kind.ABANDON));
+    Map<String, Object> headers = headers();
+    headers.put(WireFormat.COUNTED_AT, 1L);
+    Delivery copy = delivery(headers);
+    Delivery next = delivery(headers());
+    DeliveredJob earlier = mock();
+    when(earlier.held()).thenReturn(TestDeliveries.task("q", false, false, headers(), BODY));
+    RunningTasks.Run run = mock();
+    when(run.job()).thenReturn(earlier);
+    when(lifecycle.running().all()).thenReturn(List.of()).thenReturn(List.of(run));
 
-    slots.accept(copy);
-    slots.accept(next);
+    waiting.accept(copy);
+    waiting.accept(next);
 
-    verify(policy, timeout(DEADLINE)).admit(next);
-    verify(runner, timeout(DEADLINE).times(2)).holdBehindEarlierRun(copy);
-    verify(policy, never()).admit(copy);
+    verify(lifecycle, timeout(DEADLINE)).handle(jobOf(next));
+    verify(lifecycle, never()).handle(jobOf(copy));
   }
 
   @Test
   void aFaultLeavesTheSlotFreeForTheNextTask() {
-    Delivery broken = delivery();
-    Delivery next = delivery();
-    TaskMessage task = task();
+    Delivery broken = delivery(headers());
+    Delivery next = delivery(headers());
     IllegalStateException fault = new IllegalStateException("as told");
-    when(policy.admit(broken)).thenThrow(fault);
-    when(policy.admit(next)).thenReturn(AdmissionDecision.of(AdmissionDecision.Kind.RUN, task));
+    when(lostAttempts.requeueIfWorkerMayLive(broken)).thenThrow(fault);
 
-    slots.accept(broken);
-    slots.accept(next);
+    waiting.accept(broken);
+    waiting.accept(next);
 
     verify(settlement, timeout(DEADLINE)).failed(broken, fault);
-    verify(runner, timeout(DEADLINE)).run(next, task);
+    verify(lifecycle, timeout(DEADLINE)).handle(jobOf(next));
   }
 
   @Test
-  void aPoolThatStopsRequeuesWhatHasNotBegunAndWhatStillComes() throws Exception {
-    CountDownLatch begun = new CountDownLatch(1);
+  void aWorkerThatStopsRequeuesWhatHasNotBegunAndWhatStillComes() {
     CompletableFuture<Void> end = new CompletableFuture<>();
-    Delivery running = delivery();
-    Delivery waiting = delivery();
-    Delivery late = delivery();
-    when(policy.admit(running))
-        .thenAnswer(call -> {
-          begun.countDown();
-          end.join();
-          return AdmissionDecision.of(AdmissionDecision.Kind.ABANDON);
-        });
-    slots.accept(running);
-    begun.await();
-    slots.accept(waiting);
+    Delivery running = delivery(headers());
+    Delivery unbegun = delivery(headers());
+    Delivery late = delivery(headers());
+    doAnswer(call -> end.join()).when(lifecycle).handle(any());
+    waiting.accept(running);
+    verify(lifecycle, timeout(DEADLINE)).handle(jobOf(running));
+    waiting.accept(unbegun);
 
-    assertThat(slots.requeueWaiting()).isOne();
-    slots.accept(late);
+    assertThat(waiting.requeueWaiting()).isOne();
+    waiting.accept(late);
     end.complete(null);
 
-    verify(settlement).requeue(waiting);
+    verify(settlement).requeue(unbegun);
     verify(settlement).requeue(late);
-    verify(settlement, never()).requeue(eq(running));
+    verify(settlement, never()).requeue(running);
   }
 
-  private static Delivery delivery() {
-    return TestDeliveries.recording("q", new HashMap<>(), "", new ArrayList<>());
+  private static Job jobOf(Delivery delivery) {
+    return argThat(job -> delivery.equals(job.held()));
   }
 
-  private static TaskMessage task() {
-    return TaskMessage.of("id", "demo", List.of(), Map.of());
+  private static Delivery delivery(Map<String, Object> headers) {
+    return TestDeliveries.task("q", true, false, headers, BODY);
+  }
+
+  private static Map<String, Object> headers() {
+    return new HashMap<>(Map.of("id", "id", "task", "demo", "lang", "py"));
+  }
+
+  private static Map<String, Object> dead(String reason) {
+    Map<String, Object> headers = headers();
+    headers.put("x-death", List.of(Map.of("queue", "q", "reason", reason)));
+    return headers;
   }
 }

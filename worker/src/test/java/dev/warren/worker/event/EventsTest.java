@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.WarrenSettings;
+import dev.warren.control.RabbitControlBus;
 import dev.warren.event.EventSender;
 import dev.warren.rabbit.Broker;
+import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.LamportClock;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,11 @@ class EventsTest {
 
   private final Events events =
       new Events(
-          broker, new JsonMapper(), "worker@test", new LamportClock(), () -> Map.of("active", 0));
+          new RabbitControlBus(broker, new WireFormat(10_000)),
+          new JsonMapper(),
+          "worker@test",
+          new LamportClock(),
+          () -> Map.of("active", 0));
 
   @Test
   void whatFindsNoBrokerIsDroppedAndCountedAndKeepsNobody() {

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.concurrent.Threads;
@@ -143,7 +144,7 @@ class HostileTasksTest {
   void whateverATaskThrowsIsAFailureWithItsType(String what, String type, String message) {
     Outcome outcome = run("raise", what);
 
-    assertThat(outcome.kind()).isEqualTo(Outcome.Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     assertThat(outcome.error().type()).isEqualTo(type);
     assertThat(outcome.error().message()).isEqualTo(message);
   }
@@ -151,7 +152,7 @@ class HostileTasksTest {
   @Test
   void whatATaskLeavesInItsThreadDoesNotReachTheNextOne() {
     run("soil", "first");
-    assertThat(run("soil", "second").value()).isEqualTo("false false false null");
+    assertThat(result(run("soil", "second"))).isEqualTo("false false false null");
     assertThat(Thread.interrupted()).isFalse();
   }
 
@@ -159,7 +160,7 @@ class HostileTasksTest {
   void whatAnItemOfAChunkLeavesInItsThreadDoesNotReachTheNextOne() {
     Outcome outcome = run("celery.map", Map.of("task", "soil"), List.of("first", "second"));
 
-    assertThat(outcome.value())
+    assertThat(result(outcome))
         .isEqualTo(List.of("false false false null", "false false false null"));
   }
 

@@ -22,7 +22,7 @@ class OnceTaskTest {
         .thenReturn(StepAnswer.of(Verdict.RELEASED));
     AtomicInteger runs = new AtomicInteger();
     Callable<byte[]> work =
-        OnceTask.repeatedOnlyWithClaim(store, () -> new byte[runs.incrementAndGet()]);
+        StepLine.repeatedOnlyWithClaim(store, () -> new byte[runs.incrementAndGet()]);
 
     work.call();
     work.call();

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -96,7 +97,7 @@ class PythonValuesTest {
     TaskMessage message = read(task, "[[" + value + "],{},null]").replyingTo(caller);
     Outcome outcome = new ThreadExecutor(registry, TIMER).run(message, () -> false, report -> {});
     assertThat(outcome.error()).isNull();
-    return text(Objects.requireNonNull(outcome.value()));
+    return text(Objects.requireNonNull(result(outcome)));
   }
 
   private static String text(Object value) {

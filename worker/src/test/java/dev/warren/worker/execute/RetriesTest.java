@@ -8,7 +8,6 @@ import dev.warren.wire.WireFormat;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.RetryLater;
 import dev.warren.worker.outcome.Outcome;
-import dev.warren.worker.outcome.Outcome.Kind;
 import dev.warren.worker.outcome.RetryPolicy;
 import dev.warren.worker.reflect.BeanMethod;
 import java.time.Duration;
@@ -63,30 +62,31 @@ class RetriesTest {
   void aTimeLimitIsATimeoutInEveryAttempt() throws Exception {
     register("endless", List.of(TimeoutException.class), List.of());
 
-    assertThat(run(task("endless").limitedTo(SHORT)).kind()).isEqualTo(Kind.RETRY);
-    assertThat(run(retried(1, task("endless").limitedTo(SHORT))).kind()).isEqualTo(Kind.RETRY);
-    assertThat(run(retried(2, task("endless").limitedTo(SHORT))).kind()).isEqualTo(Kind.GAVE_UP);
+    assertThat(run(task("endless").limitedTo(SHORT))).isInstanceOf(Outcome.Retry.class);
+    assertThat(run(retried(1, task("endless").limitedTo(SHORT)))).isInstanceOf(Outcome.Retry.class);
+    assertThat(run(retried(2, task("endless").limitedTo(SHORT))))
+        .isInstanceOf(Outcome.GaveUp.class);
   }
 
   @Test
   void aSoftTimeLimitIsATimeoutToo() throws Exception {
     register("endless", List.of(TimeoutException.class), List.of());
 
-    assertThat(run(task("endless").softlyLimitedTo(SHORT)).kind()).isEqualTo(Kind.RETRY);
+    assertThat(run(task("endless").softlyLimitedTo(SHORT))).isInstanceOf(Outcome.Retry.class);
   }
 
   @Test
   void aTimeoutThatIsNotToBeRetriedIsTheEnd() throws Exception {
     register("endless", List.of(Exception.class), List.of(TimeoutException.class));
 
-    assertThat(run(task("endless").limitedTo(SHORT)).kind()).isEqualTo(Kind.FAILED);
+    assertThat(run(task("endless").limitedTo(SHORT))).isInstanceOf(Outcome.Failed.class);
   }
 
   @Test
   void argumentsThatDoNotFitAreNotTriedAgain() throws Exception {
     register("number", List.of(Exception.class), List.of(), int.class);
 
-    assertThat(run(task("number", "seven")).kind()).isEqualTo(Kind.FAILED);
+    assertThat(run(task("number", "seven"))).isInstanceOf(Outcome.Failed.class);
   }
 
   @Test
@@ -99,7 +99,7 @@ class RetriesTest {
             List.of(json(Map.of("task", "endless")), json(List.of(List.of()))),
             Map.of());
 
-    assertThat(run(chunk.limitedTo(SHORT)).kind()).isEqualTo(Kind.FAILED);
+    assertThat(run(chunk.limitedTo(SHORT))).isInstanceOf(Outcome.Failed.class);
   }
 
   @Test
@@ -108,8 +108,8 @@ class RetriesTest {
 
     Outcome outcome = run(task("muchLater"));
 
-    assertThat(outcome.kind()).isEqualTo(Kind.RETRY);
-    assertThat(outcome.retryAfter()).isEqualTo(CENTURY);
+    assertThat(outcome).isInstanceOf(Outcome.Retry.class);
+    assertThat(((Outcome.Retry) outcome).after()).isEqualTo(CENTURY);
   }
 
   private void register(

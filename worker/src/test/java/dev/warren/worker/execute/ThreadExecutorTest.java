@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import dev.warren.worker.TaskContext;
 import dev.warren.worker.chunk.ChunkRun;
 import dev.warren.worker.outcome.ChunkOutcome;
 import dev.warren.worker.outcome.Outcome;
-import dev.warren.worker.outcome.Outcome.Kind;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -127,34 +127,34 @@ class ThreadExecutorTest {
 
   @Test
   void positionalArgumentsAreBoundInOrder() {
-    assertThat(run("sub", List.of(5, 3), Map.of()).value()).isEqualTo(2);
+    assertThat(result(run("sub", List.of(5, 3), Map.of()))).isEqualTo(2);
   }
 
   @Test
   void keywordArgumentsAreBoundByName() {
-    assertThat(run("sub", List.of(), Map.of("right", 3, "left", 5)).value()).isEqualTo(2);
-    assertThat(run("sub", List.of(5), Map.of("right", 3)).value()).isEqualTo(2);
+    assertThat(result(run("sub", List.of(), Map.of("right", 3, "left", 5)))).isEqualTo(2);
+    assertThat(result(run("sub", List.of(5), Map.of("right", 3)))).isEqualTo(2);
   }
 
   @Test
   void optionalAndNullableParametersMayBeLeftOut() {
-    assertThat(run("greet", List.of("Ann"), Map.of()).value()).isEqualTo("Hello Ann");
-    assertThat(run("greet", List.of("Ann"), Map.of("greeting", "Hi", "mark", "!")).value())
+    assertThat(result(run("greet", List.of("Ann"), Map.of()))).isEqualTo("Hello Ann");
+    assertThat(result(run("greet", List.of("Ann"), Map.of("greeting", "Hi", "mark", "!"))))
         .isEqualTo("Hi Ann!");
   }
 
   @Test
   void accumulateGivesItsArgumentsBackAsInCelery() {
-    assertThat(run("celery.accumulate", List.of(1, 2), Map.of()).value()).hasToString("[1, 2]");
-    assertThat(run("celery.accumulate", List.of(1, 2), Map.of("index", 1)).value())
+    assertThat(result(run("celery.accumulate", List.of(1, 2), Map.of()))).hasToString("[1, 2]");
+    assertThat(result(run("celery.accumulate", List.of(1, 2), Map.of("index", 1))))
         .hasToString("2");
     assertThat(message("celery.accumulate", List.of(1), Map.of("index", 1))).contains("'index'");
   }
 
   @Test
   void varargsTakeWhatRemains() {
-    assertThat(run("sum", List.of(1), Map.of()).value()).isEqualTo(1);
-    assertThat(run("sum", List.of(1, 2, 3), Map.of()).value()).isEqualTo(6);
+    assertThat(result(run("sum", List.of(1), Map.of()))).isEqualTo(1);
+    assertThat(result(run("sum", List.of(1, 2, 3), Map.of()))).isEqualTo(6);
   }
 
   @Test
@@ -162,13 +162,13 @@ class ThreadExecutorTest {
     Outcome outcome =
         run("move", List.of(Map.of("x", 1, "y", 2), List.of(Map.of("x", 4, "y", 0))), Map.of());
 
-    assertThat(outcome.value()).extracting("value").isEqualTo(new Point(5, 2));
+    assertThat(result(outcome)).extracting("value").isEqualTo(new Point(5, 2));
   }
 
   @Test
   void theContextIsNoArgumentAndMayStandAnywhere() {
-    assertThat(run("tell", List.of(7, 1, 2), Map.of()).value()).isEqualTo("id 1 false");
-    assertThat(run("tell", List.of(), Map.of("left", 8)).value()).isEqualTo("id 1 false");
+    assertThat(result(run("tell", List.of(7, 1, 2), Map.of()))).isEqualTo("id 1 false");
+    assertThat(result(run("tell", List.of(), Map.of("left", 8)))).isEqualTo("id 1 false");
     assertThat(reports).containsExactly(new Progress(7, 2), new Progress(8, 0));
     assertThat(message("positive", List.of(1), Map.of("context", 1)))
         .contains("no argument 'context'; it takes (number)");
@@ -196,9 +196,8 @@ class ThreadExecutorTest {
   void aTaskThatObeysItsCancelAndReturnsNothingHasNotSucceeded() {
     TaskMessage task = TaskMessage.of("id", "keep", List.of(), Map.of());
 
-    assertThat(executor.run(task, () -> true, reports::add).kind()).isEqualTo(Outcome.Kind.REVOKED);
-    assertThat(executor.run(task, () -> false, reports::add).kind())
-        .isEqualTo(Outcome.Kind.SUCCEEDED);
+    assertThat(executor.run(task, () -> true, reports::add)).isInstanceOf(Outcome.Revoked.class);
+    assertThat(executor.run(task, () -> false, reports::add)).isInstanceOf(Outcome.Succeeded.class);
   }
 
   private void theContextThatWasKeptDoesNothing() {
@@ -232,18 +231,18 @@ class ThreadExecutorTest {
 
   @Test
   void anInterruptIsAFailureUnlessTheWorkerStops() {
-    assertThat(run("throw", List.of("interrupt"), Map.of()).kind()).isEqualTo(Kind.FAILED);
+    assertThat(run("throw", List.of("interrupt"), Map.of())).isInstanceOf(Outcome.Failed.class);
 
     executor.stopping();
 
-    assertThat(run("throw", List.of("interrupt"), Map.of()).kind()).isEqualTo(Kind.ABANDONED);
+    assertThat(run("throw", List.of("interrupt"), Map.of())).isInstanceOf(Outcome.Abandoned.class);
   }
 
   @Test
   void aTaskThatIsNotRegisteredIsUnknown() {
     Outcome outcome = run("java.lang.Runtime.exec", List.of("true"), Map.of());
 
-    assertThat(outcome.kind()).isEqualTo(Kind.UNKNOWN_TASK);
+    assertThat(outcome).isInstanceOf(Outcome.UnknownTask.class);
     assertThat(outcome.error()).isNotNull();
   }
 
@@ -251,7 +250,7 @@ class ThreadExecutorTest {
   void aMapRunsItsTaskForEachItem() {
     Map<String, Object> sum = Map.of("task", Map.of("task", "sum"), "it", List.of(1, 2, 3));
 
-    assertThat(run("celery.map", List.of(), sum).value()).isEqualTo(List.of(1, 2, 3));
+    assertThat(result(run("celery.map", List.of(), sum))).isEqualTo(List.of(1, 2, 3));
   }
 
   @Test
@@ -259,14 +258,14 @@ class ThreadExecutorTest {
     Map<String, Object> sub =
         Map.of("task", Map.of("task", "sub"), "it", List.of(List.of(5, 3), List.of(9, 2)));
 
-    assertThat(run("celery.starmap", List.of(), sub).value()).isEqualTo(List.of(2, 7));
+    assertThat(result(run("celery.starmap", List.of(), sub))).isEqualTo(List.of(2, 7));
   }
 
   @Test
   void aMapOfATaskThatIsNotRegisteredIsUnknown() {
     Map<String, Object> unknown = Map.of("task", Map.of("task", "nope"), "it", List.of(1));
 
-    assertThat(run("celery.map", List.of(), unknown).kind()).isEqualTo(Kind.UNKNOWN_TASK);
+    assertThat(run("celery.map", List.of(), unknown)).isInstanceOf(Outcome.UnknownTask.class);
   }
 
   @Test
@@ -293,11 +292,11 @@ class ThreadExecutorTest {
   void m9_aMapEndsWithTheFirstItemThatFails() {
     Outcome outcome = run("celery.map", List.of(), mapOf("positive", 4, 5, -1, 6));
 
-    assertThat(outcome.kind()).isEqualTo(Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     assertThat(outcome.error()).isNotNull();
     assertThat(outcome.error().type()).isEqualTo("IllegalArgumentException");
     assertThat(outcome.error().message()).isEqualTo("not positive: -1");
-    assertThat(outcome.value()).as("not asked for").isNull();
+    assertThat(((Outcome.Failed) outcome).failure().finished()).as("not asked for").isNull();
     assertThat(reports).containsExactly(new Progress(1, 4), new Progress(2, 4));
   }
 
@@ -308,9 +307,9 @@ class ThreadExecutorTest {
 
     Outcome outcome = run.outcome(executor.run(chunk, () -> false, reports::add, stuck -> {}, run));
 
-    Outcome stored = ((ChunkOutcome) outcome.value()).forStore(4);
+    Outcome stored = ((ChunkOutcome) outcome).forStore(4);
     assertThat(stored.error().message()).isEqualTo("not positive: -1");
-    assertThat(stored.value()).hasToString("[4, 5]");
+    assertThat(((Outcome.Failed) stored).failure().finished()).hasToString("[4, 5]");
   }
 
   @Test
@@ -320,7 +319,7 @@ class ThreadExecutorTest {
 
     Outcome outcome = executor.run(message("celery.starmap", outer), () -> false, p -> {});
 
-    assertThat(outcome.kind()).isEqualTo(Outcome.Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     assertThat(outcome.error().message()).contains("celery.map");
   }
 
@@ -383,13 +382,13 @@ class ThreadExecutorTest {
 
   private String message(String task, List<?> args, Map<String, ?> kwargs) {
     Outcome outcome = run(task, args, kwargs);
-    assertThat(outcome.kind()).isEqualTo(Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     return outcome.error() == null ? "" : outcome.error().message();
   }
 
   private String error(String what) {
     Outcome outcome = run("throw", List.of(what), Map.of());
-    assertThat(outcome.kind()).isEqualTo(Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     return outcome.error() == null ? "" : outcome.error().type() + ": " + outcome.error().message();
   }
 }

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.wire.TaskError;
@@ -7,7 +8,6 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.Task;
 import dev.warren.worker.outcome.Outcome;
-import dev.warren.worker.outcome.Outcome.Kind;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -127,8 +127,8 @@ class TimeLimitsTest {
   void aTaskMayEndNormallyAtItsSoftLimit() {
     Outcome outcome = run(task("stubborn", 1).softlyLimitedTo(SHORT).limitedTo(LONG));
 
-    assertThat(outcome.kind()).isEqualTo(Kind.SUCCEEDED);
-    assertThat(outcome.value()).isEqualTo("stubborn");
+    assertThat(outcome).isInstanceOf(Outcome.Succeeded.class);
+    assertThat(result(outcome)).isEqualTo("stubborn");
   }
 
   @Test
@@ -157,30 +157,30 @@ class TimeLimitsTest {
   void aTaskThatIsRevokedIsRevokedWhateverItsLimit() {
     TaskMessage task = task("endless").limitedTo(SHORT);
 
-    assertThat(executor.run(task, () -> true, progress -> {}).kind()).isEqualTo(Kind.REVOKED);
+    assertThat(executor.run(task, () -> true, progress -> {})).isInstanceOf(Outcome.Revoked.class);
   }
 
   @Test
   void aWorkerThatStopsGivesATaskBackThatIsPastItsSoftLimitButNotPastItsHardOne() {
     executor.stopping();
 
-    assertThat(run(task("endless").softlyLimitedTo(SHORT)).kind()).isEqualTo(Kind.ABANDONED);
+    assertThat(run(task("endless").softlyLimitedTo(SHORT))).isInstanceOf(Outcome.Abandoned.class);
     assertThat(failure(run(task("endless").limitedTo(SHORT))).type())
         .isEqualTo("TimeLimitExceeded");
   }
 
   @Test
   void noTimerOutlivesItsTask() {
-    assertThat(run(task("spin", 0).softlyLimitedTo(LONG).limitedTo(LONG.plusHours(1))).kind())
-        .isEqualTo(Kind.SUCCEEDED);
+    assertThat(run(task("spin", 0).softlyLimitedTo(LONG).limitedTo(LONG.plusHours(1))))
+        .isInstanceOf(Outcome.Succeeded.class);
 
     assertThat(timer.getQueue()).isEmpty();
   }
 
   @Test
   void aLimitOfAThousandYearsIsNone() {
-    assertThat(run(task("spin", 0).limitedTo(Duration.ofDays(365_000))).kind())
-        .isEqualTo(Kind.SUCCEEDED);
+    assertThat(run(task("spin", 0).limitedTo(Duration.ofDays(365_000))))
+        .isInstanceOf(Outcome.Succeeded.class);
   }
 
   /** A timer that runs already cannot be called off. */
@@ -193,7 +193,7 @@ class TimeLimitsTest {
     limits.forEach(Runnable::run);
 
     assertThat(limits).as("soft and hard").hasSize(2);
-    assertThat(outcome.kind()).isEqualTo(Kind.SUCCEEDED);
+    assertThat(outcome).isInstanceOf(Outcome.Succeeded.class);
     assertThat(Thread.interrupted()).as("it is another task's thread by now").isFalse();
   }
 
@@ -222,7 +222,7 @@ class TimeLimitsTest {
     for (int i = 0; i < 2_000; i++) {
       run(task("spin", 150).limitedTo(Duration.ofNanos(100_000 + i % 50 * 2_000)));
 
-      assertThat(run(task("spin", 100)).value()).isEqualTo(false);
+      assertThat(result(run(task("spin", 100)))).isEqualTo(false);
     }
   }
 
@@ -258,7 +258,7 @@ class TimeLimitsTest {
   }
 
   private static TaskError failure(Outcome outcome) {
-    assertThat(outcome.kind()).isEqualTo(Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     assertThat(outcome.error()).isNotNull();
     return outcome.error();
   }

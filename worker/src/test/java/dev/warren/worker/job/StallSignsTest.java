@@ -1,13 +1,14 @@
 package dev.warren.worker.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
+import dev.warren.wire.TaskMessage;
 import dev.warren.worker.outcome.Outcome;
-import dev.warren.worker.settle.Delivery;
-import dev.warren.worker.settle.TestDeliveries;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,16 +18,15 @@ class StallSignsTest {
   private final StallSigns signs = new StallSigns(Clock.fixed(NOW, ZoneOffset.UTC));
 
   private boolean isOverdue(String task, int seconds) {
-    Delivery delivery = TestDeliveries.delivery("q", false, null, 1, Map.of("task", task));
-    delivery.begins(NOW.minusSeconds(seconds));
-    return signs.isOverdue(delivery);
+    TaskMessage call = TaskMessage.of("id", task, List.of(), Map.of());
+    return signs.isOverdue(
+        new RunningTasks.Run(mock(), call, NOW.minusSeconds(seconds), outcome -> {}));
   }
 
   @Test
   void aTaskIsOverdueOnlyAgainstTheRunsOfItsOwnName() {
     for (int i = 0; i < 20; i++) {
-      signs.settled(
-          "q", "short", new Outcome(Outcome.Kind.SUCCEEDED, null, null), NOW.minusSeconds(1));
+      signs.settled("q", "short", Outcome.succeeded(null), NOW.minusSeconds(1));
     }
 
     assertThat(isOverdue("short", 99)).isFalse();

@@ -11,7 +11,7 @@ class WorkerQueuesTest {
 
   @Test
   void aSlotOfASingleQueueGetsNoSecondTask() {
-    assertThat(queues(new ConsumedQueue("q", 5)).prefetch("q")).isOne();
+    assertThat(queues(new ConsumedQueue("q", 5)).prefetch("q", false)).isOne();
   }
 
   @Test
@@ -19,12 +19,14 @@ class WorkerQueuesTest {
     WorkerQueues queues =
         queues(new ConsumedQueue("a", 2), new ConsumedQueue("b", 6), new ConsumedQueue("c", 100));
 
-    assertThat(List.of("a", "b", "c")).map(queues::prefetch).containsExactly(2, 4, 10);
+    assertThat(List.of("a", "b", "c"))
+        .map(name -> queues.prefetch(name, false))
+        .containsExactly(2, 4, 10);
   }
 
   @Test
   void aQueueThatCeleryDeclaredHasCelerysPrefetch() {
-    assertThat(queues(new ConsumedQueue("celery", 1)).prefetch("celery")).isEqualTo(5);
+    assertThat(queues(new ConsumedQueue("celery", 1)).prefetch("celery", true)).isEqualTo(5);
   }
 
   @Test
@@ -39,6 +41,6 @@ class WorkerQueuesTest {
   }
 
   private static WorkerQueues queues(ConsumedQueue... queues) {
-    return new WorkerQueues(List.of(queues), "celery"::equals);
+    return new WorkerQueues(List.of(queues));
   }
 }

@@ -10,19 +10,16 @@ class OutcomeTest {
 
   @Test
   void whatALostChildHasPrintedIsNotForItsCaller() {
-    Outcome lost = Outcome.lost("child 7 ended with exit code 9", OTHERS, false).lostForGood(3);
+    Outcome.Lost lost = Outcome.lost("child 7 ended with exit code 9", OTHERS, false);
 
-    assertThat(lost.output()).isEqualTo(OTHERS);
-    assertThat(lost.withoutOutput().error())
-        .asString()
-        .contains("exit code 9")
-        .doesNotContain(OTHERS);
+    assertThat(lost.error().trace()).isEqualTo(OTHERS);
+    assertThat(lost.forGood(3).error()).asString().contains("exit code 9").doesNotContain(OTHERS);
   }
 
   @Test
   void aCallerGetsItIfThatIsSet() {
-    Outcome lost = Outcome.lost("child 7 ended with exit code 9", OTHERS, true).lostForGood(3);
+    Outcome.Lost lost = Outcome.lost("child 7 ended with exit code 9", OTHERS, true);
 
-    assertThat(lost.withoutOutput().error()).asString().contains("exit code 9", OTHERS);
+    assertThat(lost.forGood(3).error()).asString().contains("exit code 9", OTHERS);
   }
 }

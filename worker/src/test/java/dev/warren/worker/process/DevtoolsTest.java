@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.process.JvmCommand;
@@ -55,7 +56,7 @@ class DevtoolsTest {
       Outcome outcome = executor.run(task, () -> false, progress -> {}, stuck -> {});
 
       assertThat(outcome.error()).isNull();
-      assertThat(wire.writeItem(outcome.value()).body()).asString().isEqualTo("\"Restarter\"");
+      assertThat(wire.writeItem(result(outcome)).body()).asString().isEqualTo("\"Restarter\"");
     }
   }
 

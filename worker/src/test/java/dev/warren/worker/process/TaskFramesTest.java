@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.wire.LogLine;
@@ -11,8 +12,8 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.worker.outcome.Failure;
 import dev.warren.worker.outcome.Outcome;
-import dev.warren.worker.outcome.Outcome.Kind;
 import dev.warren.worker.process.Frame.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -54,11 +55,10 @@ class TaskFramesTest {
     TaskMessage task = TaskMessage.of("i", "t", List.of(), Map.of());
     WireMessage ofThread = wire.writeReplyOrFailure(reply(small), "i");
 
-    Outcome outcome =
-        frames.outcome(task, frames.done(task, new Outcome(Kind.SUCCEEDED, small, null)));
+    Outcome outcome = frames.outcome(task, frames.done(task, Outcome.succeeded(small)));
 
-    assertThat(outcome.kind()).isEqualTo(Kind.SUCCEEDED);
-    assertThat(wire.writeReplyOrFailure(reply(outcome.value()), "i").body())
+    assertThat(outcome).isInstanceOf(Outcome.Succeeded.class);
+    assertThat(wire.writeReplyOrFailure(reply(result(outcome)), "i").body())
         .asString(StandardCharsets.UTF_8)
         .isEqualTo(new String(ofThread.body(), StandardCharsets.UTF_8));
   }
@@ -69,11 +69,10 @@ class TaskFramesTest {
     List<LogLine> log = List.of(new LogLine(1, 2, "INFO", "shop", "line\n\u00fc"));
     TaskError error = new TaskError("E", "m", null);
 
-    for (Outcome done :
-        List.of(new Outcome(Kind.SUCCEEDED, 5, null), new Outcome(Kind.FAILED, null, error))) {
+    for (Outcome done : List.of(Outcome.succeeded(5), new Outcome.Failed(new Failure(error)))) {
       Outcome outcome = frames.outcome(task, frames.done(task, done.withLog(log)));
 
-      assertThat(outcome.kind()).isEqualTo(done.kind());
+      assertThat(outcome).hasSameClassAs(done);
       assertThat(outcome.log()).isEqualTo(log);
     }
     assertThat(TaskFrames.id(TaskFrames.log("id"))).isEqualTo("id");
@@ -87,10 +86,9 @@ class TaskFramesTest {
     }
     TaskMessage task = TaskMessage.of("i", "t", List.of(), Map.of());
 
-    Outcome outcome =
-        frames.outcome(task, frames.done(task, new Outcome(Kind.SUCCEEDED, value, null)));
+    Outcome outcome = frames.outcome(task, frames.done(task, Outcome.succeeded(value)));
 
-    assertThat(outcome.kind()).isEqualTo(Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     assertThat(outcome.error().type()).isEqualTo("ResultNotEncodable");
   }
 
@@ -110,7 +108,7 @@ class TaskFramesTest {
     TaskMessage task = TaskMessage.of("i", "t", List.of(), Map.of());
     Outcome outcome = frames.outcome(task, frames.unread(frames.task(run)));
 
-    assertThat(outcome.kind()).isEqualTo(Kind.FAILED);
+    assertThat(outcome).isInstanceOf(Outcome.Failed.class);
     assertThat(outcome.error().type()).isEqualTo("UnreadableTask");
     assertThat(outcome.error().message()).contains("not JSON");
   }
@@ -131,13 +129,11 @@ class TaskFramesTest {
   @Test
   void aTaskInAChildCanBeReplaced() throws Exception {
     TaskMessage task = TaskMessage.of("i", "t", List.of(), Map.of());
-    TaskError error = new TaskError("Replaced", "", null);
-    Outcome replaced = new Outcome(Kind.REPLACED, List.of(Signature.of("next")), error);
+    Outcome replaced = new Outcome.Replaced(List.of(Signature.of("next")));
 
     Outcome outcome = frames.outcome(task, frames.done(task, replaced));
 
-    assertThat(outcome.kind()).isEqualTo(Kind.REPLACED);
-    assertThat(outcome.value()).hasToString(wire.mapper().valueToTree(replaced.value()).toString());
+    assertThat(outcome).isEqualTo(replaced);
   }
 
   private static ReplyMessage reply(Object result) {

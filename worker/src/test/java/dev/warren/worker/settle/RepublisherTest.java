@@ -60,6 +60,11 @@ class RepublisherTest {
                         : isOpen);
     Envelope envelope = new Envelope(1, false, "", "queue");
     return new Delivery(
-        channel, null, envelope, new BasicProperties(), new byte[0], "queue", false, 1);
+        channel,
+        null,
+        envelope,
+        new BasicProperties(),
+        new byte[0],
+        TestDeliveries.origin("queue", false, 1));
   }
 }

@@ -55,9 +55,7 @@ class RetryingRepublishTest {
             new Envelope(1, false, "", "queue"),
             new BasicProperties.Builder().headers(Map.of("id", "t-1")).build(),
             new byte[0],
-            "queue",
-            false,
-            1);
+            TestDeliveries.origin("queue", false, 1));
   }
 
   /** Each answer of the broker follows one attempt; what comes after the last shows in the end. */

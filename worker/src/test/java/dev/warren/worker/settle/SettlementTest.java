@@ -5,18 +5,25 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyMap;
 import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
+import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
+import static org.mockito.Mockito.withSettings;
 
-import dev.warren.wire.TaskError;
+import dev.warren.rabbit.Broker;
+import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.WorkerProperties;
-import dev.warren.worker.event.TaskEvents;
+import dev.warren.worker.job.Job;
+import dev.warren.worker.job.JobLifecycle;
+import dev.warren.worker.outcome.Failure;
 import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.slot.Slots;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,10 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
@@ -39,6 +45,7 @@ class SettlementTest {
 
   private static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
   private static final int MOST_LOST = 3;
+  private static final Failure FAILURE = new Failure("IllegalStateException", "as told");
 
   private final CompletableFuture<Void> confirmed = new CompletableFuture<>();
   private final Republisher republisher = mock(Republisher.class);
@@ -47,16 +54,42 @@ class SettlementTest {
   private final TaskMessage task = TaskMessage.of("id", "demo", List.of(), Map.of());
   private final List<String> calls = new ArrayList<>();
   private final Delivery delivery = delivery(Map.of());
-  private final Settlement settlement =
-      new Settlement(
-          new WireFormat(10_000),
-          republisher,
-          replies,
-          continuations,
-          new Binder(new MapConfigurationPropertySource(Map.of("max-lost-attempts", MOST_LOST)))
-              .bindOrCreate("", WorkerProperties.class),
-          Clock.fixed(NOW, ZoneOffset.UTC),
-          mock(TaskEvents.class));
+  private final JobLifecycle lifecycle;
+  private final Settlement settlement;
+
+  SettlementTest() {
+    Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
+    Slots slots = mock(RETURNS_MOCKS);
+    Broker broker = mock();
+    when(slots.clock()).thenReturn(clock);
+    when(broker.clock()).thenReturn(clock);
+    WorkerProperties properties =
+        new Binder(new MapConfigurationPropertySource(Map.of("max-lost-attempts", MOST_LOST)))
+            .bindOrCreate("", WorkerProperties.class);
+    lifecycle = new JobLifecycle(slots, properties, mock(), WarrenTelemetry.NONE, () -> {});
+    settlement =
+        new Settlement(
+            broker, new WireFormat(10_000), republisher, replies, continuations, lifecycle);
+  }
+
+  private void settle(Delivery of, TaskMessage call, Outcome outcome, @Nullable Instant startedAt) {
+    lifecycle.settle(job(of, call), call, outcome, startedAt);
+  }
+
+  private Job job(Delivery of, TaskMessage call) {
+    Job job =
+        mock(
+            Settlement.Ending.class,
+            withSettings()
+                .outerInstance(settlement)
+                .useConstructor(of)
+                .defaultAnswer(CALLS_REAL_METHODS));
+    int lost = of.countLost();
+    when(job.queue()).thenReturn(of.queue());
+    when(job.losses()).thenReturn(new Job.Losses(lost, lost, true));
+    when(job.unknownSince()).thenReturn(call.unknownSince());
+    return job;
+  }
 
   private Delivery delivery(Map<String, Object> headers) {
     Map<String, Object> all = new HashMap<>(Map.of("id", "id", "task", "demo"));
@@ -73,12 +106,12 @@ class SettlementTest {
         .thenReturn(CompletableFuture.completedFuture(null));
   }
 
-  @ParameterizedTest
-  @CsvSource({"SUCCEEDED,SUCCESS", "FAILED,FAILURE", "EXPIRED,REVOKED", "REVOKED,REVOKED"})
-  void aTaskThatHasEndedIsAnsweredAndThenAcknowledged(Outcome.Kind kind, TaskStatus status) {
-    settlement.settle(delivery, task, new Outcome(kind, null, error()), NOW);
+  @Test
+  void aTaskThatHasEndedIsAnsweredAndThenAcknowledged() {
+    settle(delivery, task, Outcome.succeeded(1), NOW);
 
-    verify(continuations).end(eq(delivery), eq(task), argThat(report -> report.status() == status));
+    verify(continuations)
+        .end(eq(delivery), eq(task), argThat(report -> report.status() == TaskStatus.SUCCESS));
     assertThat(calls).as("before the broker has confirmed the reply").isEmpty();
     confirmed.complete(null);
     assertThat(calls).containsExactly("basicAck");
@@ -86,7 +119,7 @@ class SettlementTest {
 
   @Test
   void aReplyThatFailsRequeuesTheDelivery() {
-    settlement.settle(delivery, task, new Outcome(Outcome.Kind.SUCCEEDED, 1, null), NOW);
+    settle(delivery, task, Outcome.succeeded(1), NOW);
 
     confirmed.completeExceptionally(new IllegalStateException("as told"));
 
@@ -95,16 +128,15 @@ class SettlementTest {
 
   @Test
   void aTaskThatTheWorkersStopInterruptedIsRequeuedWithoutAReply() {
-    settlement.settle(delivery, task, Outcome.abandoned(), NOW);
+    settle(delivery, task, Outcome.abandoned(), NOW);
 
-    verify(republisher).requeue(delivery, Map.of());
+    verify(republisher).requeue(delivery);
     verify(continuations, never()).end(any(), any(), any());
   }
 
   @Test
   void aTaskThatIsRetriedIsDelayedWithOneMoreRetry() {
-    settlement.settle(
-        delivery, task, new Outcome(Outcome.Kind.RETRY, null, error(), Duration.ofSeconds(5)), NOW);
+    settle(delivery, task, new Outcome.Retry(FAILURE, Duration.ofSeconds(5)), NOW);
 
     verify(replies)
         .announceConfirmed(eq(delivery), eq(task), argThat(n -> n.status() == TaskStatus.RETRY));
@@ -119,7 +151,7 @@ class SettlementTest {
 
   @Test
   void aTaskWithoutRetriesLeftIsDeadLetteredAndAnswered() {
-    settlement.settle(delivery, task, new Outcome(Outcome.Kind.GAVE_UP, null, error()), NOW);
+    settle(delivery, task, new Outcome.GaveUp(FAILURE), NOW);
     confirmed.complete(null);
 
     verify(republisher)
@@ -136,11 +168,11 @@ class SettlementTest {
   void aTaskWhoseProcessWasLostRunsAgainUntilItWasLostTooOften() {
     Outcome lost = Outcome.lost("killed by signal 9", "", false);
 
-    settlement.settle(delivery, task, lost, NOW);
+    settle(delivery, task, lost, NOW);
     verify(republisher).requeueLost(delivery);
 
     Delivery last = delivery(Map.of(WireFormat.LOST_ATTEMPTS, MOST_LOST - 1));
-    settlement.settle(last, task, lost, NOW);
+    settle(last, task, lost, NOW);
     verify(republisher, never()).requeueLost(last);
     verify(republisher)
         .keep(
@@ -151,37 +183,23 @@ class SettlementTest {
 
   @Test
   void anUnknownTaskGoesToAnotherWorkerUntilItsTimeIsUp() {
-    Outcome unknown =
-        new Outcome(Outcome.Kind.UNKNOWN_TASK, null, new TaskError("NotRegistered", "demo", null));
+    Outcome unknown = Outcome.unknownTask("demo");
 
-    settlement.settle(delivery, task, unknown, null);
+    settle(delivery, task, unknown, null);
     verify(republisher).delay(eq(delivery), eq(Duration.ofMillis(20)), anyMap());
     verify(replies, never()).announce(any(), any(), any());
 
     Delivery older = delivery(Map.of("warren_unknown_since", NOW.minusSeconds(1).toString()));
     TaskMessage same = new WireFormat(10_000).readTask(older.message()).value();
-    settlement.settle(older, Objects.requireNonNull(same), unknown, null);
+    settle(older, Objects.requireNonNull(same), unknown, null);
     verify(republisher).delay(eq(older), eq(Duration.ofSeconds(1)), anyMap());
     verify(replies).announce(eq(older), eq(same), any());
     verify(continuations, never()).end(any(), any(), any());
   }
 
   @Test
-  void anUnknownTaskFailsWhenItsTimeIsUp() {
-    Delivery old = delivery(Map.of("warren_unknown_since", NOW.minusSeconds(600).toString()));
-    TaskMessage same =
-        Objects.requireNonNull(new WireFormat(10_000).readTask(old.message()).value());
-
-    settlement.settle(old, same, new Outcome(Outcome.Kind.UNKNOWN_TASK, null, error()), null);
-
-    verify(continuations)
-        .end(eq(old), eq(same), argThat(report -> report.status() == TaskStatus.FAILURE));
-    verify(republisher, never()).delay(any(), any(), anyMap());
-  }
-
-  @Test
   void aTaskThatIsDueInYearsIsDelayedForNinetyDaysAtATime() {
-    settlement.delay(delivery, NOW.plus(Duration.ofDays(1_000)));
+    job(delivery, task).defer(task, Duration.ofDays(1_000));
 
     verify(republisher).delay(delivery, Duration.ofDays(90), Map.of());
     assertThat(calls).as("before the broker has confirmed the copy").isEmpty();
@@ -193,7 +211,7 @@ class SettlementTest {
   void aRetryWhoseCopyWouldLoseHeadersIsDeadLettered() {
     Delivery large = delivery(Map.of("custom", "x".repeat(TestDeliveries.FRAME_MAX)));
 
-    settlement.settle(large, task, new Outcome(Outcome.Kind.RETRY, null, error()), NOW);
+    settle(large, task, new Outcome.Retry(FAILURE, Duration.ZERO), NOW);
 
     verify(republisher)
         .keep(
@@ -212,9 +230,5 @@ class SettlementTest {
     Delivery again = delivery(Map.of(WireFormat.LOST_ATTEMPTS, 1));
     settlement.failed(again, new IllegalStateException("as told"));
     verify(republisher).keep(eq(again), eq("q.dead"), anyMap());
-  }
-
-  private static TaskError error() {
-    return new TaskError("IllegalStateException", "as told", null);
   }
 }

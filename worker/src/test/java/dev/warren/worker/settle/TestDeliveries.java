@@ -19,7 +19,18 @@ public final class TestDeliveries {
   /** What was negotiated with the broker. */
   static final int FRAME_MAX = 8_192;
 
+  private static final PauseDetector NO_PAUSES = new PauseDetector(() -> 0);
+
   private TestDeliveries() {}
+
+  static Delivery.Origin origin(String queue, boolean due, long arrival) {
+    return new Delivery.Origin(queue, due, arrival, () -> false, NO_PAUSES);
+  }
+
+  /** A delivery that arrives now, in a process that may stand still. */
+  public static Delivery arriving(PauseDetector pauses, Map<String, Object> headers) {
+    return delivery("q", false, false, null, 1, headers, pauses);
+  }
 
   static Connection connection() {
     return proxy(Connection.class, (self, method, args) -> FRAME_MAX);
@@ -44,12 +55,12 @@ public final class TestDeliveries {
       @Nullable Integer priority,
       long arrival,
       Map<String, Object> headers) {
-    return delivery(queue, due, false, priority, arrival, headers);
+    return delivery(queue, due, false, priority, arrival, headers, NO_PAUSES);
   }
 
   /** A delivery that was with another worker before. */
   public static Delivery redelivered(String queue, Map<String, Object> headers) {
-    return delivery(queue, false, true, null, 1, headers);
+    return delivery(queue, false, true, null, 1, headers, NO_PAUSES);
   }
 
   /**
@@ -98,9 +109,7 @@ public final class TestDeliveries {
             .headers(headers)
             .build(),
         body.getBytes(StandardCharsets.UTF_8),
-        queue,
-        false,
-        1);
+        origin(queue, false, 1));
   }
 
   private static Delivery delivery(
@@ -109,7 +118,8 @@ public final class TestDeliveries {
       boolean redelivered,
       @Nullable Integer priority,
       long arrival,
-      Map<String, Object> headers) {
+      Map<String, Object> headers,
+      PauseDetector pauses) {
     Channel channel =
         proxy(
             Channel.class,
@@ -120,8 +130,6 @@ public final class TestDeliveries {
         new Envelope(arrival, redelivered, "", queue),
         new BasicProperties.Builder().priority(priority).headers(headers).build(),
         new byte[0],
-        queue,
-        due,
-        arrival);
+        new Delivery.Origin(queue, due, arrival, () -> false, pauses));
   }
 }

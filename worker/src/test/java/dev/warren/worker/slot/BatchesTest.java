@@ -31,7 +31,7 @@ class BatchesTest {
     when(registry.slotsOf(task)).thenReturn(2);
     TaskExecutor executor = mock();
     SlotThreads slots = new SlotThreads(2, Threads.named("test-slot"));
-    Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC(), false);
+    Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC());
     var running = new FutureTask<>(() -> slots.take(1, () -> false));
     var next = new FutureTask<>(() -> slots.take(1, () -> false));
     var call = new FutureTask<>(() -> batches.join(new Batches.Arrival(1, false, null), task));
@@ -47,7 +47,7 @@ class BatchesTest {
 
       caller.interrupt();
 
-      assertThat(call.get(30, SECONDS).kind()).isEqualTo(Outcome.revoked().kind());
+      assertThat(call.get(30, SECONDS)).isInstanceOf(Outcome.Revoked.class);
       assertThat(next).succeedsWithin(30, SECONDS);
       verifyNoInteractions(executor);
     } finally {
@@ -63,13 +63,13 @@ class BatchesTest {
     when(registry.slotsOf(task)).thenReturn(1);
     TaskExecutor executor = mock();
     SlotThreads slots = new SlotThreads(1, Threads.named("test-slot"));
-    Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC(), false);
+    Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC());
     StepLine stale = mock();
     try {
       Outcome outcome =
           StepLine.during(stale, () -> batches.join(new Batches.Arrival(1, false, null), task));
 
-      assertThat(outcome.kind()).isEqualTo(Outcome.Kind.NOT_STARTED);
+      assertThat(outcome).isInstanceOf(Outcome.NotStarted.class);
       verifyNoInteractions(executor);
     } finally {
       slots.interrupt(Duration.ZERO);

@@ -1,5 +1,6 @@
 package dev.warren.worker.slot;
 
+import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.concurrent.Threads;
@@ -9,7 +10,6 @@ import dev.warren.worker.Task;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.outcome.Outcome;
-import dev.warren.worker.outcome.Outcome.Kind;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -90,10 +90,10 @@ class RevocationsTest {
 
     Outcome outcome = run("id", "quick");
 
-    assertThat(outcome.kind()).isEqualTo(Kind.REVOKED);
+    assertThat(outcome).isInstanceOf(Outcome.Revoked.class);
     assertThat(outcome.error()).isNotNull();
     assertThat(outcome.error().message()).isEqualTo("revoked");
-    assertThat(run("another", "quick").kind()).isEqualTo(Kind.SUCCEEDED);
+    assertThat(run("another", "quick")).isInstanceOf(Outcome.Succeeded.class);
   }
 
   @Test
@@ -103,7 +103,7 @@ class RevocationsTest {
     revocations.revoke(List.of("id"), true);
 
     Outcome outcome = running.get(10, TimeUnit.SECONDS);
-    assertThat(outcome.kind()).isEqualTo(Kind.REVOKED);
+    assertThat(outcome).isInstanceOf(Outcome.Revoked.class);
     assertThat(outcome.error()).isNotNull();
     assertThat(outcome.error().message()).isEqualTo("terminated");
   }
@@ -114,7 +114,7 @@ class RevocationsTest {
 
     revocations.revoke(List.of("id"), true);
 
-    assertThat(running.get(10, TimeUnit.SECONDS).kind()).isEqualTo(Kind.SUCCEEDED);
+    assertThat(running.get(10, TimeUnit.SECONDS)).isInstanceOf(Outcome.Succeeded.class);
   }
 
   @Test
@@ -143,8 +143,8 @@ class RevocationsTest {
         String id = "unwanted" + i;
         run(TaskMessage.of(id, "unwanted", List.of(mapper.valueToTree(id)), Map.of()));
         Outcome next = run("next" + i, "quick");
-        assertThat(next.kind()).isEqualTo(Kind.SUCCEEDED);
-        assertThat(next.value()).isEqualTo(false);
+        assertThat(next).isInstanceOf(Outcome.Succeeded.class);
+        assertThat(result(next)).isEqualTo(false);
       }
     } finally {
       revoking.interrupt();
@@ -154,7 +154,7 @@ class RevocationsTest {
 
   @Test
   void aFailureOfItsOwnStaysAFailure() {
-    assertThat(run("id", "failing").kind()).isEqualTo(Kind.FAILED);
+    assertThat(run("id", "failing")).isInstanceOf(Outcome.Failed.class);
   }
 
   @Test

@@ -33,8 +33,10 @@ class StepRunTest {
             WarrenTelemetry.NONE,
             request -> granted,
             () -> {});
-    run.claim(
-        new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null));
+    run.claimingFirst(
+            new RunClaim(
+                new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null))
+        .claim();
 
     assertThat(run.ended(Outcome.revoked())).isEqualTo(Outcome.beforeUndoReplay());
   }
@@ -46,16 +48,18 @@ class StepRunTest {
     UUID id = UUID.randomUUID();
     StepRun run =
         new StepRun(id, UUID.randomUUID(), mock(), WarrenTelemetry.NONE, request -> goOn, () -> {});
-    run.claim(
-        new RunClaim(new Ticket(0, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null));
+    run.claimingFirst(
+            new RunClaim(
+                new Ticket(0, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null))
+        .claim();
     run.ask(new StepRequest(wait, id, id, null, List.of(), List.of(mock(StepRecord.class)), null));
 
     assertThat(run.killedByCancel()).isEqualTo(Outcome.beforeUndoReplay());
   }
 
   @ParameterizedTest
-  @CsvSource({"true, ABANDONED", "false, REVOKED"})
-  void anUndoReplayThatTimesOutGoesOnOnlyIfItHasRecordedACall(boolean records, Outcome.Kind end) {
+  @CsvSource({"true, Abandoned", "false, Revoked"})
+  void anUndoReplayThatTimesOutGoesOnOnlyIfItHasRecordedACall(boolean records, String end) {
     List<StepRecord> undo =
         List.of(
             new StepRecord("u", 1, StepRecord.Kind.UNDO, "{}", null, null, Instant.EPOCH, null));
@@ -64,13 +68,16 @@ class StepRunTest {
     StepRun run =
         new StepRun(
             id, UUID.randomUUID(), mock(), WarrenTelemetry.NONE, request -> cancelled, () -> {});
-    run.claim(
-        new RunClaim(new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null));
+    run.claimingFirst(
+            new RunClaim(
+                new Ticket(1, 0), 0, "t", "w", Instant.EPOCH, null, null, null, null, null))
+        .claim();
     run.ask(
         new StepRequest(
             StepRequest.Verb.RECORD, id, id, null, List.of(), records ? undo : List.of(), null));
 
-    assertThat(run.ended(Outcome.failedAs("TimeLimitExceeded", "10 s")).kind()).isEqualTo(end);
+    assertThat(run.ended(Outcome.failedAs("TimeLimitExceeded", "10 s")).getClass().getSimpleName())
+        .isEqualTo(end);
   }
 
   @Test
