@@ -4,8 +4,8 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.time.Deadline;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +20,7 @@ public final class OwnEngine {
     LocalEngine forClients();
 
     /** Commits a run's request, and then completes the answer. Never blocks. */
-    void step(StepRequest request, CompletableFuture<StepAnswer> answer);
+    void step(RunRequest request, CompletableFuture<StepAnswer> answer);
 
     /**
      * Records replies of the application's own worker. Never blocks.

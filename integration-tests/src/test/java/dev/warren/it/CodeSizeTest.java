@@ -42,7 +42,7 @@ class CodeSizeTest {
           Map.entry("ReplyMessage#new", 9),
           Map.entry("Step", 17),
           Map.entry("StepRecord", 11),
-          Map.entry("StepRequest", 9),
+          Map.entry("StepFormat.Request", 9),
           Map.entry("StepRequest.RunClaim", 10),
           Map.entry("StoredTask", 18),
           Map.entry("TaskGroup", 11),

@@ -41,7 +41,7 @@ final class ClaimBreaker {
     }
     StepAnswer answer = request.apply(isProbe ? PROBE_TIMEOUT : TIMEOUT);
     synchronized (this) {
-      if (answer.verdict() != StepAnswer.Verdict.SILENT) {
+      if (!(answer instanceof StepAnswer.Silent)) {
         silence = null;
       } else if (isProbe || silence == null) {
         silence = new Silence(answer, Deadline.in(BETWEEN_PROBES));

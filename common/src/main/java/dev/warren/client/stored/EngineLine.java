@@ -19,8 +19,9 @@ import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepFormat;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +37,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.util.RawValue;
 
@@ -114,7 +114,7 @@ abstract sealed class EngineLine implements AutoCloseable
    *
    * @throws CompletionException if no answer comes
    */
-  abstract StepAnswer step(Operation operation, StepRequest request, Duration limit);
+  abstract StepAnswer step(Operation operation, RunRequest request, Duration limit);
 
   /** Returns the failure of a request that has no answer. */
   abstract EngineUnavailableException silent();
@@ -137,12 +137,12 @@ abstract sealed class EngineLine implements AutoCloseable
 
   /** Gives a run's request to a door, or without one sends it as any other request. */
   final StepAnswer step(
-      OwnEngine.@Nullable Door door, Operation operation, StepRequest request, Duration timeout) {
+      OwnEngine.@Nullable Door door, Operation operation, RunRequest request, Duration timeout) {
     Duration limit = Collections.min(List.of(timeout, IntakeTopology.REQUEST_TIMEOUT));
     if (door == null) {
-      RawValue json = new RawValue(JsonMapper.shared().writeValueAsString(request));
-      return JsonMapper.shared()
-          .treeToValue(ask(operation, Map.of("request", json), limit).join(), StepAnswer.class);
+      RawValue json = new RawValue(StepFormat.write(request));
+      JsonNode answer = ask(operation, Map.of("request", json), limit).join();
+      return StepFormat.readAnswer(answer, request.request());
     }
     CompletableFuture<StepAnswer> answer = opened();
     failAfter(limit, answer, this::silent);

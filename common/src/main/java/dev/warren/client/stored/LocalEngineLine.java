@@ -7,8 +7,8 @@ import dev.warren.transport.LocalEngine;
 import dev.warren.transport.OwnEngine;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -68,7 +68,7 @@ final class LocalEngineLine extends EngineLine {
   }
 
   @Override
-  StepAnswer step(Operation operation, StepRequest request, Duration limit) {
+  StepAnswer step(Operation operation, RunRequest request, Duration limit) {
     requireEngine();
     return step(operation == Operation.REHEARSE ? null : own.door(), operation, request, limit);
   }

@@ -22,8 +22,8 @@ import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +94,7 @@ final class RabbitEngineLine extends EngineLine
   }
 
   @Override
-  StepAnswer step(Operation operation, StepRequest request, Duration limit) {
+  StepAnswer step(Operation operation, RunRequest request, Duration limit) {
     requireEngine();
     OwnEngine.Door door = operation == Operation.REHEARSE ? null : shortcut();
     try {

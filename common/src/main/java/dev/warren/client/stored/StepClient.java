@@ -9,8 +9,10 @@ import dev.warren.transport.Transport;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.RehearsalSource;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepAnswer.Silent;
+import dev.warren.wire.step.StepAnswer.Unfit;
 import dev.warren.wire.step.Unfinished;
 import java.time.Duration;
 import java.util.List;
@@ -60,12 +62,12 @@ public final class StepClient implements RehearsalSource {
    *
    * @param intake that of the task's store; null for the one in this worker's settings
    */
-  public StepAnswer ask(@Nullable String intake, Operation operation, StepRequest request) {
+  public StepAnswer ask(@Nullable String intake, Operation operation, RunRequest request) {
     return ask(lineOf(intake), operation, request, Pace.of(PATIENCE));
   }
 
   /** As {@link #ask}, for a few seconds at most; see {@link ClaimBreaker}. */
-  public StepAnswer askBriefly(@Nullable String intake, StepRequest request) {
+  public StepAnswer askBriefly(@Nullable String intake, RunRequest request) {
     EngineLine its = lineOf(intake);
     return breakers
         .computeIfAbsent(its, first -> new ClaimBreaker())
@@ -73,7 +75,7 @@ public final class StepClient implements RehearsalSource {
   }
 
   private static StepAnswer ask(
-      EngineLine its, Operation operation, StepRequest request, Duration patience) {
+      EngineLine its, Operation operation, RunRequest request, Duration patience) {
     Deadline end = Deadline.in(patience);
     try {
       return retrying(end)
@@ -81,8 +83,7 @@ public final class StepClient implements RehearsalSource {
           .call(() -> its.step(operation, request, end.left()));
     } catch (CompletionException e) {
       return e.getCause() instanceof EncodingException tooLarge
-          ? StepAnswer.of(
-              StepAnswer.Verdict.UNFIT, "a step cannot be sent: " + tooLarge.getMessage())
+          ? new Unfit("a step cannot be sent: " + tooLarge.getMessage())
           : silent(Objects.requireNonNullElse(e.getCause(), e));
     } catch (WarrenException | JacksonException e) {
       return silent(e);
@@ -118,7 +119,7 @@ public final class StepClient implements RehearsalSource {
   }
 
   @Override
-  public StepAnswer read(StepRequest request) {
+  public StepAnswer read(RunRequest request) {
     return ask(null, Operation.REHEARSE, request);
   }
 
@@ -147,7 +148,7 @@ public final class StepClient implements RehearsalSource {
   }
 
   private static StepAnswer silent(Throwable why) {
-    return StepAnswer.of(StepAnswer.Verdict.SILENT, String.valueOf(why.getMessage()));
+    return new Silent(String.valueOf(why.getMessage()));
   }
 
   @Override

@@ -13,7 +13,7 @@ public interface RehearsalSource extends AutoCloseable {
   Unfinished unfinished(List<String> queues, String cursor);
 
   /** Answers a request for a page of steps or a slice. Never throws. */
-  StepAnswer read(StepRequest request);
+  StepAnswer read(RunRequest request);
 
   @Override
   void close();

@@ -5,52 +5,62 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's answer to a {@link StepRequest}, which follows the commit.
- *
- * @param grant for a claim that is granted
- * @param steps a page; or the step of a wait that was over at once
- * @param hasMore whether another page follows
- * @param detail the reason, for UNFIT and SILENT; why a recorded undo call is wrong; or a slice
- * @param loose those of a page's steps that a run need not ask for; null for none
- * @param receipt for a WRITE that an engine has read
+ * The store's answer to a {@link StepRequest}, which follows the commit. Unless it is {@link
+ * Ended}, the run owns the task.
  */
-public record StepAnswer(
-    Verdict verdict,
-    @Nullable Grant grant,
-    List<StepRecord> steps,
-    boolean hasMore,
-    @Nullable String detail,
-    @Nullable List<String> loose,
-    Writing.@Nullable Receipt receipt) {
-
-  public StepAnswer(
-      Verdict verdict,
-      @Nullable Grant grant,
-      List<StepRecord> steps,
-      boolean hasMore,
-      @Nullable String detail) {
-    this(verdict, grant, steps, hasMore, detail, null, null);
-  }
+public sealed interface StepAnswer {
 
   /**
    * How the queues for answers begin. A worker's broker account may have them, and no client's may
    * read them.
    */
-  public static final String QUEUES = "warren.replies.steps.";
+  String QUEUES = "warren.replies.steps.";
 
-  /** What the run does next. */
-  public enum Verdict {
-    /** It owns the task. */
-    GO_ON,
-    /** It owns the task, which is cancelled: it begins no further step. */
-    CANCELLED,
-    /** It does not own the task, or no longer: it ends without a reply. */
-    RELEASED,
-    /** The task cannot run as a durable one, and fails. */
-    UNFIT,
-    /** No store has answered. Another run follows. */
-    SILENT
+  /** Whether the run owns a task that is cancelled: it begins no further step. */
+  default boolean isCancelled() {
+    return false;
   }
+
+  /** Whether the run owns a task that is not cancelled. */
+  default boolean goesOn() {
+    return !(this instanceof Ended) && !isCancelled();
+  }
+
+  /** Answers a claim, and a rehearsal's request for a page. */
+  record Granted(Grant grant, Page page) implements StepAnswer {
+    @Override
+    public boolean isCancelled() {
+      return page.isCancelled();
+    }
+  }
+
+  /** Some steps. A run need not ask for the loose ones. */
+  record Page(boolean isCancelled, List<StepRecord> steps, boolean hasMore, List<String> loose)
+      implements StepAnswer {}
+
+  /** A part of a large value. */
+  record Slice(boolean isCancelled, String text, boolean hasMore) implements StepAnswer {}
+
+  /** Answers a write that an engine has read. */
+  record Written(boolean isCancelled, Writing.Receipt receipt) implements StepAnswer {}
+
+  /** Has the steps that have ended at once: a wait that was over, or children that were refused. */
+  record Done(boolean isCancelled, List<StepRecord> ended) implements StepAnswer {}
+
+  /** The request has changed nothing, as when the call of an undo is wrong. */
+  record Refused(boolean isCancelled, String why) implements StepAnswer {}
+
+  /** The run asks nothing more. */
+  sealed interface Ended extends StepAnswer {}
+
+  /** The run does not own the task, or no longer: it ends without a reply. */
+  record Released() implements Ended {}
+
+  /** The task cannot run as a durable one, and fails. */
+  record Unfit(String why) implements Ended {}
+
+  /** No store has answered. Another run follows. */
+  record Silent(String why) implements Ended {}
 
   /**
    * What a run begins with.
@@ -62,7 +72,7 @@ public record StepAnswer(
    * @param keys null if all idempotency keys derive from the task's own scope
    * @param repairs null if it equals {@link RepairState#NONE}
    */
-  public record Grant(
+  record Grant(
       String queue,
       int attempt,
       int retries,
@@ -71,12 +81,4 @@ public record StepAnswer(
       @Nullable UUID scope,
       @Nullable StepKeys keys,
       @Nullable RepairState repairs) {}
-
-  public static StepAnswer of(Verdict verdict) {
-    return new StepAnswer(verdict, null, List.of(), false, null);
-  }
-
-  public static StepAnswer of(Verdict verdict, String detail) {
-    return new StepAnswer(verdict, null, List.of(), false, detail);
-  }
 }

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * @param value JSON text: the result. For an UNDO, and for a CHILD that is to start, the entry of
  *     the call. For a SIGNAL that still waits, the places of the secrets in its value, if it has
  *     any. For a failure, a {@link FailedStep}. Null for a sleep, a time-out, and other steps that
- *     have not ended. In an answer, empty if it needs {@link StepRequest.Verb#SLICE}
+ *     have not ended. In an answer, empty if it needs {@link StepRequest.ReadSlice}
  * @param child the id of a CHILD's task. See also {@link #withMarker}
  * @param endedAt null while a wait lasts or a child runs
  * @param tryNumber how often repairs have started a child; null for the first time

@@ -6,48 +6,62 @@ import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a run asks of the store. Sending a request twice is harmless.
- *
- * @param run chosen at random by the run that claims
- * @param names for PAGE, the last name of the page before; for RECORD, the steps to remove first;
- *     for COMMIT, the step, or none if the run ends with the commit
- * @param steps for RECORD, the new steps; for a wait, its step, unless only children are awaited
- * @param remarks of a RECORD or a wait; an engine that does not know them loses nothing
- * @param writing for WRITE
- */
-public record StepRequest(
-    Verb verb,
-    UUID task,
-    UUID run,
-    @Nullable RunClaim claim,
-    List<String> names,
-    List<StepRecord> steps,
-    @Nullable Condition condition,
-    @Nullable Remarks remarks,
-    @Nullable Writing writing) {
+/** What a run asks of the store. Sending a request twice is harmless. See {@link StepFormat}. */
+public sealed interface StepRequest {
 
-  public StepRequest(
-      Verb verb,
-      UUID task,
-      UUID run,
-      @Nullable RunClaim claim,
-      List<String> names,
-      List<StepRecord> steps,
-      @Nullable Condition condition) {
-    this(verb, task, run, claim, names, steps, condition, null, null);
+  /** Gets the steps after a name, in the order of their names. */
+  record ReadPage(String after) implements StepRequest {
+    /** A run has the first page from its claim. */
+    public static final ReadPage FIRST = new ReadPage("");
   }
 
-  /** Whether the task has a new step after this request. A failure and a repeated undo are none. */
-  public boolean advances() {
-    return steps.stream()
-        .anyMatch(step ->
-            step.error() == null
-                && !(step.kind() == StepRecord.Kind.UNDO && names.contains(step.name())));
+  /** Gets a part of a step's large value. */
+  record ReadSlice(String step, int offset) implements StepRequest {}
+
+  /** Asks whether the run still counts, just before it commits. The worker sends it as a page. */
+  record Commit() implements StepRequest {}
+
+  /** Stores values, and chunks of streams. */
+  record Write(Writing writing) implements StepRequest {}
+
+  /** Changes the task's steps. */
+  sealed interface Change extends StepRequest {
+    List<StepRecord> steps();
+
+    /** An engine that does not know them loses nothing. */
+    Remarks remarks();
+
+    /** The steps to remove first. */
+    default List<String> replaced() {
+      return List.of();
+    }
+
+    /** Whether the task has a new step afterwards. A failure and a repeated undo are none. */
+    default boolean advances() {
+      return steps().stream()
+          .anyMatch(step ->
+              step.error() == null
+                  && !(step.kind() == StepRecord.Kind.UNDO && replaced().contains(step.name())));
+    }
   }
+
+  /** Stores steps, and starts those that are children. */
+  record RecordSteps(List<String> replaced, List<StepRecord> steps, Remarks remarks)
+      implements Change {}
+
+  /** Gives the task up until a condition holds. Has one step, unless only children are awaited. */
+  record Suspend(
+      List<String> replaced, List<StepRecord> steps, Condition condition, Remarks remarks)
+      implements Change {}
+
+  /** Sets the signal with this hash aside, which has ended the wait of the step, and waits on. */
+  record Decline(String hash, List<StepRecord> steps, Condition condition, Remarks remarks)
+      implements Change {}
+
+  /** Drops all steps, and begins anew with the call that is the value of its one step. */
+  record Continue(List<StepRecord> steps, Remarks remarks) implements Change {}
 
   /**
    * What a run has noticed.
@@ -58,7 +72,7 @@ public record StepRequest(
    * @param tries that have failed since the last request, or null
    * @param later null unless a person must choose before the task runs again
    */
-  public record Remarks(
+  record Remarks(
       List<String> loose,
       List<String> warnings,
       @Nullable Progress progress,
@@ -67,35 +81,8 @@ public record StepRequest(
     public static final Remarks NONE = new Remarks(List.of(), List.of(), null, List.of(), null);
   }
 
-  /** What is asked. An engine refuses a verb that it does not know, and the run asks again. */
-  public enum Verb {
-    /** Become the task's owner, and get the first page of its steps. */
-    CLAIM,
-    /** Get more steps, in the order of their names. */
-    PAGE,
-    /** Store steps, and start those that are children. */
-    RECORD,
-    /** Ask whether the run still counts, just before it commits. The worker sends it as a PAGE. */
-    COMMIT,
-    /** Give the task up until a condition holds. */
-    SUSPEND,
-    /** As SUSPEND, until the first of several signals and children. */
-    RACE,
-    /**
-     * Set the signal aside that has ended a wait, and wait on. The name is the hash of the step's
-     * value.
-     */
-    DECLINE,
-    /** Get a part of a large value. The names are that of the step, and the offset. */
-    SLICE,
-    /** Drop all steps, and begin anew with the call that is the value of the request's step. */
-    CONTINUE,
-    /** Store values, and chunks of streams. */
-    WRITE
-  }
-
   /**
-   * Who claims.
+   * Makes the run the task's owner, and gets the first page of its steps.
    *
    * @param losses the part of the ticket's turn that counts lost workers
    * @param name the task's name in the message
@@ -105,7 +92,7 @@ public record StepRequest(
    * @param lineage the text in {@link Ticket#CLAIM}, or null
    * @param maxLosses the worker gives the task up without a run at so many losses; or null
    */
-  public record RunClaim(
+  record RunClaim(
       Ticket ticket,
       int losses,
       String name,
@@ -115,7 +102,8 @@ public record StepRequest(
       @Nullable Integer attempt,
       @Nullable CodeVersion code,
       @Nullable String lineage,
-      @Nullable Integer maxLosses) {}
+      @Nullable Integer maxLosses)
+      implements StepRequest {}
 
   /**
    * What a task waits for. Without a signal and children, it sleeps.
@@ -127,7 +115,7 @@ public record StepRequest(
    * @param signals the JSON Schema of each awaited signal, by its name. With these and without
    *     {@code signal}, the wait is a race
    */
-  public record Condition(
+  record Condition(
       @Nullable Long millis,
       @Nullable Instant until,
       @Nullable String signal,

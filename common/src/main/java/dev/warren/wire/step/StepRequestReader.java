@@ -3,19 +3,27 @@ package dev.warren.wire.step;
 import dev.warren.TaskStream;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.codec.Json;
+import dev.warren.wire.step.StepRequest.Change;
+import dev.warren.wire.step.StepRequest.Commit;
 import dev.warren.wire.step.StepRequest.Condition;
+import dev.warren.wire.step.StepRequest.Continue;
+import dev.warren.wire.step.StepRequest.Decline;
+import dev.warren.wire.step.StepRequest.ReadPage;
+import dev.warren.wire.step.StepRequest.ReadSlice;
+import dev.warren.wire.step.StepRequest.RecordSteps;
+import dev.warren.wire.step.StepRequest.Remarks;
 import dev.warren.wire.step.StepRequest.RunClaim;
+import dev.warren.wire.step.StepRequest.Suspend;
+import dev.warren.wire.step.StepRequest.Write;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads a {@link StepRequest} from the broker. It refuses what no worker sends, because a step that
@@ -30,13 +38,13 @@ public final class StepRequestReader {
   private StepRequestReader() {}
 
   /**
-   * Returns a request that has all that its verb needs.
+   * Returns a valid request.
    *
    * @throws IllegalArgumentException with the reason, if it is none
    */
-  public static StepRequest read(JsonNode json) {
+  public static RunRequest read(JsonNode json) {
     try {
-      return validate(JsonMapper.shared().treeToValue(json, StepRequest.class));
+      return validate(StepFormat.readRequest(json));
     } catch (JacksonException | NumberFormatException | ArithmeticException e) {
       throw new IllegalArgumentException(
           "this engine cannot read the request of a step; upgrade it", e);
@@ -44,62 +52,53 @@ public final class StepRequestReader {
   }
 
   /** As {@link #read}, for a request from this JVM. A child process may have made it. */
-  public static StepRequest validate(StepRequest request) {
-    require(
-        request != null
-            && areThere(
-                request.verb(), request.task(), request.run(), request.names(), request.steps()),
-        "a verb, a task, a run, names and steps");
-    require(
-        request.names().stream()
-            .allMatch(name -> name != null && (name.isEmpty() || Json.isName(name))),
-        "valid names");
-    request.steps().forEach(StepRequestReader::check);
-    switch (request.verb()) {
-      case CLAIM -> check(request.claim());
-      case PAGE -> require(!request.names().isEmpty(), "the name at which the page begins");
-      case RECORD, COMMIT -> {}
-      case WRITE -> check(request.writing());
-      case SUSPEND -> check(request.condition(), request.steps().size());
-      case RACE, DECLINE -> {
-        require(request.steps().size() == 1, "the step of the wait");
-        require(
-            request.verb() == StepRequest.Verb.RACE || request.names().size() == 1,
-            "the hash of the signal");
-        check(request.condition(), 1);
-      }
-      case SLICE ->
-          require(
-              request.names().size() == 2 && request.names().get(1).matches("[0-9]{1,9}"),
-              "a name and an offset");
-      case CONTINUE ->
-          require(
-              request.steps().size() == 1 && request.steps().get(0).value() != null,
-              "the call that follows");
+  public static RunRequest validate(RunRequest asked) {
+    if (asked.request() instanceof Change change) {
+      check(change);
     }
-    StepRequest.Remarks remarks = request.remarks();
+    switch (asked.request()) {
+      case RunClaim claim -> check(claim);
+      case ReadPage(String after) -> checkName(after);
+      case ReadSlice(String step, _) -> checkName(step);
+      case Write(Writing writing) -> check(writing);
+      case Suspend it -> check(it.condition(), it.steps().size());
+      case Decline it -> {
+        require(it.steps().size() == 1, "the step of the wait");
+        check(it.condition(), 1);
+      }
+      case Continue(var steps, _) ->
+          require(steps.size() == 1 && steps.getFirst().value() != null, "the call that follows");
+      case RecordSteps _, Commit _ -> {}
+    }
+    return asked;
+  }
+
+  private static void checkName(String name) {
+    require(name.isEmpty() || Json.isName(name), "valid names");
+  }
+
+  private static void check(Change change) {
+    change.replaced().forEach(StepRequestReader::checkName);
+    change.steps().forEach(StepRequestReader::check);
+    Remarks remarks = change.remarks();
     require(
-        remarks == null
-            || (areThere(remarks.loose(), remarks.warnings())
-                && areThere(remarks.loose().toArray())
-                && areThere(remarks.warnings().toArray())),
+        areThere(remarks.loose(), remarks.warnings())
+            && areThere(remarks.loose().toArray())
+            && areThere(remarks.warnings().toArray()),
         "remarks that are lists of texts");
-    LaterSteps later = remarks == null ? null : remarks.later();
+    LaterSteps later = remarks.later();
     require(
         later == null
             || Stream.concat(Stream.of(later.failed()), later.steps().stream())
                 .allMatch(name -> name != null && StepRecord.isName(name)),
         "the names of the failed step and the later ones");
-    return request;
   }
 
-  private static void check(@Nullable RunClaim claim) {
+  private static void check(RunClaim claim) {
     require(
-        claim != null
-            && areThere(claim.ticket(), claim.name(), claim.worker(), claim.at())
-            && claim.losses() >= 0,
+        areThere(claim.ticket(), claim.name(), claim.worker(), claim.at()) && claim.losses() >= 0,
         "a claim with a ticket, losses, a name, a worker and a time");
-    CodeVersion code = claim == null ? null : claim.code();
+    CodeVersion code = claim.code();
     require(
         code == null
             || (code.build() != null
@@ -129,10 +128,7 @@ public final class StepRequestReader {
     require(step.value() == null || isJson(step.value()), "values that are JSON");
   }
 
-  private static void check(@Nullable Condition condition, int steps) {
-    if (condition == null) {
-      throw refusal("a condition");
-    }
+  private static void check(Condition condition, int steps) {
     if (condition.children() != null) {
       require(
           condition.needed() >= 0 && isNumbers(condition.children()),
@@ -161,10 +157,8 @@ public final class StepRequestReader {
     }
   }
 
-  private static void check(@Nullable Writing writing) {
-    if (writing == null || !areThere(writing.values(), writing.pieces())) {
-      throw refusal("values and pieces");
-    }
+  private static void check(Writing writing) {
+    require(areThere(writing.values(), writing.pieces()), "values and pieces");
     writing.values().forEach((name, value) -> checkOutput(name, Collections.singletonList(value)));
     for (Writing.Piece piece : writing.pieces()) {
       require(
@@ -186,12 +180,9 @@ public final class StepRequestReader {
   }
 
   private static boolean isNumbers(String text) {
-    return isWellFormed(() -> !Condition.numbers(text).get(0));
-  }
 
-  private static boolean isWellFormed(BooleanSupplier parser) {
     try {
-      return parser.getAsBoolean();
+      return !Condition.numbers(text).get(0);
     } catch (IllegalArgumentException e) {
       return false;
     }
@@ -210,11 +201,11 @@ public final class StepRequestReader {
   }
 
   /** Jackson leaves a missing member null, whatever its record declares. */
-  private static boolean areThere(@Nullable Object... members) {
+  static boolean areThere(@Nullable Object... members) {
     return Stream.of(members).allMatch(Objects::nonNull);
   }
 
-  private static void require(boolean holds, String what) {
+  static void require(boolean holds, String what) {
     if (!holds) {
       throw refusal(what);
     }

@@ -28,7 +28,7 @@ public record Unfinished(List<Call> tasks, @Nullable String next, List<Planned> 
    * One task.
    *
    * @param arguments a JSON array of its args and its kwargs; empty if they need {@link
-   *     StepRequest.Verb#SLICE}
+   *     StepRequest.ReadSlice}
    * @param headers a JSON object, or null
    * @param application that of its last run, or null
    * @param isFailing whether it is held, or waits for a retry

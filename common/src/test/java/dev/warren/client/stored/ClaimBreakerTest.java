@@ -3,7 +3,8 @@ package dev.warren.client.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepAnswer.Done;
+import dev.warren.wire.step.StepAnswer.Silent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,32 +12,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 class ClaimBreakerTest {
+
+  private static final StepAnswer SILENT = new Silent("no engine");
+  private static final StepAnswer GO_ON = new Done(false, List.of());
   private final ClaimBreaker breaker = new ClaimBreaker();
   private final List<Long> timeouts = new ArrayList<>();
 
   @Test
   @Timeout(30)
   void whileEnginesAreSilentOnlyOneClaimAtATimeWaitsForThem() throws InterruptedException {
-    List<Verdict> besideTheProbe = new ArrayList<>();
-    claim(Verdict.SILENT, () -> {});
+    List<StepAnswer> besideTheProbe = new ArrayList<>();
+    claim(SILENT, () -> {});
 
     while (besideTheProbe.isEmpty()) {
       Thread.sleep(20);
-      claim(Verdict.GO_ON, () -> besideTheProbe.add(claim(Verdict.GO_ON, () -> {})));
+      claim(GO_ON, () -> besideTheProbe.add(claim(GO_ON, () -> {})));
     }
 
-    assertThat(besideTheProbe).containsExactly(Verdict.SILENT);
-    assertThat(claim(Verdict.GO_ON, () -> {})).isEqualTo(Verdict.GO_ON);
+    assertThat(besideTheProbe).containsExactly(SILENT);
+    assertThat(claim(GO_ON, () -> {})).isEqualTo(GO_ON);
     assertThat(timeouts).containsExactly(2L, 5L, 2L);
   }
 
-  private Verdict claim(Verdict ofEngine, Runnable meanwhile) {
-    return breaker
-        .call((Duration timeout) -> {
-          timeouts.add(timeout.toSeconds());
-          meanwhile.run();
-          return StepAnswer.of(ofEngine);
-        })
-        .verdict();
+  private StepAnswer claim(StepAnswer ofEngine, Runnable meanwhile) {
+    return breaker.call((Duration timeout) -> {
+      timeouts.add(timeout.toSeconds());
+      meanwhile.run();
+      return ofEngine;
+    });
   }
 }

@@ -16,9 +16,15 @@ import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.RefusalException;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.Claimer;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Granted;
+import dev.warren.wire.step.StepAnswer.Page;
+import dev.warren.wire.step.StepAnswer.Unfit;
 import dev.warren.wire.step.StepRecord;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Change;
+import dev.warren.wire.step.StepRequest.RecordSteps;
+import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.wire.step.Ticket;
 import dev.warren.wire.step.UntakenSignal;
 import java.time.Clock;
@@ -27,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -72,11 +79,12 @@ public final class DurableTasks {
   /**
    * Answers the requests of runs in one transaction. One that cannot be stored fails only its task.
    */
-  public List<StepAnswer> answer(List<StepRequest> requests) {
+  public List<StepAnswer> answer(List<RunRequest> requests) {
     Instant now = now();
     try {
       requests.stream()
-          .flatMap(request -> request.steps().stream())
+          .flatMap(
+              asked -> asked.request() instanceof Change it ? it.steps().stream() : Stream.empty())
           .filter(
               step -> step.kind() == StepRecord.Kind.CHILD || step.kind() == StepRecord.Kind.UNDO)
           .forEach(child -> calls.prepare(ExactJson.read(String.valueOf(child.value()))));
@@ -92,24 +100,24 @@ public final class DurableTasks {
         return requests.stream().map(request -> answer(List.of(request)).get(0)).toList();
       }
       log.error("Failed to store a step of task {}; the task fails", requests.get(0).task(), e);
-      return List.of(
-          StepAnswer.of(
-              StepAnswer.Verdict.UNFIT, "the store cannot hold this step; see the engine's log"));
+      return List.of(new Unfit("the store cannot hold this step; see the engine's log"));
     }
   }
 
   /** Returns the tasks of the requests, unless one of these needs a transaction anyway. */
-  private static List<UUID> worthCaching(List<StepRequest> requests) {
+  private static List<UUID> worthCaching(List<RunRequest> requests) {
     return requests.stream().allMatch(DurableTasks::mayNeedNoRead)
         ? requests.stream().map(request -> StoreIds.inStore(request.task())).toList()
         : List.of();
   }
 
-  private static boolean mayNeedNoRead(StepRequest request) {
-    return request.claim() != null
-        ? request.claim().ticket().dispatch() == 0
-        : request.verb() == StepRequest.Verb.RECORD
-            && request.steps().stream().allMatch(step -> step.kind() == StepRecord.Kind.STEP);
+  private static boolean mayNeedNoRead(RunRequest asked) {
+    return switch (asked.request()) {
+      case RunClaim claim -> claim.ticket().dispatch() == 0;
+      case RecordSteps it ->
+          it.steps().stream().allMatch(step -> step.kind() == StepRecord.Kind.STEP);
+      default -> false;
+    };
   }
 
   /** Returns a new task as the claim of its first attempt leaves it. Writes nothing. */
@@ -117,7 +125,7 @@ public final class DurableTasks {
     return RunClaims.claimed(
         task,
         run,
-        new StepRequest.RunClaim(
+        new RunClaim(
             new Ticket(0, 0),
             0,
             task.task(),
@@ -133,8 +141,7 @@ public final class DurableTasks {
 
   /** Returns the answer to the claim that has {@link #started} a task. */
   public static StepAnswer firstGrant(StoredTask task) {
-    return StepPages.paged(
-        StepAnswer.Verdict.GO_ON, RunClaims.grant(task), new StepTables.StepPage(List.of(), false));
+    return new Granted(RunClaims.grant(task), new Page(false, List.of(), false, List.of()));
   }
 
   /**

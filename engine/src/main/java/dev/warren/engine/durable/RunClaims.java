@@ -14,10 +14,19 @@ import dev.warren.engine.task.TaskStateMachine;
 import dev.warren.engine.task.TaskStory;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.step.Life;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepAnswer.Done;
+import dev.warren.wire.step.StepAnswer.Granted;
+import dev.warren.wire.step.StepAnswer.Released;
+import dev.warren.wire.step.StepAnswer.Unfit;
+import dev.warren.wire.step.StepAnswer.Written;
+import dev.warren.wire.step.StepRequest.Change;
+import dev.warren.wire.step.StepRequest.Commit;
+import dev.warren.wire.step.StepRequest.ReadPage;
+import dev.warren.wire.step.StepRequest.ReadSlice;
 import dev.warren.wire.step.StepRequest.RunClaim;
+import dev.warren.wire.step.StepRequest.Write;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -45,50 +54,40 @@ final class RunClaims {
   }
 
   /** Returns the answers in the order of the requests. */
-  List<StepAnswer> answer(List<StepRequest> requests) {
+  List<StepAnswer> answer(List<RunRequest> requests) {
     tables
         .lock(requests.stream().map(request -> StoreIds.inStore(request.task())).toList())
         .forEach(row -> held.put(row.task().id(), row));
     return requests.stream().map(this::answer).toList();
   }
 
-  private StepAnswer answer(StepRequest request) {
+  private StepAnswer answer(RunRequest request) {
     Locked row = held.get(StoreIds.inStore(request.task()));
     if (row == null) {
-      return request.claim() != null
-              && !Objects.equals(request.claim().life(), Life.NONE)
-              && request.claim().life() != null
-          ? StepAnswer.of(Verdict.RELEASED) // its message names this store, which has deleted it
-          : StepAnswer.of(
-              Verdict.UNFIT,
+      return request.request() instanceof RunClaim claim
+              && claim.life() != null
+              && !Objects.equals(claim.life(), Life.NONE)
+          ? new Released() // its message names this store, which has deleted it
+          : new Unfit(
               "the store behind this worker's warren.intake does not have the task; set warren.intake as in the task's engine");
     }
     StoredTask task = row.task();
     boolean isOwner = request.run().equals(task.steps().run().owner());
     if (task.state().isFinished()
         || !StoreIds.inMessage(task.id(), task.generation()).equals(request.task())
-        || (!isOwner && request.verb() != StepRequest.Verb.CLAIM)) {
-      return StepAnswer.of(Verdict.RELEASED);
+        || (!isOwner && !(request.request() instanceof RunClaim))) {
+      return new Released();
     }
-    return switch (request.verb()) {
-      case CLAIM -> claim(row, request.run(), Objects.requireNonNull(request.claim()));
-      case PAGE, COMMIT -> StepPages.paged(verdict(row), null, page(task, request.names().get(0)));
-      case WRITE ->
-          new StepAnswer(
-              verdict(row),
-              null,
-              List.of(),
-              false,
-              null,
-              null,
-              tables.write(task.id(), request.run(), Objects.requireNonNull(request.writing())));
-      case SLICE -> StepPages.slice(verdict(row), StepPages.value(tables, task, request), request);
-      case RECORD, SUSPEND, RACE, DECLINE, CONTINUE -> steps.answer(row, request);
+    boolean isCancelled = row.cancelRequested();
+    return switch (request.request()) {
+      case RunClaim claim -> claim(row, request.run(), claim);
+      case ReadPage(String after) -> StepPages.paged(isCancelled, page(task, after));
+      case Commit _ -> new Done(isCancelled, List.of());
+      case Write it ->
+          new Written(isCancelled, tables.write(task.id(), request.run(), it.writing()));
+      case ReadSlice it -> StepPages.slice(isCancelled, StepPages.value(tables, task, it), it);
+      case Change change -> steps.answer(row, change);
     };
-  }
-
-  private static Verdict verdict(Locked row) {
-    return row.cancelRequested() ? Verdict.CANCELLED : Verdict.GO_ON;
   }
 
   private StoredTask keep(StoredTask task) {
@@ -99,14 +98,13 @@ final class RunClaims {
   private StepAnswer claim(Locked row, UUID run, RunClaim claim) {
     StoredTask task = row.task();
     if (claim.attempt() == null && !task.task().equals(claim.name())) {
-      return StepAnswer.of(
-          Verdict.UNFIT,
+      return new Unfit(
           "task %s is durable, and cannot replace another task; enqueue it instead"
               .formatted(claim.name()));
     }
 
     if (task.life() != null && !task.life().equals(claim.life())) {
-      return StepAnswer.of(Verdict.RELEASED); // the claim does not come from the task's message
+      return new Released(); // the claim does not come from the task's message
     }
     Run before = task.steps().run();
     Wait wait = before.waits();
@@ -119,7 +117,7 @@ final class RunClaims {
           || isOverdue
           || claim.ticket().dispatch() != task.steps().current()
           || claim.ticket().turn() <= before.turn()) {
-        return StepAnswer.of(Verdict.RELEASED);
+        return new Released();
       }
       if (wait != null && wait.step() != null) { // only its deadline has published this dispatch
         steps.endWait(task.id(), wait.step(), null);
@@ -130,7 +128,7 @@ final class RunClaims {
       tables.claimed(task, keep(claimed(task, run, claim, !page.steps().isEmpty())));
     }
     StoredTask owned = Objects.requireNonNull(held.get(task.id())).task();
-    return StepPages.paged(verdict(row), grant(owned), page);
+    return new Granted(grant(owned), StepPages.paged(row.cancelRequested(), page));
   }
 
   static StepAnswer.Grant grant(StoredTask task) {

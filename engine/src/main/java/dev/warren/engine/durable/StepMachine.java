@@ -20,11 +20,18 @@ import dev.warren.wire.TaskError;
 import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepAnswer.Done;
+import dev.warren.wire.step.StepAnswer.Refused;
+import dev.warren.wire.step.StepAnswer.Released;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Change;
 import dev.warren.wire.step.StepRequest.Condition;
+import dev.warren.wire.step.StepRequest.Continue;
+import dev.warren.wire.step.StepRequest.Decline;
+import dev.warren.wire.step.StepRequest.RecordSteps;
+import dev.warren.wire.step.StepRequest.Remarks;
+import dev.warren.wire.step.StepRequest.Suspend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
@@ -104,21 +111,21 @@ public final class StepMachine {
   }
 
   /** Answers a request to record a step, to wait or to continue. */
-  StepAnswer answer(Locked row, StepRequest request) {
+  StepAnswer answer(Locked row, Change request) {
     StoredTask task = remarked(row.task(), request);
-    if (row.cancelRequested() && request.verb() != StepRequest.Verb.RECORD) {
-      return StepAnswer.of(Verdict.CANCELLED);
+    if (row.cancelRequested() && !(request instanceof RecordSteps)) {
+      return new Done(true, List.of());
     }
-    return switch (request.verb()) {
-      case RECORD -> record(task, row.cancelRequested(), request);
-      case CONTINUE -> continueAs(task, request);
-      default -> suspend(task, request);
+    return switch (request) {
+      case RecordSteps it -> record(task, row.cancelRequested(), it);
+      case Continue it -> continueAs(task, it);
+      case Suspend it -> suspend(task, it, it.condition());
+      case Decline it -> suspend(task, it, it.condition());
     };
   }
 
-  private StoredTask remarked(StoredTask before, StepRequest request) {
-    StepRequest.Remarks remarks =
-        Objects.requireNonNullElse(request.remarks(), StepRequest.Remarks.NONE);
+  private StoredTask remarked(StoredTask before, Change request) {
+    Remarks remarks = request.remarks();
     StoredTask task =
         remarks.tries() == null || remarks.tries().isEmpty()
             ? before
@@ -167,21 +174,20 @@ public final class StepMachine {
     return changed;
   }
 
-  private void loosen(StoredTask task, StepRequest request) {
-    if (request.remarks() != null) {
+  private void loosen(StoredTask task, Change request) {
+    if (!request.remarks().equals(Remarks.NONE)) {
       tables.loosen(task.id(), request.remarks().loose());
     }
   }
 
   // --- steps -------------------------------------------------------------------------------------
 
-  private StepAnswer record(StoredTask task, boolean isCancelled, StepRequest request) {
+  private StepAnswer record(StoredTask task, boolean isCancelled, RecordSteps request) {
     List<StepRecord> children =
         request.steps().stream().filter(step -> step.kind() == Kind.CHILD).toList();
     if (isCancelled && !children.isEmpty()) {
-      return StepAnswer.of(Verdict.CANCELLED);
+      return new Done(true, List.of());
     }
-    Verdict verdict = isCancelled ? Verdict.CANCELLED : Verdict.GO_ON;
     String wrongUndo =
         request.steps().stream()
             .filter(step -> step.kind() == Kind.UNDO)
@@ -190,18 +196,18 @@ public final class StepMachine {
             .findFirst()
             .orElse(null);
     if (wrongUndo != null) {
-      return StepAnswer.of(verdict, wrongUndo);
+      return new Refused(isCancelled, wrongUndo);
     }
     String openUndo = childCalls.openUndo(task, children);
     if (openUndo != null) {
-      return StepAnswer.of(
-          verdict,
+      return new Refused(
+          isCancelled,
           "a child cannot run again yet: %s. Then resume this task. To give an undo up, cancel it and retry its task from a step"
               .formatted(openUndo));
     }
     Map<String, StepRecord> replaced = new HashMap<>();
     if (request.steps().stream().anyMatch(step -> step.error() != null)) {
-      tables.steps(task.id(), request.names()).forEach(step -> replaced.put(step.name(), step));
+      tables.steps(task.id(), request.replaced()).forEach(step -> replaced.put(step.name(), step));
     }
     List<StepRecord> own =
         request.steps().stream()
@@ -211,7 +217,7 @@ public final class StepMachine {
             .toList();
     own.stream()
         .map(StepRecord::name)
-        .filter(request.names()::contains)
+        .filter(request.replaced()::contains)
         .forEach(name -> tables.removeFailed(task.id(), name));
     tables.repeatChildren(
         task.id(),
@@ -226,7 +232,7 @@ public final class StepMachine {
     }
     List<StepRecord> refused = children.isEmpty() ? List.of() : childCalls.start(task, children);
     loosen(task, request);
-    return new StepAnswer(verdict, null, refused, false, null);
+    return new Done(isCancelled, refused);
   }
 
   private @Nullable String undoRefusal(StoredTask task, StepRecord undo) {
@@ -239,17 +245,17 @@ public final class StepMachine {
   }
 
   /** The task goes on under its id, with its options and its untaken signals. */
-  private StepAnswer continueAs(StoredTask task, StepRequest request) {
+  private StepAnswer continueAs(StoredTask task, Continue request) {
     try {
       tables.restart(
           task.id(),
           childCalls.read(task, task.id(), String.valueOf(request.steps().get(0).value())));
     } catch (IllegalArgumentException e) {
-      return StepAnswer.of(Verdict.GO_ON, "the call of continueAs is refused: " + e.getMessage());
+      return new Refused(false, "the call of continueAs is refused: " + e.getMessage());
     }
     StepState next = task.steps().next(null).with(task.steps().durable().continued(task.retries()));
     tables.released(keep.apply(woken(task.with(next), now)));
-    return StepAnswer.of(Verdict.RELEASED);
+    return new Released();
   }
 
   /** A worker's clock only tells how long a step took. */
@@ -295,24 +301,20 @@ public final class StepMachine {
 
   // --- waits -------------------------------------------------------------------------------------
 
-  private StepAnswer suspend(StoredTask task, StepRequest request) {
-    Condition condition = Objects.requireNonNull(request.condition());
+  private StepAnswer suspend(StoredTask task, Change request, Condition condition) {
     BitSet children = Condition.numbers(Objects.requireNonNullElse(condition.children(), ""));
     refuseChildrenOfItsKey(task, children);
     if (request.steps().isEmpty()) {
       awaitChildren(task, children, condition.needed(), null);
-      return StepAnswer.of(Verdict.RELEASED);
+      return new Released();
     }
-    boolean declines = request.verb() == StepRequest.Verb.DECLINE;
-    if (!declines) {
-      request.names().forEach(name -> tables.removeFailed(task.id(), name));
-    }
+    request.replaced().forEach(name -> tables.removeFailed(task.id(), name));
     StepRecord asked = request.steps().get(0);
     StepRecord before = tables.findStep(task.id(), asked.name()).orElse(null);
     Instant since = now;
     if (before != null
-        && declines
-        && Hash.of(String.valueOf(before.value())).hex().equals(request.names().get(0))) {
+        && request instanceof Decline decline
+        && Hash.of(String.valueOf(before.value())).hex().equals(decline.hash())) {
       setAside(task, before, condition, asked.error());
       since = before.startedAt();
     } else if (before != null) { // the answer was lost, or the message of the wait's deadline
@@ -321,12 +323,7 @@ public final class StepMachine {
               ? arrived(task, before, condition, children)
               : null;
       tables.end(task.id(), won != null ? won : before.ended(null, null, now));
-      return new StepAnswer(
-          Verdict.GO_ON,
-          null,
-          StepPages.light(tables.steps(task.id(), List.of(before.name()))),
-          false,
-          null);
+      return new Done(false, StepPages.light(tables.steps(task.id(), List.of(before.name()))));
     }
     StepRecord step =
         new StepRecord(
@@ -340,7 +337,7 @@ public final class StepMachine {
     loosen(task, request);
     StoredTask advanced = advanced(task);
     if (isOver) {
-      return new StepAnswer(Verdict.GO_ON, null, StepPages.light(List.of(kept)), false, null);
+      return new Done(false, StepPages.light(List.of(kept)));
     }
     tables.released(
         keep.apply(
@@ -353,7 +350,7 @@ public final class StepMachine {
                     condition.needed(),
                     condition.signals()),
                 deadline)));
-    return StepAnswer.of(Verdict.RELEASED);
+    return new Released();
   }
 
   /** Returns a wait at its end, if its signal or child is there already; else null. */

@@ -1,12 +1,11 @@
 package dev.warren.engine.durable;
 
 import dev.warren.engine.task.StoredTask;
-import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepAnswer.Page;
+import dev.warren.wire.step.StepAnswer.Slice;
 import dev.warren.wire.step.StepRecord;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.ReadSlice;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Cuts recorded steps to the size of an answer. */
 final class StepPages {
@@ -17,10 +16,8 @@ final class StepPages {
 
   private StepPages() {}
 
-  static StepAnswer paged(
-      Verdict verdict, StepAnswer.@Nullable Grant grant, StepTables.StepPage page) {
-    return new StepAnswer(
-        verdict, grant, light(page.steps()), page.hasMore(), null, page.loose(), null);
+  static Page paged(boolean isCancelled, StepTables.StepPage page) {
+    return new Page(isCancelled, light(page.steps()), page.hasMore(), page.loose());
   }
 
   /** Leaves large values out; the worker asks for them in slices. */
@@ -30,19 +27,19 @@ final class StepPages {
         .toList();
   }
 
-  static String value(StepTables tables, StoredTask task, StepRequest slice) {
+  static String value(StepTables tables, StoredTask task, ReadSlice slice) {
     return tables
-        .findStep(task.id(), slice.names().get(0))
+        .findStep(task.id(), slice.step())
         .map(step -> String.valueOf(step.value()))
         .orElse("");
   }
 
-  static StepAnswer slice(Verdict verdict, String value, StepRequest request) {
-    int from = Math.min(value.length(), Integer.parseInt(request.names().get(1)));
+  static Slice slice(boolean isCancelled, String value, ReadSlice request) {
+    int from = Math.min(value.length(), request.offset());
     int to = Math.min(value.length(), from + SLICE);
     if (to < value.length() && Character.isLowSurrogate(value.charAt(to))) {
       to--;
     }
-    return new StepAnswer(verdict, null, List.of(), to < value.length(), value.substring(from, to));
+    return new Slice(isCancelled, value.substring(from, to), to < value.length());
   }
 }

@@ -18,9 +18,12 @@ import dev.warren.schedule.Hash;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepAnswer.Granted;
+import dev.warren.wire.step.StepAnswer.Released;
+import dev.warren.wire.step.StepRequest.ReadPage;
+import dev.warren.wire.step.StepRequest.ReadSlice;
 import dev.warren.wire.step.Unfinished;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -293,27 +296,25 @@ public final class UnfinishedTasks {
   /**
    * Answers a request for a page or a slice. The slice of an empty name is one of the arguments.
    *
-   * @throws IllegalArgumentException for any other verb
+   * @throws IllegalArgumentException for any other request
    */
-  public StepAnswer read(StepRequest request) {
+  public StepAnswer read(RunRequest request) {
     return database.read(() -> {
       StepTables tables = store.rows(Instant.EPOCH);
       StoredTask task = tables.findOne(request.task());
       return task == null || task.state().isFinished()
-          ? StepAnswer.of(Verdict.RELEASED)
-          : switch (request.verb()) {
-            case PAGE ->
-                StepPages.paged(
-                    Verdict.GO_ON,
-                    RunClaims.grant(task),
-                    tables.page(task.id(), request.names().get(0)));
-            case SLICE ->
+          ? new Released()
+          : switch (request.request()) {
+            case ReadPage(String after) ->
+                new Granted(
+                    RunClaims.grant(task), StepPages.paged(false, tables.page(task.id(), after)));
+            case ReadSlice slice ->
                 StepPages.slice(
-                    Verdict.GO_ON,
-                    request.names().get(0).isEmpty()
+                    false,
+                    slice.step().isEmpty()
                         ? both(task, tables.content(task.id()).orElse(null))
-                        : StepPages.value(tables, task, request),
-                    request);
+                        : StepPages.value(tables, task, slice),
+                    slice);
             default -> throw new IllegalArgumentException("a rehearsal only reads");
           };
     });

@@ -10,8 +10,9 @@ import dev.warren.engine.durable.UnfinishedTasks;
 import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.wire.step.RehearsalSource;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepAnswer.Silent;
 import dev.warren.wire.step.Unfinished;
 import java.time.Clock;
 import java.time.Duration;
@@ -52,11 +53,11 @@ final class ReadOnlyStore implements RehearsalSource {
   }
 
   @Override
-  public StepAnswer read(StepRequest request) {
+  public StepAnswer read(RunRequest request) {
     try {
       return tasks.read(request);
     } catch (StoreUnavailableException e) {
-      return StepAnswer.of(StepAnswer.Verdict.SILENT, explain(e));
+      return new Silent(explain(e));
     }
   }
 

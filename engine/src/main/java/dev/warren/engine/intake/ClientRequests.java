@@ -17,8 +17,11 @@ import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepFormat;
 import dev.warren.wire.step.StepRequestReader;
+import dev.warren.wire.step.Unfinished;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -198,14 +201,13 @@ record ClientRequests(
       throw new IllegalArgumentException("only a worker can rehearse");
     }
     JsonNode body = request.body;
-    return new RawValue(
-        JsonMapper.shared()
-            .writeValueAsString(
-                body.has("request")
-                    ? runs.unfinished.read(StepRequestReader.read(body.path("request")))
-                    : runs.unfinished.page(
-                        body.path("queues").valueStream().map(queue -> queue.asString("")).toList(),
-                        body.path("cursor").asString(""))));
+    if (body.has("request")) {
+      RunRequest asked = StepRequestReader.read(body.path("request"));
+      return new RawValue(StepFormat.write(runs.unfinished.read(asked)));
+    }
+    List<String> queues = body.path("queues").valueStream().map(one -> one.asString("")).toList();
+    Unfinished page = runs.unfinished.page(queues, body.path("cursor").asString(""));
+    return new RawValue(JsonMapper.shared().writeValueAsString(page));
   }
 
   private Object take(Recipient from, JsonNode request) {

@@ -6,8 +6,10 @@ import dev.warren.engine.result.ResultConsumer;
 import dev.warren.transport.LocalEngine;
 import dev.warren.transport.OwnEngine;
 import dev.warren.wire.codec.WireMessage;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Change;
+import dev.warren.wire.step.StepRequest.Write;
 import dev.warren.wire.step.StepRequestReader;
 import dev.warren.wire.step.Writing;
 import java.time.Duration;
@@ -50,11 +52,14 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   }
 
   private static long bytes(StepRequests.Call call) {
-    Writing writing = call.request().writing();
-    return (writing == null ? 0 : writing.size())
-        + call.request().steps().stream()
-            .mapToLong(step -> step.value() == null ? 0 : step.value().length())
-            .sum();
+    return switch (call.request().request()) {
+      case Write(Writing writing) -> writing.size();
+      case Change it ->
+          it.steps().stream()
+              .mapToLong(step -> step.value() == null ? 0 : step.value().length())
+              .sum();
+      default -> 0;
+    };
   }
 
   private static <T> GroupCommit<T, Boolean> together(
@@ -76,7 +81,7 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   }
 
   @Override
-  public void step(StepRequest request, CompletableFuture<StepAnswer> answer) {
+  public void step(RunRequest request, CompletableFuture<StepAnswer> answer) {
     StepRequests.Call call;
     try {
       call = new StepRequests.Call(StepRequestReader.validate(request), answer);

@@ -7,15 +7,18 @@ import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.durable.DurableTasks;
 import dev.warren.engine.intake.ClientRequests.Request;
 import dev.warren.wire.IntakeFormat;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepAnswer.Released;
+import dev.warren.wire.step.StepFormat;
+import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.wire.step.StepRequestReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.util.RawValue;
 
 /** Answers the requests of durable tasks' runs, many in one transaction. One thread; blocks. */
@@ -26,7 +29,7 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
   }
 
   /** A valid request, and its answer. */
-  record Call(StepRequest request, CompletableFuture<StepAnswer> answer) {}
+  record Call(RunRequest request, CompletableFuture<StepAnswer> answer) {}
 
   /** Answers requests that have come over the broker. */
   void answer(List<Request> requests) {
@@ -49,7 +52,7 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
   private void send(Recipient run, @Nullable StepAnswer answer, @Nullable Throwable failure) {
     try {
       if (failure == null) {
-        answers.answer(run, new RawValue(JsonMapper.shared().writeValueAsString(answer)));
+        answers.answer(run, new RawValue(StepFormat.write(Objects.requireNonNull(answer))));
       } else {
         answers.fail(run, ClientRequests.UNAVAILABLE, String.valueOf(failure.getMessage()));
       }
@@ -62,15 +65,13 @@ record StepRequests(DurableTasks tasks, Answers answers, EngineLease lease) {
   void commit(List<Call> calls) {
     List<Call> open = new ArrayList<>();
     for (Call call : calls) {
-      switch (call.request.verb() == StepRequest.Verb.CLAIM
-          ? lease.role()
-          : EngineLease.Role.SERVES) {
+      switch (call.request.request() instanceof RunClaim ? lease.role() : EngineLease.Role.SERVES) {
         case SERVES -> open.add(call);
         case UNSURE ->
             call.answer.completeExceptionally(
                 new EngineUnavailableException("the engine cannot renew its lease"));
         // The holder of the lease has taken the task back.
-        case STANDS_BY -> call.answer.complete(StepAnswer.of(StepAnswer.Verdict.RELEASED));
+        case STANDS_BY -> call.answer.complete(new Released());
       }
     }
     if (open.isEmpty()) {

@@ -13,6 +13,7 @@ import dev.warren.engine.retention.FinishedBytes;
 import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.retention.TaskRetention;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.submit.Verdict;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState;
@@ -32,13 +33,19 @@ import dev.warren.wire.codec.Json;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.PlanFormat;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepAnswer.Grant;
+import dev.warren.wire.step.StepFormat;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.Condition;
-import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.StepRequest.ReadPage;
+import dev.warren.wire.step.StepRequest.RecordSteps;
+import dev.warren.wire.step.StepRequest.Remarks;
+import dev.warren.wire.step.StepRequest.Suspend;
+import dev.warren.wire.step.StepRequest.Write;
 import dev.warren.wire.step.StepRequestReader;
 import dev.warren.wire.step.Ticket;
 import dev.warren.wire.step.Writing;
@@ -109,21 +116,33 @@ public abstract class StepStoreContract {
         now, tables -> rule.apply(new StepMachine(tables, (id, entry, time) -> row(id), now)));
   }
 
-  private StepAnswer ask(StepRequest request) {
+  private enum Verdict {
+    GO_ON,
+    CANCELLED,
+    RELEASED,
+    UNFIT
+  }
 
-    return steps.write(
-        NOW,
-        tables ->
-            new RunClaims(tables, (id, entry, time) -> row(id), NOW)
-                .answer(List.of(request))
-                .get(0));
+  /** An answer, as it is on the broker. */
+  private record Said(
+      Verdict verdict, Grant grant, List<StepRecord> steps, Writing.Receipt receipt) {}
+
+  private Said ask(RunRequest request) {
+    StepAnswer answer =
+        steps.write(
+            NOW,
+            tables ->
+                new RunClaims(tables, (id, entry, time) -> row(id), NOW)
+                    .answer(List.of(request))
+                    .get(0));
+    return JsonMapper.shared().readValue(StepFormat.write(answer), Said.class);
   }
 
   private static UUID run(int dispatch, int turn) {
     return new UUID(dispatch, turn);
   }
 
-  private StepAnswer claim(UUID id, UUID run, int dispatch, int losses) {
+  private Said claim(UUID id, UUID run, int dispatch, int losses) {
     StepRequest.RunClaim claim =
         new StepRequest.RunClaim(
             new Ticket(dispatch, losses),
@@ -136,10 +155,10 @@ public abstract class StepStoreContract {
             null,
             null,
             null);
-    return ask(new StepRequest(Verb.CLAIM, id, run, claim, List.of(), List.of(), null));
+    return ask(new RunRequest(id, run, claim));
   }
 
-  private StepAnswer claim(int dispatch, int losses) {
+  private Said claim(int dispatch, int losses) {
     return claim(task, run(dispatch, losses), dispatch, losses);
   }
 
@@ -149,21 +168,17 @@ public abstract class StepStoreContract {
   }
 
   private Verdict record(UUID id, UUID run, List<StepRecord> some) {
-    return ask(new StepRequest(Verb.RECORD, id, run, null, List.of(), some, null)).verdict();
+    return ask(new RunRequest(id, run, new RecordSteps(List.of(), some, Remarks.NONE))).verdict();
   }
 
   private void awaitSignal() {
     claim(0, 0);
     Condition minute = new Condition(60_000L, null, "go", null, 0);
     ask(
-        new StepRequest(
-            Verb.SUSPEND,
+        new RunRequest(
             task,
             run(0, 0),
-            null,
-            List.of(),
-            step("wait", 1, Kind.SIGNAL, null),
-            minute));
+            new Suspend(List.of(), step("wait", 1, Kind.SIGNAL, null), minute, Remarks.NONE)));
   }
 
   private List<UUID> awaitTwoChildren(UUID parent) {
@@ -177,7 +192,7 @@ public abstract class StepStoreContract {
       record(parent, run(0, 0), step("b", 2, Kind.CHILD, "{}"));
     }
     Condition both = Condition.ofChildren(BitSet.valueOf(new long[] {0b110}), needed);
-    ask(new StepRequest(Verb.SUSPEND, parent, run(0, 0), null, List.of(), List.of(), both));
+    ask(new RunRequest(parent, run(0, 0), new Suspend(List.of(), List.of(), both, Remarks.NONE)));
     return List.of(child(parent, "a"), child(parent, "b"));
   }
 
@@ -255,7 +270,7 @@ public abstract class StepStoreContract {
     StepRequest.RunClaim stepless =
         new StepRequest.RunClaim(
             new Ticket(0, 0), 0, "t", "w", NOW, life(task), 1, null, null, null);
-    ask(new StepRequest(Verb.CLAIM, task, run(0, 0), stepless, List.of(), List.of(), null));
+    ask(new RunRequest(task, run(0, 0), stepless));
 
     expire(null); // in the outbox
     expire(new Ticket(0, 0));
@@ -294,7 +309,7 @@ public abstract class StepStoreContract {
     tasks.cancel(task, NOW);
 
     assertThat(tasks.claimDue(NOW, LATER, 10, Set.of())).hasSize(1);
-    StepAnswer replay = claim(1, 0);
+    Said replay = claim(1, 0);
     assertThat(replay.verdict()).isEqualTo(Verdict.CANCELLED);
     assertThat(replay.steps()).hasSize(2);
   }
@@ -399,16 +414,8 @@ public abstract class StepStoreContract {
       StepRequest.Remarks remarks =
           new StepRequest.Remarks(List.of(), List.of(), null, List.of(tried), null);
       ask(
-          new StepRequest(
-              Verb.RECORD,
-              task,
-              run(0, 0),
-              null,
-              List.of(),
-              step("a", 1, Kind.STEP, "1"),
-              null,
-              remarks,
-              null));
+          new RunRequest(
+              task, run(0, 0), new RecordSteps(List.of(), step("a", 1, Kind.STEP, "1"), remarks)));
     }
 
     assertThat(tasks.find(task).orElseThrow().steps().durable().story().tries())
@@ -456,14 +463,11 @@ public abstract class StepStoreContract {
     assertThat(claim(2, 0).verdict()).isEqualTo(Verdict.GO_ON);
     Condition minute = new Condition(60_000L, null, "go", null, 0);
     assertThat(
-            ask(new StepRequest(
-                    Verb.SUSPEND,
+            ask(new RunRequest(
                     task,
                     run(2, 0),
-                    null,
-                    List.of(),
-                    step("wait", 1, Kind.SIGNAL, null),
-                    minute))
+                    new Suspend(
+                        List.of(), step("wait", 1, Kind.SIGNAL, null), minute, Remarks.NONE)))
                 .steps())
         .singleElement()
         .matches(StepRecord::hasTimedOut);
@@ -527,11 +531,10 @@ public abstract class StepStoreContract {
     return Objects.requireNonNull(tasks.find(id).orElseThrow().life());
   }
 
-  private StepAnswer claimWith(@Nullable Long life, Ticket ticket, @Nullable Integer attempt) {
+  private Said claimWith(@Nullable Long life, Ticket ticket, @Nullable Integer attempt) {
     StepRequest.RunClaim claim =
         new StepRequest.RunClaim(ticket, 0, "t", "w", NOW, life, attempt, null, null, null);
-    StepRequest request =
-        new StepRequest(Verb.CLAIM, task, UUID.randomUUID(), claim, List.of(), List.of(), null);
+    RunRequest request = new RunRequest(task, UUID.randomUUID(), claim);
     return ask(request);
   }
 
@@ -539,7 +542,7 @@ public abstract class StepStoreContract {
     StepRequest.RunClaim claim =
         new StepRequest.RunClaim(
             new Ticket(0, turn), 0, "t", "w", NOW, life(task), null, null, lineage, null);
-    return ask(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null)).verdict();
+    return ask(new RunRequest(task, run, claim)).verdict();
   }
 
   @Test
@@ -587,7 +590,7 @@ public abstract class StepStoreContract {
       StepRequest.RunClaim claim =
           new StepRequest.RunClaim(
               new Ticket(0, losses), losses, "t", "w", NOW, life(task), null, null, null, 3);
-      ask(new StepRequest(Verb.CLAIM, task, run(0, losses), claim, List.of(), List.of(), null));
+      ask(new RunRequest(task, run(0, losses), claim));
     }
 
     assertThat(tasks.find(task).orElseThrow().attempts()).isEqualTo(3);
@@ -604,19 +607,15 @@ public abstract class StepStoreContract {
   protected void whoeverLacksATasksMessageNeitherTakesItOverNorReadsItsSteps() {
     UUID owner = run(0, 0);
     ask(
-        new StepRequest(
-            Verb.CLAIM,
+        new RunRequest(
             task,
             owner,
             new StepRequest.RunClaim(
-                new Ticket(0, 0), 0, "t", "w", NOW, life(task), null, null, null, null),
-            List.of(),
-            List.of(),
-            null));
+                new Ticket(0, 0), 0, "t", "w", NOW, life(task), null, null, null, null)));
     record(task, owner, step("a", 1, Kind.STEP, "1"));
 
     for (Long guess : Arrays.asList(null, Life.NONE, life(task) + 1)) {
-      StepAnswer answer = claimWith(guess, new Ticket(0, 99), null);
+      Said answer = claimWith(guess, new Ticket(0, 99), null);
       assertThat(answer.verdict()).isEqualTo(Verdict.RELEASED);
       assertThat(answer.steps()).isEmpty();
     }
@@ -704,51 +703,40 @@ public abstract class StepStoreContract {
         new StepRecord("f", 2, Kind.ATTEMPT, null, new TaskError("E", "m", null), null, NOW, LATER);
     List<String> valid =
         Stream.of(
-                new StepRequest(Verb.CLAIM, any, run(0, 1), claim, List.of(), List.of(), null),
-                new StepRequest(Verb.PAGE, any, run(0, 0), null, List.of("a"), List.of(), null),
-                new StepRequest(
-                    Verb.RECORD,
+                new RunRequest(any, run(0, 1), claim),
+                new RunRequest(any, run(0, 0), new ReadPage("a")),
+                new RunRequest(
                     any,
                     run(0, 0),
-                    null,
-                    List.of("b"),
-                    step("a", 1, Kind.STEP, "[1]"),
-                    null),
-                new StepRequest(
-                    Verb.RECORD, any, run(0, 0), null, List.of(), List.of(failed), null),
-                new StepRequest(
-                    Verb.RECORD,
+                    new RecordSteps(List.of("b"), step("a", 1, Kind.STEP, "[1]"), Remarks.NONE)),
+                new RunRequest(
+                    any, run(0, 0), new RecordSteps(List.of(), List.of(failed), Remarks.NONE)),
+                new RunRequest(
                     any,
                     run(0, 0),
-                    null,
-                    List.of(),
-                    step("c", 1, Kind.CHILD, "{}"),
-                    null),
-                new StepRequest(
-                    Verb.SUSPEND,
+                    new RecordSteps(List.of(), step("c", 1, Kind.CHILD, "{}"), Remarks.NONE)),
+                new RunRequest(
                     any,
                     run(0, 0),
-                    null,
-                    List.of(),
-                    step("s", 1, Kind.SIGNAL, null),
-                    new Condition(5L, null, "go", null, 0)),
-                new StepRequest(
-                    Verb.SUSPEND,
+                    new Suspend(
+                        List.of(),
+                        step("s", 1, Kind.SIGNAL, null),
+                        new Condition(5L, null, "go", null, 0),
+                        Remarks.NONE)),
+                new RunRequest(
                     any,
                     run(0, 0),
-                    null,
-                    List.of(),
-                    step("s", 1, Kind.SLEEP, null),
-                    new Condition(null, LATER, null, null, 0)),
-                new StepRequest(
-                    Verb.SUSPEND,
+                    new Suspend(
+                        List.of(),
+                        step("s", 1, Kind.SLEEP, null),
+                        new Condition(null, LATER, null, null, 0),
+                        Remarks.NONE)),
+                new RunRequest(
                     any,
                     run(0, 0),
-                    null,
-                    List.of(),
-                    List.of(),
-                    Condition.ofChildren(first, 1)))
-            .map(JsonMapper.shared()::writeValueAsString)
+                    new Suspend(
+                        List.of(), List.of(), Condition.ofChildren(first, 1), Remarks.NONE)))
+            .map(StepFormat::write)
             .toList();
 
     Mutator.fuzz(
@@ -756,7 +744,7 @@ public abstract class StepStoreContract {
         valid,
         text -> {
           String id = UUID.randomUUID().toString();
-          StepRequest request;
+          RunRequest request;
           try {
             request =
                 StepRequestReader.read(
@@ -781,9 +769,7 @@ public abstract class StepStoreContract {
   private Verdict write(UUID run, int number, String json) {
     Writing.Piece piece = new Writing.Piece("s", task, 0, List.of(json), true, false);
     Writing writing = new Writing(number, Map.of("v", json), List.of(piece));
-    return ask(new StepRequest(
-            Verb.WRITE, task, run, null, List.of(), List.of(), null, null, writing))
-        .verdict();
+    return ask(new RunRequest(task, run, new Write(writing))).verdict();
   }
 
   private List<String> output() {
@@ -829,9 +815,7 @@ public abstract class StepStoreContract {
     Writing writing =
         new Writing(
             number, Map.of(), List.of(new Writing.Piece("s", task, from, chunks, true, false)));
-    return ask(new StepRequest(
-            Verb.WRITE, task, run(0, 0), null, List.of(), List.of(), null, null, writing))
-        .receipt();
+    return ask(new RunRequest(task, run(0, 0), new Write(writing))).receipt();
   }
 
   private long countChunks() {

@@ -2,8 +2,10 @@ package dev.warren.test.rig;
 
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Released;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.RecordSteps;
 import dev.warren.worker.step.StepLine;
 import java.util.List;
 import java.util.function.Predicate;
@@ -32,12 +34,15 @@ final class CrashingLine implements StepLine {
   @Override
   public StepAnswer ask(StepRequest request) {
     if (!hasCrashed) {
+      if (!(request instanceof RecordSteps recording)) {
+        return store.ask(request);
+      }
       List<String> names =
-          request.steps().stream()
+          recording.steps().stream()
               .filter(step -> step.error() == null)
               .map(StepRecord::name)
               .toList();
-      if (request.verb() != StepRequest.Verb.RECORD || names.isEmpty()) {
+      if (names.isEmpty()) {
         return store.ask(request);
       }
       if (!isFirstAt.test(names)) {
@@ -45,7 +50,7 @@ final class CrashingLine implements StepLine {
       }
       hasCrashed = true;
     }
-    return StepAnswer.of(StepAnswer.Verdict.RELEASED);
+    return new Released();
   }
 
   @Override

@@ -7,7 +7,7 @@ import dev.warren.wire.Turn;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.step.GiveBack;
 import dev.warren.wire.step.Life;
-import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Released;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.job.Job;
 import dev.warren.worker.job.JobLifecycle;
@@ -76,11 +76,7 @@ final class Duplicate extends OwnedJob {
     }
     StoreRuns runs =
         new StoreRuns(lifecycle.slots().registry(), lifecycle.properties(), WarrenTelemetry.NONE);
-    return runs.open(
-            call,
-            UUID.randomUUID(),
-            request -> StepAnswer.of(StepAnswer.Verdict.RELEASED),
-            () -> {})
+    return runs.open(call, UUID.randomUUID(), request -> new Released(), () -> {})
         .claimingLater(
             () -> runs.claim(call, Ticket.of(call.headers(), 0), 0, Instant.EPOCH, null));
   }

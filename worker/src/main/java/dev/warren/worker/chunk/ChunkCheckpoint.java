@@ -8,9 +8,10 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.step.CheckpointFormat;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.StepRecord;
-import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.RecordSteps;
+import dev.warren.wire.step.StepRequest.Remarks;
 import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.step.StepLine;
 import dev.warren.worker.step.Unwinding;
@@ -180,22 +181,18 @@ public final class ChunkCheckpoint {
   }
 
   private static String read(StepLine line, String step) {
-    return StepLine.sliced(step, names -> ask(line, Verb.SLICE, names, List.of()));
+    return StepLine.sliced(step, slice -> ask(line, slice));
   }
 
   private static void write(StepLine line, String step, String json) {
     Instant now = line.wire().clock().now();
-    ask(
-        line,
-        Verb.RECORD,
-        List.of(step),
-        List.of(new StepRecord(step, 1, StepRecord.Kind.ATTEMPT, json, WHY, null, now, now)));
+    var piece = new StepRecord(step, 1, StepRecord.Kind.ATTEMPT, json, WHY, null, now, now);
+    ask(line, new RecordSteps(List.of(step), List.of(piece), Remarks.NONE));
   }
 
-  private static StepAnswer ask(
-      StepLine line, Verb verb, List<String> names, List<StepRecord> steps) {
-    StepAnswer answer = line.ask(verb, names, steps);
-    if (answer.verdict() != Verdict.GO_ON && answer.verdict() != Verdict.CANCELLED) {
+  private static StepAnswer ask(StepLine line, StepRequest request) {
+    StepAnswer answer = line.ask(request);
+    if (answer instanceof StepAnswer.Ended) {
       throw new Unwinding(); // StepRun decides the outcome
     }
     return answer;

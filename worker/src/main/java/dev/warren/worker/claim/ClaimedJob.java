@@ -8,8 +8,10 @@ import dev.warren.wire.Turn;
 import dev.warren.wire.celery.Signature;
 import dev.warren.wire.step.ClaimedTask;
 import dev.warren.wire.step.GiveBack;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepAnswer.Released;
+import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.worker.execute.TaskRateLimit;
 import dev.warren.worker.job.OwnedJob;
 import dev.warren.worker.job.TaskReport;
@@ -120,11 +122,11 @@ final class ClaimedJob extends OwnedJob {
   }
 
   /** Code that returns after its interrupt may have left work undone, so nothing of it counts. */
-  private StepAnswer ask(StepRequest request) {
+  private StepAnswer ask(RunRequest request) {
     if (isFenced) {
-      return StepAnswer.of(StepAnswer.Verdict.RELEASED);
+      return new Released();
     }
-    StepAnswer started = request.verb() == StepRequest.Verb.CLAIM ? claim.started() : null;
+    StepAnswer started = request.request() instanceof RunClaim ? claim.started() : null;
     return started != null
         ? started
         : source.engine.ask(null, IntakeFormat.Operation.STEP, request);

@@ -5,7 +5,6 @@ import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
-import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.execute.TaskRegistry;
@@ -66,7 +65,7 @@ public final class TaskClaims implements AutoCloseable {
             task,
             UUID.randomUUID(),
             request ->
-                claimsFirst && request.verb() == StepRequest.Verb.CLAIM
+                claimsFirst && request.request() instanceof RunClaim
                     ? engine.askBriefly(intake, request)
                     : engine.ask(intake, Operation.STEP, request),
             () -> delivery.forgive(losses));

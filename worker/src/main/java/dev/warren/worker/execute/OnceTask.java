@@ -3,8 +3,9 @@ package dev.warren.worker.execute;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.WireFormat;
-import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.StepAnswer.Grant;
+import dev.warren.wire.step.StepAnswer.Granted;
+import dev.warren.wire.step.StepRequest.ReadPage;
 import dev.warren.worker.step.OnceTransactions;
 import dev.warren.worker.step.StepLine;
 import java.util.Arrays;
@@ -33,8 +34,11 @@ record OnceTask(
     String id = context.hasCaller() ? context.message().id() : UUID.randomUUID().toString();
     ItemPlace place = ItemPlace.of(context.headers());
     StepLine line = context.isPart() ? null : StepLine.current();
-    StepAnswer.Grant grant = line == null ? null : line.ask(Verb.PAGE).grant();
-    String scope = grant == null ? null : Objects.toString(grant.scope(), null);
+
+    String scope =
+        line != null && line.ask(ReadPage.FIRST) instanceof Granted(Grant grant, _)
+            ? Objects.toString(grant.scope(), null)
+            : null;
     Callable<byte[]> work =
         () -> {
           byte[] result = written(args, kwargs, context, scope);

@@ -11,7 +11,6 @@ import dev.warren.wire.step.EndNote;
 import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.RehearsalSource;
 import dev.warren.wire.step.StepRecord;
-import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Unfinished;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.Rehearsal.Effect;
@@ -152,10 +151,7 @@ public final class Rehearser {
 
   private @Nullable Judgement tried(Unfinished.Call call) {
     RehearsalLine line = new RehearsalLine(call, wire, engine::read);
-    String text =
-        !call.arguments().isEmpty()
-            ? call.arguments()
-            : StepLine.sliced("", names -> line.ask(StepRequest.Verb.SLICE, names, List.of()));
+    String text = !call.arguments().isEmpty() ? call.arguments() : StepLine.sliced("", line::ask);
     if (line.verdict() != null || line.hasReachedItsEnd()) {
       return line.verdict();
     }

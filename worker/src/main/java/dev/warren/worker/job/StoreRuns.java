@@ -5,7 +5,11 @@ import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Refused;
+import dev.warren.wire.step.StepAnswer.Silent;
+import dev.warren.wire.step.StepAnswer.Unfit;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.WorkerProperties;
@@ -35,7 +39,7 @@ public record StoreRuns(TaskRegistry registry, WorkerProperties properties, Warr
    * @param progressed runs after each new step
    */
   public StepRun open(
-      TaskMessage task, UUID run, Function<StepRequest, StepAnswer> store, Runnable progressed) {
+      TaskMessage task, UUID run, Function<RunRequest, StepAnswer> store, Runnable progressed) {
     return new StepRun(
         UUID.fromString(task.id()),
         run,
@@ -63,15 +67,14 @@ public record StoreRuns(TaskRegistry registry, WorkerProperties properties, Warr
         properties.maxLostAttempts());
   }
 
-  private StepAnswer forRun(TaskMessage task, StepRequest request, StepAnswer answer) {
-    if (answer.verdict() != StepAnswer.Verdict.UNFIT) {
+  private StepAnswer forRun(TaskMessage task, RunRequest request, StepAnswer answer) {
+    if (!(answer instanceof Unfit(String why))) {
       return answer;
     }
-    String why = String.valueOf(answer.detail());
-    if (request.verb() == StepRequest.Verb.WRITE) {
-      return StepAnswer.of(StepAnswer.Verdict.GO_ON, why); // the task's code gets the reason
+    if (request.request() instanceof StepRequest.Write) {
+      return new Refused(false, why); // the task's code gets the reason
     }
     // Another store may have a task without steps.
-    return registry.isDurable(task.task()) ? answer : StepAnswer.of(StepAnswer.Verdict.SILENT, why);
+    return registry.isDurable(task.task()) ? answer : new Silent(why);
   }
 }

@@ -1,7 +1,6 @@
 package dev.warren.worker.step;
 
-import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Commit;
 import dev.warren.worker.outcome.Failure;
 import dev.warren.worker.outcome.Outcome;
 import org.jspecify.annotations.NullMarked;
@@ -32,9 +31,7 @@ public final class OnceDeferredException extends RuntimeException {
    * databases.
    */
   public void endSuperseded(@Nullable StepLine line) {
-    if (endBlocker != null
-        && line != null
-        && line.ask(StepRequest.Verb.COMMIT).verdict() == StepAnswer.Verdict.GO_ON) {
+    if (endBlocker != null && line != null && line.ask(new Commit()).goesOn()) {
       endBlocker.run();
     }
   }

@@ -6,6 +6,9 @@ import dev.warren.WarrenException.EngineUnavailableException;
 import dev.warren.concurrent.Threads;
 import dev.warren.time.Deadline;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Refused;
+import dev.warren.wire.step.StepAnswer.Written;
+import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Writing;
 import dev.warren.wire.step.Writing.Piece;
 import dev.warren.worker.DoNotRetry;
@@ -222,21 +225,20 @@ final class OutputSender {
 
   /** Puts back what has to go again. Returns false after a failure. */
   private boolean send(Writing writing, Deque<Piece> unsent) {
-    StepAnswer answer = line.write(writing);
-    Writing.Receipt receipt = answer.receipt();
-    if (answer.verdict() != StepAnswer.Verdict.GO_ON
-        && answer.verdict() != StepAnswer.Verdict.CANCELLED) {
+    StepAnswer answer = line.ask(new StepRequest.Write(writing));
+    if (answer instanceof StepAnswer.Ended) {
       return failed(
           () ->
               new WarrenException(
                   "this run of the task is given up, so its values and chunks are not stored; let the task end"),
           true);
     }
-    if (receipt == null) {
+    if (!(answer instanceof Written(_, Writing.Receipt receipt))) {
+      String why = answer instanceof Refused refused ? refused.why() : "no receipt has come";
       return failed(
           () ->
               new EngineUnavailableException(
-                  "the values and chunks of this task are not stored: " + answer.detail()),
+                  "the values and chunks of this task are not stored: " + why),
           false);
     }
     String refusal = receipt.refusal();

@@ -1,10 +1,19 @@
 package dev.warren.worker.step;
 
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Granted;
+import dev.warren.wire.step.StepAnswer.Page;
+import dev.warren.wire.step.StepAnswer.Released;
+import dev.warren.wire.step.StepAnswer.Silent;
+import dev.warren.wire.step.StepAnswer.Unfit;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRequest;
-import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.StepRequest.Decline;
+import dev.warren.wire.step.StepRequest.ReadPage;
+import dev.warren.wire.step.StepRequest.ReadSlice;
+import dev.warren.wire.step.StepRequest.Suspend;
 import dev.warren.wire.step.Unfinished;
 import dev.warren.worker.Rehearsal;
 import java.util.List;
@@ -30,7 +39,7 @@ public final class RehearsalLine implements StepLine {
   private final boolean isFailing;
 
   private final WireFormat wire;
-  private final Function<StepRequest, StepAnswer> store;
+  private final Function<RunRequest, StepAnswer> store;
   private final List<StepRecord> undos = new CopyOnWriteArrayList<>();
   private volatile StepRequest.@Nullable Condition lastWait;
   private volatile boolean hasReachedItsEnd;
@@ -38,7 +47,7 @@ public final class RehearsalLine implements StepLine {
   private volatile @Nullable Judgement verdict;
 
   public RehearsalLine(
-      Unfinished.Call call, WireFormat wire, Function<StepRequest, StepAnswer> store) {
+      Unfinished.Call call, WireFormat wire, Function<RunRequest, StepAnswer> store) {
     this.task = call.id();
     this.isFailing = call.isFailing();
 
@@ -48,27 +57,27 @@ public final class RehearsalLine implements StepLine {
 
   @Override
   public StepAnswer ask(StepRequest request) {
-    if (request.verb() != Verb.PAGE && request.verb() != Verb.SLICE) {
-      lastWait = request.condition();
+    if (!(request instanceof ReadPage || request instanceof ReadSlice)) {
+      lastWait =
+          switch (request) {
+            case Suspend it -> it.condition();
+            case Decline it -> it.condition();
+            default -> null;
+          };
       reachesItsEnd();
-      return StepAnswer.of(StepAnswer.Verdict.RELEASED);
+      return new Released();
     }
-    StepAnswer answer =
-        store.apply(
-            new StepRequest(
-                request.verb(),
-                task,
-                task,
-                null,
-                request.names().isEmpty() ? List.of("") : request.names(),
-                List.of(),
-                null));
-    if (answer.verdict() == StepAnswer.Verdict.RELEASED) {
-      reachesItsEnd(); // it has finished meanwhile
-    } else if (answer.verdict() != StepAnswer.Verdict.GO_ON) {
-      found(null, String.valueOf(answer.detail()));
+    StepAnswer answer = store.apply(new RunRequest(task, task, request));
+    switch (answer) {
+      case Released _ -> reachesItsEnd(); // it has finished meanwhile
+      case Unfit(String why) -> found(null, why);
+      case Silent(String why) -> found(null, why);
+      case Granted(_, Page page) ->
+          page.steps().stream()
+              .filter(step -> step.kind() == StepRecord.Kind.UNDO)
+              .forEach(undos::add);
+      default -> {}
     }
-    answer.steps().stream().filter(step -> step.kind() == StepRecord.Kind.UNDO).forEach(undos::add);
     return answer;
   }
 

@@ -11,11 +11,17 @@ import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.LaterSteps;
 import dev.warren.wire.step.RepairState;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Done;
+import dev.warren.wire.step.StepAnswer.Refused;
 import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
+import dev.warren.wire.step.StepRequest.Change;
 import dev.warren.wire.step.StepRequest.Condition;
-import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.StepRequest.Continue;
+import dev.warren.wire.step.StepRequest.Decline;
+import dev.warren.wire.step.StepRequest.Remarks;
+import dev.warren.wire.step.StepRequest.Suspend;
 import dev.warren.worker.outcome.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -452,8 +459,8 @@ public final class StepJournal {
    */
   synchronized StepRecord suspend(@Nullable StepRecord step, Condition condition) {
     List<StepRecord> steps = step == null ? List.of() : List.of(step);
-    Verb verb = condition.racesSeveral() ? Verb.RACE : Verb.SUSPEND;
-    return waited(verb, recorder.replaced(steps), steps, condition);
+    List<String> replaced = recorder.replaced(steps);
+    return waited(steps, condition, remarks -> new Suspend(replaced, steps, condition, remarks));
   }
 
   /**
@@ -466,28 +473,26 @@ public final class StepJournal {
       throw hold(why);
     }
     TaskError misfit = new TaskError("SignalDoesNotFit", Outcome.bounded(why), null);
-    return waited(
-        Verb.DECLINE,
-        List.of(Hash.of(String.valueOf(ended.value())).hex()),
-        List.of(ended.ended(places, misfit, recorder.now())),
-        condition);
+    String hash = Hash.of(String.valueOf(ended.value())).hex();
+    List<StepRecord> steps = List.of(ended.ended(places, misfit, recorder.now()));
+    return waited(steps, condition, remarks -> new Decline(hash, steps, condition, remarks));
   }
 
   private StepRecord waited(
-      Verb verb, List<String> names, List<StepRecord> steps, Condition condition) {
-    StepRecord over = recorder.whole(giveUp(verb, names, steps, condition).steps().get(0));
+      List<StepRecord> steps, Condition condition, Function<Remarks, Change> request) {
+    StepRecord over = recorder.whole(((Done) giveUp(steps, condition, request)).ended().getFirst());
     history.know(over);
     return over;
   }
 
   /** Unwinds the run, or holds the task if the call is refused. */
   synchronized Unwinding continueAs(String call) {
-    StepRecord entry = next("continueAs", Kind.CHILD, call, recorder.now());
-    return hold(String.valueOf(giveUp(Verb.CONTINUE, List.of(), List.of(entry), null).detail()));
+    List<StepRecord> entry = List.of(next("continueAs", Kind.CHILD, call, recorder.now()));
+    return hold(((Refused) giveUp(entry, null, remarks -> new Continue(entry, remarks))).why());
   }
 
   private StepAnswer giveUp(
-      Verb verb, List<String> names, List<StepRecord> steps, @Nullable Condition condition) {
+      List<StepRecord> steps, @Nullable Condition condition, Function<Remarks, Change> request) {
     requireLive();
     requireNoUndoReplay();
     if (condition == null || !Long.valueOf(0).equals(condition.millis())) {
@@ -506,7 +511,7 @@ public final class StepJournal {
     if (isOrdered && !(line instanceof RehearsalLine)) {
       endingWait = steps.isEmpty() ? "for children" : "'" + steps.get(0).name() + "'";
     }
-    StepAnswer answer = recorder.ask(verb, names, steps, condition);
+    StepAnswer answer = recorder.change(steps, request);
     endingWait = null;
     requireLive();
     return answer;

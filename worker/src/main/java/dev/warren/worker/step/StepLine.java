@@ -3,13 +3,11 @@ package dev.warren.worker.step;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepRecord;
+import dev.warren.wire.step.StepAnswer.Slice;
 import dev.warren.wire.step.StepRequest;
-import dev.warren.wire.step.Writing;
+import dev.warren.wire.step.StepRequest.Commit;
+import dev.warren.wire.step.StepRequest.ReadSlice;
 import dev.warren.worker.outcome.Outcome;
-import java.util.List;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -18,36 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The way from a claimed task's code to its store: through the broker, or a child's socket. */
 public interface StepLine {
-  /** Asks in the name of the run, whatever run the request names. Blocks; never throws. */
+  /** Asks in the name of the run. Blocks; never throws. */
   StepAnswer ask(StepRequest request);
 
-  /** Asks something that needs no more than its verb. */
-  default StepAnswer ask(StepRequest.Verb verb) {
-    return ask(verb, List.of(), List.of());
-  }
-
-  /** Asks about steps, without a condition or remarks. */
-  default StepAnswer ask(StepRequest.Verb verb, List<String> names, List<StepRecord> steps) {
-    UUID any = new UUID(0, 0);
-    return ask(new StepRequest(verb, any, any, null, names, steps, null));
-  }
-
-  /** Stores values and chunks. */
-  default StepAnswer write(Writing writing) {
-    UUID any = new UUID(0, 0);
-    return ask(
-        new StepRequest(
-            StepRequest.Verb.WRITE, any, any, null, List.of(), List.of(), null, null, writing));
-  }
-
   /** Reads a large value in its slices. */
-  static String sliced(String name, Function<List<String>, StepAnswer> slices) {
+  static String sliced(String name, Function<ReadSlice, StepAnswer> slices) {
     StringBuilder value = new StringBuilder();
-    StepAnswer slice;
-    do {
-      slice = slices.apply(List.of(name, String.valueOf(value.length())));
-      value.append(Objects.requireNonNullElse(slice.detail(), ""));
-    } while (slice.hasMore());
+    while (slices.apply(new ReadSlice(name, value.length())) instanceof Slice slice) {
+      value.append(slice.text());
+      if (!slice.hasMore()) {
+        break;
+      }
+    }
     return value.toString();
   }
 
@@ -112,7 +92,7 @@ public interface StepLine {
   }
 
   static void requireClaim(@Nullable StepLine line) throws InterruptedException {
-    if (line != null && line.ask(StepRequest.Verb.COMMIT).verdict() != StepAnswer.Verdict.GO_ON) {
+    if (line != null && !line.ask(new Commit()).goesOn()) {
       throw givenUp();
     }
   }

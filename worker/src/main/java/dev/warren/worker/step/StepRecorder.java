@@ -6,13 +6,17 @@ import dev.warren.wire.step.FailedStep;
 import dev.warren.wire.step.FailedTries;
 import dev.warren.wire.step.LaterSteps;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepAnswer.Done;
+import dev.warren.wire.step.StepAnswer.Granted;
+import dev.warren.wire.step.StepAnswer.Page;
+import dev.warren.wire.step.StepAnswer.Refused;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
 import dev.warren.wire.step.StepRequest;
-import dev.warren.wire.step.StepRequest.Condition;
+import dev.warren.wire.step.StepRequest.Change;
+import dev.warren.wire.step.StepRequest.ReadPage;
+import dev.warren.wire.step.StepRequest.RecordSteps;
 import dev.warren.wire.step.StepRequest.Remarks;
-import dev.warren.wire.step.StepRequest.Verb;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -68,14 +73,13 @@ final class StepRecorder {
 
   /** Reads all recorded steps. */
   StepAnswer.Grant load() {
-    StepAnswer page = ask(Verb.PAGE, List.of(), List.of(), null);
-    StepAnswer.Grant grant = Objects.requireNonNull(page.grant());
+    Granted first = (Granted) ask(ReadPage.FIRST);
+    StepAnswer.Grant grant = first.grant();
+    Page page = first.page();
     scope = Objects.requireNonNullElse(grant.scope(), task);
     state.claimed();
     while (true) {
-      history.load(
-          page.steps().stream().map(this::whole).toList(),
-          Objects.requireNonNullElse(page.loose(), List.of()));
+      history.load(page.steps().stream().map(this::whole).toList(), page.loose());
       if (history.bytes() > MAX_LOADED_BYTES) {
         throw state.hold(
             "the steps of this task have more than %d bytes, and do not fit a worker"
@@ -85,15 +89,14 @@ final class StepRecorder {
         return grant;
       }
       String last = page.steps().get(page.steps().size() - 1).name();
-      page = ask(Verb.PAGE, List.of(last), List.of(), null);
+      StepAnswer next = ask(new ReadPage(last));
+      page = next instanceof Granted rehearsed ? rehearsed.page() : (Page) next;
     }
   }
 
   /** Returns a step with its value, which an answer leaves out if it is large. */
   StepRecord whole(StepRecord step) {
-    return "".equals(step.value())
-        ? step.with(StepLine.sliced(step.name(), names -> ask(Verb.SLICE, names, List.of(), null)))
-        : step;
+    return "".equals(step.value()) ? step.with(StepLine.sliced(step.name(), this::ask)) : step;
   }
 
   UUID scope() {
@@ -152,12 +155,12 @@ final class StepRecorder {
         size += size(steps.get(to++));
       }
       List<StepRecord> some = steps.subList(from, to);
-      StepAnswer answer = ask(Verb.RECORD, replaced(some), some, null);
-      if (answer.detail() != null) {
-        throw state.hold(answer.detail());
+      StepAnswer answer = change(some, remarks -> new RecordSteps(replaced(some), some, remarks));
+      if (answer instanceof Refused(_, String why)) {
+        throw state.hold(why);
       }
       some.forEach(step -> history.know(step.kind() == Kind.CHILD ? step.with(null) : step));
-      answer.steps().forEach(history::know); // children that were refused
+      ((Done) answer).ended().forEach(history::know); // children that were refused
       from = to;
     }
   }
@@ -208,18 +211,14 @@ final class StepRecorder {
   /** Stores a warning with the task. */
   void warn(String warning) {
     warnings.add(warning);
-    ask(Verb.RECORD, List.of(), List.of(), null);
+    change(List.of(), remarks -> new RecordSteps(List.of(), List.of(), remarks));
   }
 
-  StepAnswer ask(
-      Verb verb, List<String> names, List<StepRecord> steps, @Nullable Condition condition) {
-    state.requireOwned();
+  /** Sends a change of these steps, with what the run has noticed since the last one. */
+  StepAnswer change(List<StepRecord> steps, Function<Remarks, Change> withRemarks) {
     Set<String> sent = steps.stream().map(StepRecord::name).collect(Collectors.toSet());
     Progress latest = context.latestProgress();
-    Progress news =
-        verb == Verb.PAGE || verb == Verb.SLICE || Objects.equals(latest, sentProgress)
-            ? null
-            : latest;
+    Progress news = Objects.equals(latest, sentProgress) ? null : latest;
     Remarks remarks =
         new Remarks(
             Stream.concat(sent.stream().filter(history::isLoose), handlers.stream()).toList(),
@@ -227,29 +226,26 @@ final class StepRecorder {
             news,
             failedTries.values().stream().filter(one -> sent.contains(one.step())).toList(),
             later);
-    StepRequest request =
-        new StepRequest(
-            verb,
-            task,
-            task,
-            null,
-            names,
-            steps,
-            condition,
-            remarks.equals(Remarks.NONE) ? null : remarks,
-            null);
-    StepAnswer answer = line.ask(request);
-    if (answer.verdict() == Verdict.CANCELLED) {
-      state.cancelled();
-    } else if (answer.verdict() != Verdict.GO_ON) {
-      throw state.release();
-    }
+    Change request = withRemarks.apply(remarks);
+    StepAnswer answer = ask(request);
     hasAdvanced |= request.advances();
     failedTries.keySet().removeAll(sent);
     handlers.clear();
     warnings.clear();
     later = null;
     sentProgress = news == null ? sentProgress : news;
+    return answer;
+  }
+
+  private StepAnswer ask(StepRequest request) {
+    state.requireOwned();
+    StepAnswer answer = line.ask(request);
+    if (answer instanceof StepAnswer.Ended) {
+      throw state.release();
+    }
+    if (answer.isCancelled()) {
+      state.cancelled();
+    }
     return answer;
   }
 }

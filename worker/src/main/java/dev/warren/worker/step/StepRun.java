@@ -5,12 +5,23 @@ import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Ended;
 import dev.warren.wire.step.StepAnswer.Grant;
-import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepAnswer.Granted;
+import dev.warren.wire.step.StepAnswer.Page;
+import dev.warren.wire.step.StepAnswer.Released;
+import dev.warren.wire.step.StepAnswer.Silent;
+import dev.warren.wire.step.StepAnswer.Slice;
+import dev.warren.wire.step.StepAnswer.Unfit;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Change;
+import dev.warren.wire.step.StepRequest.Commit;
+import dev.warren.wire.step.StepRequest.ReadPage;
+import dev.warren.wire.step.StepRequest.ReadSlice;
+import dev.warren.wire.step.StepRequest.RecordSteps;
 import dev.warren.wire.step.StepRequest.RunClaim;
-import dev.warren.wire.step.StepRequest.Verb;
 import dev.warren.worker.outcome.Outcome;
 import java.time.Duration;
 import java.util.List;
@@ -46,10 +57,10 @@ public final class StepRun implements StepLine {
   private final UUID run;
   private final WireFormat wire;
   private final WarrenTelemetry telemetry;
-  private final Function<StepRequest, StepAnswer> store;
+  private final Function<RunRequest, StepAnswer> store;
   private final Runnable progressed;
-  private final AtomicReference<@Nullable StepAnswer> last = new AtomicReference<>(); // D2
-  private volatile StepAnswer claimed = StepAnswer.of(Verdict.RELEASED);
+  private final AtomicReference<@Nullable Ended> last = new AtomicReference<>(); // D2
+  private volatile StepAnswer claimed = new Released();
   private volatile @Nullable RunClaim firstClaim; // set before the run
   private volatile boolean isCancelled;
   private volatile boolean hasAdvanced;
@@ -69,7 +80,7 @@ public final class StepRun implements StepLine {
       UUID run,
       WireFormat wire,
       WarrenTelemetry telemetry,
-      Function<StepRequest, StepAnswer> store,
+      Function<RunRequest, StepAnswer> store,
       Runnable progressed) {
     this.task = task;
     this.run = run;
@@ -89,21 +100,25 @@ public final class StepRun implements StepLine {
   public @Nullable Outcome claim() {
     RunClaim claim = Objects.requireNonNull(firstClaim);
     isDurable = claim.attempt() == null;
-    claimed = send(new StepRequest(Verb.CLAIM, task, run, claim, List.of(), List.of(), null));
+    claimed = send(claim);
     if (isUndoReplay()) { // code that is no longer durable would repeat its effects in a replay
       return isDurable ? null : Outcome.revoked();
     }
-    return claimed.verdict() == Verdict.GO_ON ? null : ended(Outcome.revoked());
+    return claimed.goesOn() ? null : ended(Outcome.revoked());
   }
 
   @Override
   public boolean isUndoReplay() {
-    return claimed.verdict() == Verdict.CANCELLED && !claimed.steps().isEmpty();
+    return claimed.isCancelled() && hadSteps();
+  }
+
+  private boolean hadSteps() {
+    return claimed instanceof Granted(_, Page page) && !page.steps().isEmpty();
   }
 
   /** Returns whether an undo replay must follow if this run of a cancelled task is cut off. */
   private boolean needsUndoReplay() {
-    return isDurable && (hasSentSteps || !claimed.steps().isEmpty());
+    return isDurable && (hasSentSteps || hadSteps());
   }
 
   /** Returns the outcome after a cancel has killed the run's process. */
@@ -134,7 +149,7 @@ public final class StepRun implements StepLine {
 
   /** Gives the run up, because the task's message has gone back to the broker. */
   public void release() {
-    last.compareAndSet(null, StepAnswer.of(Verdict.RELEASED));
+    last.compareAndSet(null, new Released());
   }
 
   /** Lets the run begin without a claim. Returns this. */
@@ -147,19 +162,17 @@ public final class StepRun implements StepLine {
    * Returns whether the store has given this run up since it was last asked. The run then records
    * nothing more. Silence changes nothing, unlike D2.
    */
-  public boolean isSuperseded(Function<StepRequest, StepAnswer> asking) {
+  public boolean isSuperseded(Function<RunRequest, StepAnswer> asking) {
     if (last.get() != null) {
       return false;
     }
-    StepAnswer answer = asking.apply(askingForVerdict());
-    return answer.verdict() == Verdict.RELEASED && last.compareAndSet(null, answer);
+    StepAnswer answer = asking.apply(new RunRequest(task, run, askingForVerdict()));
+    return answer instanceof Released end && last.compareAndSet(null, end);
   }
 
   /** The page after the last name is empty, and has the verdict. */
   private synchronized StepRequest askingForVerdict() {
-    return lateClaim == null
-        ? new StepRequest(Verb.PAGE, task, run, null, List.of("\uffff"), List.of(), null)
-        : new StepRequest(Verb.CLAIM, task, run, lateClaim.get(), List.of(), List.of(), null);
+    return lateClaim == null ? new ReadPage("\uffff") : lateClaim.get();
   }
 
   /** Returns whether the run may begin, or has begun, without a claim. */
@@ -171,14 +184,13 @@ public final class StepRun implements StepLine {
     Supplier<RunClaim> claim = lateClaim;
     lateClaim = null;
     if (claim != null && last.get() == null) {
-      claimed =
-          send(new StepRequest(Verb.CLAIM, task, run, claim.get(), List.of(), List.of(), null));
+      claimed = send(claim.get());
     }
   }
 
   /** What the store has said to a claim that it has granted. */
   public Grant grant() {
-    return Objects.requireNonNull(claimed.grant());
+    return ((Granted) claimed).grant();
   }
 
   /**
@@ -207,33 +219,24 @@ public final class StepRun implements StepLine {
 
   @Override
   public StepAnswer ask(StepRequest request) {
-    if (request.verb() == Verb.SLICE && isUnclaimed()) {
-      return StepAnswer.of(Verdict.GO_ON); // the message of a task with steps asks for a claim
+    if (request instanceof ReadSlice && isUnclaimed()) {
+      return new Slice(false, "", false); // the message of a task with steps asks for a claim
     }
     claimNow();
-    if (request.verb() == Verb.PAGE && request.names().isEmpty()) {
-      return claimed;
-    }
-    if (request.verb() == Verb.COMMIT) {
-      return send(askingForVerdict());
-    }
-    if (request.verb() == Verb.RECORD || !request.steps().isEmpty()) {
+    return switch (request) {
+      case ReadPage page when page.equals(ReadPage.FIRST) -> claimed;
+      case Commit _ -> send(askingForVerdict());
+      case Change change -> change(change);
+      default -> send(request);
+    };
+  }
+
+  private StepAnswer change(Change request) {
+    if (request instanceof RecordSteps || !request.steps().isEmpty()) {
       hasSentSteps = true; // also by a wait, which may be over at once
     }
-    StepAnswer answer =
-        send(
-            new StepRequest(
-                request.verb(),
-                task,
-                run,
-                null,
-                request.names(),
-                request.steps(),
-                request.condition(),
-                request.remarks(),
-                request.writing()));
-    if (answer.verdict() == (isUndoReplay() ? Verdict.CANCELLED : Verdict.GO_ON)
-        && request.advances()) {
+    StepAnswer answer = send(request);
+    if ((isUndoReplay() ? answer.isCancelled() : answer.goesOn()) && request.advances()) {
       hasAdvanced = true;
       progressed.run();
     }
@@ -242,11 +245,11 @@ public final class StepRun implements StepLine {
 
   private StepAnswer send(StepRequest request) {
     StepAnswer end = last.get();
-    StepAnswer answer = end == null ? store.apply(request) : end;
-    if (answer.verdict() == Verdict.CANCELLED) {
+    StepAnswer answer = end == null ? store.apply(new RunRequest(task, run, request)) : end;
+    if (answer.isCancelled()) {
       isCancelled = true;
-    } else if (answer.verdict() != Verdict.GO_ON) {
-      last.compareAndSet(null, answer);
+    } else if (answer instanceof Ended ended) {
+      last.compareAndSet(null, ended);
     }
     return answer;
   }
@@ -279,7 +282,7 @@ public final class StepRun implements StepLine {
 
   /** Ends this run, and returns the outcome that counts. */
   public Outcome ended(Outcome ofTheCode) {
-    StepAnswer end = last.getAndSet(StepAnswer.of(Verdict.RELEASED));
+    Ended end = last.getAndSet(new Released());
     if (end == null && isUndoReplay()) {
       return switch (ofTheCode) {
         case Outcome.Lost _, Outcome.Abandoned _, Outcome.NotStarted _ -> ofTheCode;
@@ -300,10 +303,10 @@ public final class StepRun implements StepLine {
       List<?> items = ofTheCode instanceof Outcome.Unsuccessful it ? it.failure().finished() : null;
       return new Outcome.Revoked(Outcome.terminated().failure().withFinished(items));
     }
-    return switch (end.verdict()) {
-      case SILENT -> Outcome.notStarted("its store cannot be asked: " + end.detail());
-      case UNFIT -> Outcome.failedAs("NotAStoredTask", String.valueOf(end.detail()));
-      default -> new Outcome.Suspended();
+    return switch (end) {
+      case Silent(String why) -> Outcome.notStarted("its store cannot be asked: " + why);
+      case Unfit(String why) -> Outcome.failedAs("NotAStoredTask", why);
+      case Released _ -> new Outcome.Suspended();
     };
   }
 }

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
-import dev.warren.wire.step.StepRequest.Verb;
+import dev.warren.wire.step.StepAnswer.Done;
+import dev.warren.wire.step.StepAnswer.Released;
+import dev.warren.wire.step.StepRequest.Commit;
 import dev.warren.worker.step.StepLine;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -17,12 +18,10 @@ class OnceTaskTest {
   @Test
   void aSupersededRunDoesNotRepeatItsTransaction() throws Exception {
     StepLine store = mock();
-    when(store.ask(Verb.COMMIT))
-        .thenReturn(StepAnswer.of(Verdict.GO_ON))
-        .thenReturn(StepAnswer.of(Verdict.RELEASED));
+    when(store.ask(new Commit())).thenReturn(new Done(false, List.of())).thenReturn(new Released());
     AtomicInteger runs = new AtomicInteger();
     Callable<byte[]> work =
-        OnceTask.repeatedOnlyWithClaim(store, () -> new byte[runs.incrementAndGet()]);
+        StepLine.repeatedOnlyWithClaim(store, () -> new byte[runs.incrementAndGet()]);
 
     work.call();
     work.call();

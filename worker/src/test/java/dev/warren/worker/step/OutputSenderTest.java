@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
+import dev.warren.wire.step.StepAnswer.Refused;
+import dev.warren.wire.step.StepAnswer.Written;
 import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Write;
 import dev.warren.wire.step.Writing;
 import java.util.List;
 import java.util.UUID;
@@ -26,8 +28,9 @@ class OutputSenderTest {
         new StepLine() {
           @Override
           public StepAnswer ask(StepRequest request) {
-            sent.add(request.writing());
-            return store.apply(request.writing());
+            Writing writing = ((Write) request).writing();
+            sent.add(writing);
+            return store.apply(writing);
           }
 
           @Override
@@ -38,14 +41,7 @@ class OutputSenderTest {
   }
 
   private static StepAnswer taken(Writing all) {
-    return new StepAnswer(
-        Verdict.GO_ON,
-        null,
-        List.of(),
-        false,
-        null,
-        null,
-        new Writing.Receipt(all.pieces().size(), List.of(), null));
+    return new Written(false, new Writing.Receipt(all.pieces().size(), List.of(), null));
   }
 
   @Test
@@ -73,7 +69,7 @@ class OutputSenderTest {
 
   @Test
   void theTaskLearnsWhyItsChunksAreNotStoredAndMayGoOnWithoutThem() {
-    OutputSender sender = sender(all -> StepAnswer.of(Verdict.GO_ON, "upgrade all engines"));
+    OutputSender sender = sender(all -> new Refused(false, "upgrade all engines"));
     sender.append(this, () -> ORIGIN, "s", 0, "1");
 
     assertThatThrownBy(sender::flush).hasMessageContaining("upgrade all engines");

@@ -10,10 +10,12 @@ import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.FailedStep;
+import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
+import dev.warren.wire.step.StepAnswer.Done;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
-import dev.warren.wire.step.StepRequest;
+import dev.warren.wire.step.StepRequest.Change;
 import dev.warren.worker.execute.RunningTask;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,10 +32,10 @@ class StepJournalTest {
   private final StepJournal journal = journal(UUID.randomUUID());
 
   private StepJournal journal(UUID id) {
-    Function<StepRequest, StepAnswer> store =
+    Function<RunRequest, StepAnswer> store =
         request -> {
-          recorded.addAll(request.steps());
-          return StepAnswer.of(StepAnswer.Verdict.GO_ON);
+          recorded.addAll(((Change) request.request()).steps());
+          return new Done(false, List.of());
         };
     when(context.message()).thenReturn(TaskMessage.of(id.toString(), "task", List.of(), Map.of()));
     StepRun run =
