@@ -51,11 +51,6 @@ public record ChunkReport(
    */
   public record ItemEnd(Fate fate, TaskError error, Duration pause) {}
 
-  /** Returns the report of a chunk that has not run. */
-  public static ChunkReport refusing(Rest rest) {
-    return new ChunkReport(0, List.of(), 0, rest, null);
-  }
-
   /** Returns what a reply has as its result. */
   public Map<String, Object> json() {
     Map<String, Object> json = new LinkedHashMap<>();

@@ -40,16 +40,8 @@ public final class MapResult<R> extends FutureResult<List<@Nullable R>> implemen
   /**
    * @param queues those of the items
    * @param size how many items there are
+   * @param type the class of all results
    */
-  public MapResult(
-      Set<String> queues,
-      int size,
-      Callbacks<? super List<@Nullable R>> callbacks,
-      CallbackRunner runner) {
-    this(queues, size, Object.class, callbacks, runner);
-  }
-
-  /** As above, for results that are all of one class. */
   public MapResult(
       Set<String> queues,
       int size,

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerLink implements AutoCloseable {
 
-  /** Connects, as {@link FrameGuard#connect}. A factory that is one connects in its own way. */
+  /** Connects, as {@link FrameGuard#connect}. */
   @FunctionalInterface
   public interface Connector {
     Connection connect(String name) throws IOException, TimeoutException;

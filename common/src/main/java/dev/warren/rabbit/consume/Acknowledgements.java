@@ -68,10 +68,7 @@ public final class Acknowledgements implements AutoCloseable {
     this(name, MAX_DELAY);
   }
 
-  /**
-   * As above, with another delay than {@link #MAX_DELAY}. With zero the callers write, which suits
-   * a broker without a socket.
-   */
+  /** As above, with another delay than {@link #MAX_DELAY}. */
   public Acknowledgements(String name, Duration maxDelay) {
     this.maxDelay = maxDelay;
     this.writer = new BackgroundLoop(name, this::writeNext, this::writeRest);
@@ -223,10 +220,7 @@ public final class Acknowledgements implements AutoCloseable {
         isDue = true;
         urgent = done.size() >= eager;
       }
-      if (maxDelay.isZero()) {
-        flush();
-        return;
-      }
+
       if (becomesDue) {
         due.add(this);
         writer.wake();

@@ -110,14 +110,11 @@ public record QueuesApi(
 
   /** Returns all known queues with their pauses. Never blocks. */
   public List<QueuePauseView> listPauses() {
-    Instant now = broker.clock().instant();
     return broker.knownQueues().names().stream()
         .map(name -> {
-          Optional<QueuePause> change = paused.latestChange(name);
-          return new QueuePauseView(
-              name,
-              change.filter(one -> one.pausesAt(now)).map(PauseView::of).orElse(null),
-              Precondition.tagOf(change.map(QueuePause::version).orElse(0L)));
+          // First, so that no tag is newer than the pause beside it.
+          String etag = Precondition.tagOf(paused.version(name));
+          return new QueuePauseView(name, paused.find(name).map(PauseView::of).orElse(null), etag);
         })
         .toList();
   }

@@ -34,11 +34,6 @@ public final class PausedQueues {
     return Optional.ofNullable(latest.get(queue)).filter(pause -> pause.pausesAt(clock.instant()));
   }
 
-  /** Returns the latest change of a queue; empty if it has none. */
-  public Optional<QueuePause> latestChange(String queue) {
-    return Optional.ofNullable(latest.get(queue));
-  }
-
   /** Returns the version of a queue's latest change; 0 if it has none. */
   public long version(String queue) {
     QueuePause change = latest.get(queue);

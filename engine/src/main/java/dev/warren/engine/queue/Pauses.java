@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +59,7 @@ public final class Pauses {
       @Nullable String by,
       @Nullable Instant until,
       Instant now) {
-    return change(queue, true, reason, by, until, now);
+    return change(queue, Precondition.NONE, true, reason, by, until, now);
   }
 
   /** Pauses queues without an end. One that an operator has paused like that keeps its reason. */
@@ -95,7 +94,7 @@ public final class Pauses {
     return WireFormat.STORE_REPLIES + new TaskReads(database).storeId();
   }
 
-  /** Returns whether a broker in a process was the last to have the store's tasks. */
+  /** Returns whether the last engine of the store ran without RabbitMQ. */
   public boolean wasInOneProcess() {
     return database
         .standalone("select holder not like 'rabbitmq%' from engine_lease")
@@ -105,7 +104,7 @@ public final class Pauses {
 
   /** Resumes a queue, whether or not it is paused. */
   public QueuePause resume(String queue, @Nullable String by, Instant now) {
-    return change(queue, false, null, by, null, now);
+    return change(queue, Precondition.NONE, false, null, by, null, now);
   }
 
   /** Ends a pause whose time has come, unless an operator has changed it meanwhile. */
@@ -123,8 +122,10 @@ public final class Pauses {
         .update();
   }
 
-  private QueuePause change(
+  /** Makes a change if the queue's pause is as expected, and lets no other come between. */
+  QueuePause change(
       String queue,
+      Precondition expected,
       boolean paused,
       @Nullable String reason,
       @Nullable String by,
@@ -132,6 +133,7 @@ public final class Pauses {
       Instant now) {
     return database.write(() -> {
       QueuePause last = lock(queue, now);
+      expected.require("queue's pause", Precondition.tagOf(last.version()));
       QueuePause next =
           new QueuePause(
               queue,
@@ -144,15 +146,6 @@ public final class Pauses {
               false);
       write(next);
       return next;
-    });
-  }
-
-  /** Makes a change if the queue's pause is as expected, and lets no other come between. */
-  QueuePause ifUnchanged(
-      String queue, Precondition expected, Instant now, Supplier<QueuePause> change) {
-    return database.write(() -> {
-      expected.require("queue's pause", Precondition.tagOf(lock(queue, now).version()));
-      return change.get();
     });
   }
 

@@ -105,15 +105,12 @@ public final class QueuePauses implements AutoCloseable {
       String by,
       @Nullable Instant until,
       Precondition expected) {
-    Instant now = clock.instant();
-    return announce(
-        store.ifUnchanged(queue, expected, now, () -> store.pause(queue, reason, by, until, now)));
+    return announce(store.change(queue, expected, true, reason, by, until, clock.instant()));
   }
 
   /** Resumes a queue. */
   public Done resume(String queue, String by, Precondition expected) {
-    Instant now = clock.instant();
-    return announce(store.ifUnchanged(queue, expected, now, () -> store.resume(queue, by, now)));
+    return announce(store.change(queue, expected, false, null, by, null, clock.instant()));
   }
 
   /** One at a time, so that an earlier reading never replaces a later one. */

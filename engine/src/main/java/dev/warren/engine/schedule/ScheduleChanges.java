@@ -253,16 +253,14 @@ final class ScheduleChanges {
     return added.size();
   }
 
+  /** Call it under the schedule's lock. */
   @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task, Runnable check) {
-    return database.write(() -> {
-      database.exists("select 1 from schedule where id = ? for update", schedule);
-      Earlier earlier = inserts.addNow(List.of(task)).get(0);
-      if (earlier == null) {
-        check.run();
-        addRuns(List.of(new RunOf(schedule, run)), new HashSet<>());
-      }
-      return earlier;
-    });
+    Earlier earlier = inserts.addNow(List.of(task)).get(0);
+    if (earlier == null) {
+      check.run();
+      addRuns(List.of(new RunOf(schedule, run)), new HashSet<>());
+    }
+    return earlier;
   }
 
   private void trimRuns(List<String> schedules) {

@@ -95,7 +95,7 @@ public final class ScheduleStore {
   }
 
   /** Runs work in one transaction, in which nobody else changes a schedule. */
-  public <T> T whileLocked(String id, Supplier<T> work) {
+  public <T extends @Nullable Object> T whileLocked(String id, Supplier<T> work) {
     return database.write(() -> {
       database.exists("select 1 from schedule where id = ? for update", id);
       return work.get();
@@ -321,7 +321,7 @@ public final class ScheduleStore {
    * @return the earlier request with the idempotency key of the task; null if the task was added
    */
   public @Nullable Earlier submit(String schedule, ScheduleRun run, NewRow task, Runnable check) {
-    return changes.submit(schedule, run, task, check);
+    return whileLocked(schedule, () -> changes.submit(schedule, run, task, check));
   }
 
   /** Returns when a caller last ran a schedule; empty if no such run is kept. */

@@ -5,7 +5,6 @@ import dev.warren.wire.codec.PackedValues;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -83,10 +82,6 @@ record FieldFrames(WireFormat wire) {
 
   static @Nullable Long nanos(@Nullable Duration time) {
     return time == null ? null : TimeUnit.NANOSECONDS.convert(time);
-  }
-
-  Frame of(Frame.Type type, @Nullable Object... fields) {
-    return of(type, Arrays.asList(fields), null);
   }
 
   Frame of(
