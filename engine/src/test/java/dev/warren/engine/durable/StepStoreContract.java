@@ -13,7 +13,6 @@ import dev.warren.engine.retention.FinishedBytes;
 import dev.warren.engine.retention.Housekeeping;
 import dev.warren.engine.retention.TaskRetention;
 import dev.warren.engine.schema.StoreFixture;
-import dev.warren.engine.submit.Verdict;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StepState;
