@@ -6,7 +6,8 @@ import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.EndNote;
-import dev.warren.worker.execute.Outcome;
+import dev.warren.worker.outcome.Failure;
+import dev.warren.worker.outcome.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,13 +47,7 @@ class FailureLogTest {
 
   @Test
   void aNameLogsOneSnoozeAMinute(CapturedOutput output) {
-    Outcome snooze =
-        new Outcome(
-            Outcome.Kind.RETRY,
-            EndNote.SNOOZED.beside(null),
-            error(TaskError.SNOOZE),
-            Duration.ZERO,
-            List.of());
+    Outcome.Retry snooze = new Outcome.Retry(new Failure(error(TaskError.SNOOZE), null, EndNote.SNOOZED, null, List.of()), Duration.ZERO);
 
     failures.retriedByStore(task(), snooze, Instant.EPOCH);
     failures.retriedByStore(task(), snooze, Instant.EPOCH);
