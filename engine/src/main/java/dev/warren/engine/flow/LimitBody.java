@@ -1,5 +1,7 @@
 package dev.warren.engine.flow;
 
+import dev.warren.wire.RefusalException;
+
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.engine.request.ErrorDetail;

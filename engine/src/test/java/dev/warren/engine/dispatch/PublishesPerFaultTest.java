@@ -55,7 +55,7 @@ class PublishesPerFaultTest {
             return confirm;
           },
           new TaskMessages(
-              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, false, () -> 0),
+              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, () -> 0),
           store.outbox,
           clock);
 

@@ -44,7 +44,7 @@ class TaskPublisherTest {
       new TaskPublisher(
           (queue, message) -> confirm,
           new TaskMessages(
-              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, false, () -> 0),
+              wire, () -> "results", WarrenSettings.DEFAULT_INTAKE, clock, clock, () -> 0),
           slowToRenew(store),
           clock);
 

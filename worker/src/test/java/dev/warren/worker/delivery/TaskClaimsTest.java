@@ -14,7 +14,6 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
-import dev.warren.wire.step.StepAnswer.Verdict;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.TaskRegistry;
@@ -95,15 +94,14 @@ class TaskClaimsTest {
     "true, GO_ON, true"
   })
   void aGrantFromBeforeAPauseIsConfirmedBeforeTheCodeBegins(
-      boolean pauses, Verdict now, boolean begins) throws Exception {
+      boolean pauses, String now, boolean begins) throws Exception {
     AtomicLong time = new AtomicLong();
     PauseDetector detector = new PauseDetector(time::get);
     Delivery ordered =
         TestDeliveries.arriving(detector, Map.of(Life.HEADER, 1L, Ticket.CLAIM, "lineage"));
-    StepAnswer granted = mock(RETURNS_MOCKS);
-    when(granted.verdict()).thenReturn(Verdict.GO_ON);
+    StepAnswer granted = new StepAnswer.Granted(new StepAnswer.Grant("q", 1, 0, 0, 0, null, null, null), new StepAnswer.Page(false, List.of(), false, List.of()));
     when(engine.askBriefly(any(), any())).thenReturn(granted);
-    when(engine.ask(any(), any(), any())).thenReturn(StepAnswer.of(now));
+    when(engine.ask(any(), any(), any())).thenReturn(switch (now) { case "RELEASED" -> new StepAnswer.Released(); case "SILENT" -> new StepAnswer.Silent(""); default -> new StepAnswer.Done(false, List.of()); });
     AtomicBoolean hasBegun = new AtomicBoolean();
     TaskRegistry registry = new TaskRegistry(wire);
     registry.register("any", new Work(hasBegun), Work.class.getMethod("run"));
