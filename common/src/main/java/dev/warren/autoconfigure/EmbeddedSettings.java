@@ -23,7 +23,7 @@ public record EmbeddedSettings(Boolean embedded) {
     return "child".equals(environment.getProperty("warren.worker.role"));
   }
 
-  /** Whether this is a child process, whose worker has the broker in its own process. */
+  /** Whether this is a child process, whose worker runs without RabbitMQ. */
   public static boolean isChildOfEmbedded(Environment environment) {
     return isChild(environment) && environment.getProperty("warren.embedded", Boolean.class, false);
   }

@@ -134,6 +134,25 @@ class ArchitectureTest {
           .resideInAPackage("com.rabbitmq..");
 
   @ArchTest
+  static final ArchRule theLifeCycleAndWhatRunsWithoutABrokerKnowNoRabbitMq =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "dev.warren.memory",
+              "dev.warren.worker.job",
+              "dev.warren.worker.slot",
+              "dev.warren.worker.execute",
+              "dev.warren.worker.claim",
+              "dev.warren.worker.local")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "dev.warren.rabbit..",
+              "dev.warren.worker.consume",
+              "dev.warren.worker.delivery",
+              "dev.warren.worker.settle");
+
+  @ArchTest
   static final ArchRule springAmqpStaysInTheAutoConfiguration =
       noClasses()
           .that()

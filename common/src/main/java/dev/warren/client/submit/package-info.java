@@ -27,7 +27,7 @@
  * 4 ChainSender has a handle for each step; the search for lost tasks includes a step once the step before it has ended
  *
  * 1 Chord: ChordSender declares warren.chord.<uuid>, sends the tasks with this queue as their reply_to, and then the callback as a task `warren.chord`
- * 2 a worker: SlotPool → TaskRunner → Chords → ChordReplies: are all replies there? If not, the message goes into the delay levels for 0.25 to 3 s
+ * 2 a worker: JobLifecycle → Chords → ChordReplies: are all replies there? If not, the message goes into the delay levels for 0.25 to 3 s
  * 3 if so: the only consumer of the queue takes all replies, and keeps them unacknowledged while the callback runs in its slot
  * 4 reply confirmed, message acknowledged, queue deleted. If the worker dies before, the next worker gets both the message and the replies
  * }</pre>

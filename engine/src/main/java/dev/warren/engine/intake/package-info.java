@@ -5,7 +5,7 @@
  * <h2>The path of a stored task from Java</h2>
  *
  * <pre>{@code
- * 1 RabbitStoredTasks → IntakeSender: calls that are ready together share a message ───► warren.intake
+ * 1 ClientStoredTasks → IntakeSender: calls that are ready together share a message ───► warren.intake
  * 2 IntakeWriter → OfferRules → TaskReader, the rules of all doors → Acceptor: many messages, one transaction
  * 3 OutboxRelay publishes the tasks under this engine's lease; the answer ───► the client's reply queue; then the ack
  * 4 as above, from step 3. ReplyForwarder sends the final reply to a Celery client

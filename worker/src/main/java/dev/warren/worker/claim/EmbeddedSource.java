@@ -61,7 +61,7 @@ public final class EmbeddedSource implements Source {
     this.claimer = stored;
     if (lifecycle.properties().celery().delayedDelivery() != null) {
       log.warn(
-          "warren.worker.celery.delayed-delivery has no effect, because no Celery client can reach a broker in this process; remove the setting, or use RabbitMQ");
+          "warren.worker.celery.delayed-delivery has no effect, because no Celery client can reach a worker without RabbitMQ; remove the setting, or use RabbitMQ");
     }
   }
 

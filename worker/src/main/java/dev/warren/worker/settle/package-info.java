@@ -1,5 +1,5 @@
 /**
- * From an outcome to its settlement: replies, republished tasks, continuations, chords and
+ * How a delivery ends on RabbitMQ: replies, republished tasks, continuations, chords and
  * acknowledgements.
  *
  * <ul>
