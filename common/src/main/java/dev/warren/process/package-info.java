@@ -4,8 +4,8 @@
  *
  * <ul>
  *   <li>A pool owns workers, and a worker owns children. A pool has no other workers, so it gives
- *       up after three failed starts, and it must work without Spring. A worker never gives up. Without
- *       RabbitMQ, a pool owns one worker in its own JVM ({@code LocalPool}).
+ *       up after three failed starts, and it must work without Spring. A worker never gives up.
+ *       Without RabbitMQ, a pool owns one worker in its own JVM ({@code LocalPool}).
  * </ul>
  */
 @NullMarked

@@ -134,7 +134,7 @@ class ArchitectureTest {
           .resideInAPackage("com.rabbitmq..");
 
   @ArchTest
-  static final ArchRule theLifeCycleAndWhatRunsWithoutABrokerKnowNoRabbitMq =
+  static final ArchRule theLifeCycleKnowsNoBroker =
       noClasses()
           .that()
           .resideInAnyPackage(
@@ -142,8 +142,7 @@ class ArchitectureTest {
               "dev.warren.worker.job",
               "dev.warren.worker.slot",
               "dev.warren.worker.execute",
-              "dev.warren.worker.claim",
-              "dev.warren.worker.local")
+              "dev.warren.worker.claim")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

@@ -328,7 +328,7 @@ class SteeringTest {
     assertThat(tasks.find(during).orElseThrow().waitsFor().reason())
         .isEqualTo(TaskStatus.Wait.Reason.PAUSE);
     probe.advance(ofSeconds(30));
-    assertThat(probe.warren().pool().queue().size()).as("the store keeps the task").isZero();
+    assertThat(probe.warren().pool().queue().size()).as("the task waits in its queue").isOne();
     tasks.resumeQueue("tasks");
     probe.drain();
 

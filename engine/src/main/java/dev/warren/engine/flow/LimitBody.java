@@ -1,7 +1,5 @@
 package dev.warren.engine.flow;
 
-import dev.warren.wire.RefusalException;
-
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.engine.request.ErrorDetail;
@@ -9,6 +7,7 @@ import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
 import dev.warren.schedule.RateText;
 import dev.warren.wire.OptionRules;
+import dev.warren.wire.RefusalException;
 import dev.warren.wire.RefusalException.Refusal;
 import dev.warren.wire.Turn;
 import io.swagger.v3.oas.annotations.media.Schema;

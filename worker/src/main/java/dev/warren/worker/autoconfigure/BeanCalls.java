@@ -6,6 +6,7 @@ import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.worker.Batch;
+import dev.warren.worker.bean.StoredMethod;
 import dev.warren.worker.declare.DeclaredTask;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationHandler;

@@ -1,6 +1,7 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.wire.TurnRule;
+import dev.warren.worker.bean.StoredMethod;
 import dev.warren.worker.reflect.SecretParameters;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;

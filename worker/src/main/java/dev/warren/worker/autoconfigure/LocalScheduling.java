@@ -1,6 +1,7 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.autoconfigure.EmbeddedSettings;
+import dev.warren.worker.bean.StoredMethod;
 import java.lang.reflect.Method;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;

@@ -3,6 +3,7 @@ package dev.warren.worker.autoconfigure;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
+import dev.warren.worker.bean.StoredMethod;
 import dev.warren.worker.execute.ReplacementAdvice;
 import dev.warren.worker.reflect.BeanMethod;
 import java.lang.reflect.Method;

@@ -1,5 +1,6 @@
 package dev.warren.worker.autoconfigure;
 
+import dev.warren.worker.bean.StoredMethod;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.Attributes;

@@ -2,6 +2,7 @@ package dev.warren.worker.autoconfigure;
 
 import dev.warren.autoconfigure.TransactionalTasks;
 import dev.warren.logging.OncePerMinute;
+import dev.warren.worker.bean.StoredMethod;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

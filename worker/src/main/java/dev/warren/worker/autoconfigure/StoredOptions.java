@@ -1,6 +1,7 @@
 package dev.warren.worker.autoconfigure;
 
 import dev.warren.TaskCall;
+import dev.warren.worker.bean.StoredMethod;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

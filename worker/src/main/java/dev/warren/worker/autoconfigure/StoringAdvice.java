@@ -7,6 +7,7 @@ import dev.warren.TaskId;
 import dev.warren.TaskKey;
 import dev.warren.autoconfigure.CommitListener;
 import dev.warren.autoconfigure.TransactionalTasks;
+import dev.warren.worker.bean.StoredMethod;
 import dev.warren.worker.declare.DeclaredTask;
 import java.util.List;
 import java.util.Objects;

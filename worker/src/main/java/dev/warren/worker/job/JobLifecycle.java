@@ -121,53 +121,56 @@ public final class JobLifecycle {
       reports.received(job, task);
     }
     switch (admit(job, task)) {
-      case Admission.Run _ -> takePermits(job, task);
-      case Admission.Undo _ -> inSlots(job, 1, () -> false, () -> claim(job, task, true));
-      case Admission.Chord _ -> call(job, task);
-      case Admission.End(Outcome outcome) -> settle(job, task, outcome, null);
-      case Admission.Defer(Duration pause) -> defer(job, task, pause);
-      case Admission.LostTooOften _ -> workerLost(job, asLastRun(job, task));
-      case Admission.NeedsLimits(TurnRule rule) -> askForLimits(job, task, rule);
+      case AdmissionDecision.Run _ -> takePermits(job, task);
+      case AdmissionDecision.Undo _ -> inSlots(job, 1, () -> false, () -> claim(job, task, true));
+      case AdmissionDecision.Chord _ -> call(job, task);
+      case AdmissionDecision.End(Outcome outcome) -> settle(job, task, outcome, null);
+      case AdmissionDecision.Defer(Duration pause) -> defer(job, task, pause);
+      case AdmissionDecision.LostTooOften _ -> workerLost(job, asLastRun(job, task));
+      case AdmissionDecision.NeedsLimits(TurnRule rule) -> askForLimits(job, task, rule);
     }
   }
 
   /** Returns whether a job would run if it were handled now. Changes nothing. */
   public boolean admits(Job job) {
-    return admit(job, job.task()) instanceof Admission.Run;
+    return admit(job, job.task()) instanceof AdmissionDecision.Run;
   }
 
   /** The first rule that applies decides. */
-  private Admission admit(Job job, TaskMessage task) {
+  private AdmissionDecision admit(Job job, TaskMessage task) {
     Instant now = clock.instant();
     if (job.hasExpired() || (task.expires() != null && !now.isBefore(task.expires()))) {
-      return new Admission.End(Outcome.expired());
+      return new AdmissionDecision.End(Outcome.expired());
     }
     boolean isKnown = ChordMessage.is(task) || registry.knows(task);
     if ((job.isRevoked() || slots.revocations().isRevoked(task))
         && (isKnown || !job.awaitsUndo())) {
-      return hasSteps(task) ? new Admission.Undo() : new Admission.End(Outcome.revoked());
+      return hasSteps(task)
+          ? new AdmissionDecision.Undo()
+          : new AdmissionDecision.End(Outcome.revoked());
     }
     if (task.eta() != null && now.isBefore(task.eta())) {
-      return new Admission.Defer(Duration.between(now, task.eta()));
+      return new AdmissionDecision.Defer(Duration.between(now, task.eta()));
     }
     if (!isKnown) {
-      return new Admission.End(registry.unknown(task));
+      return new AdmissionDecision.End(registry.unknown(task));
     }
     if (job.isOfAnotherStore(task)) {
       String why =
           "only other applications saw this call of '%s'; give each application its own queues";
-      return new Admission.End(Outcome.unknownTask(why.formatted(ChunkMessage.called(task))));
+      return new AdmissionDecision.End(
+          Outcome.unknownTask(why.formatted(ChunkMessage.called(task))));
     }
     if (isLostTooOften(job)) {
-      return new Admission.LostTooOften();
+      return new AdmissionDecision.LostTooOften();
     }
     if (ChordMessage.is(task)) {
-      return new Admission.Chord();
+      return new AdmissionDecision.Chord();
     }
     TurnRule rule = registry.turnRule(task);
     return rule != null && lacksLimits(job, task, rule)
-        ? new Admission.NeedsLimits(rule)
-        : new Admission.Run();
+        ? new AdmissionDecision.NeedsLimits(rule)
+        : new AdmissionDecision.Run();
   }
 
   private boolean hasSteps(TaskMessage task) {

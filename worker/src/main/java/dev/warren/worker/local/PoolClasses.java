@@ -3,7 +3,7 @@ package dev.warren.worker.local;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.process.ProcessOrders;
 import dev.warren.worker.WorkerProperties;
-import dev.warren.worker.autoconfigure.ConfiguredBeans;
+import dev.warren.worker.bean.ConfiguredBeans;
 import dev.warren.worker.declare.DeclaredTask;
 import dev.warren.worker.declare.PlainTasks;
 import dev.warren.worker.execute.TaskRegistry;

@@ -1,7 +1,5 @@
 package dev.warren.worker.step;
 
-import java.util.concurrent.locks.Condition;
-
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;

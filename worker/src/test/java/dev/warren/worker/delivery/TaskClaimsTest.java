@@ -99,9 +99,18 @@ class TaskClaimsTest {
     PauseDetector detector = new PauseDetector(time::get);
     Delivery ordered =
         TestDeliveries.arriving(detector, Map.of(Life.HEADER, 1L, Ticket.CLAIM, "lineage"));
-    StepAnswer granted = new StepAnswer.Granted(new StepAnswer.Grant("q", 1, 0, 0, 0, null, null, null), new StepAnswer.Page(false, List.of(), false, List.of()));
+    StepAnswer granted =
+        new StepAnswer.Granted(
+            new StepAnswer.Grant("q", 1, 0, 0, 0, null, null, null),
+            new StepAnswer.Page(false, List.of(), false, List.of()));
     when(engine.askBriefly(any(), any())).thenReturn(granted);
-    when(engine.ask(any(), any(), any())).thenReturn(switch (now) { case "RELEASED" -> new StepAnswer.Released(); case "SILENT" -> new StepAnswer.Silent(""); default -> new StepAnswer.Done(false, List.of()); });
+    when(engine.ask(any(), any(), any()))
+        .thenReturn(
+            switch (now) {
+              case "RELEASED" -> new StepAnswer.Released();
+              case "SILENT" -> new StepAnswer.Silent("");
+              default -> new StepAnswer.Done(false, List.of());
+            });
     AtomicBoolean hasBegun = new AtomicBoolean();
     TaskRegistry registry = new TaskRegistry(wire);
     registry.register("any", new Work(hasBegun), Work.class.getMethod("run"));

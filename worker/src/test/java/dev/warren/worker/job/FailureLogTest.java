@@ -47,7 +47,10 @@ class FailureLogTest {
 
   @Test
   void aNameLogsOneSnoozeAMinute(CapturedOutput output) {
-    Outcome.Retry snooze = new Outcome.Retry(new Failure(error(TaskError.SNOOZE), null, EndNote.SNOOZED, null, List.of()), Duration.ZERO);
+    Outcome.Retry snooze =
+        new Outcome.Retry(
+            new Failure(error(TaskError.SNOOZE), null, EndNote.SNOOZED, null, List.of()),
+            Duration.ZERO);
 
     failures.retriedByStore(task(), snooze, Instant.EPOCH);
     failures.retriedByStore(task(), snooze, Instant.EPOCH);

@@ -1,4 +1,4 @@
-package dev.warren.worker.autoconfigure;
+package dev.warren.worker.bean;
 
 import dev.warren.TaskApi;
 import dev.warren.logging.OncePerMinute;
@@ -39,7 +39,7 @@ import org.springframework.util.StringValueResolver;
  * The classes of an application's beans, behind their proxies. A bean that does not exist yet shows
  * only its declared type, which may be an interface, until it is {@link #reveal revealed}.
  */
-final class BeanClasses {
+public final class BeanClasses {
   private static final Logger log = LoggerFactory.getLogger(BeanClasses.class);
   private static final OncePerMinute FAILURES = new OncePerMinute();
   private static final String REVEALED = BeanClasses.class.getName();
@@ -51,7 +51,7 @@ final class BeanClasses {
 
   private final ConfigurableListableBeanFactory beans;
 
-  BeanClasses(ListableBeanFactory beans) {
+  public BeanClasses(ListableBeanFactory beans) {
     this.beans =
         beans instanceof ConfigurableApplicationContext context
             ? context.getBeanFactory()
@@ -91,7 +91,7 @@ final class BeanClasses {
   private record Way(String name, int proxies) {}
 
   /** Resolves placeholders and expressions, as Spring does in its own annotations. */
-  StringValueResolver placeholders() {
+  public StringValueResolver placeholders() {
     return new EmbeddedValueResolver(beans);
   }
 
@@ -143,14 +143,14 @@ final class BeanClasses {
   }
 
   /** The type that a bean is declared with, which may have type arguments that its class lacks. */
-  ResolvableType declared(String name) {
+  public ResolvableType declared(String name) {
     return beans.containsBeanDefinition(name)
         ? beans.getMergedBeanDefinition(name).getResolvableType()
         : ResolvableType.NONE;
   }
 
   /** Creates beans, so that their classes are known. Skips names that this process lacks. */
-  void reveal(Collection<String> names) {
+  public void reveal(Collection<String> names) {
     for (String name : names) {
       Object bean = beans.containsBeanDefinition(name) ? create(name) : null;
       if (bean != null) {
@@ -164,7 +164,7 @@ final class BeanClasses {
    * Reveals the lazy beans and prototypes that may hide tasks: a class of the application with
    * tasks fits the type that their {@code @Bean} method returns. Other beans stay lazy.
    */
-  void revealLazy() {
+  public void revealLazy() {
     Set<String> packages = new LinkedHashSet<>();
     Set<String> lazy = new LinkedHashSet<>();
     for (String name : beans.getBeanDefinitionNames()) {
@@ -196,7 +196,7 @@ final class BeanClasses {
    * Reveals the beans that show only an interface of tasks, which may be its implementation or a
    * stub.
    */
-  void revealApis() {
+  public void revealApis() {
     reveal(
         names().stream()
             .filter(name -> {

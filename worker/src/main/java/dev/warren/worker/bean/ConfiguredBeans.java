@@ -1,4 +1,4 @@
-package dev.warren.worker.autoconfigure;
+package dev.warren.worker.bean;
 
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;

@@ -1,4 +1,4 @@
-package dev.warren.worker.autoconfigure;
+package dev.warren.worker.bean;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -12,12 +12,12 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.stereotype.Component;
 
 /** Finds the methods of an application's beans that have an annotation, without creating beans. */
-final class AnnotatedMethods {
+public final class AnnotatedMethods {
 
   private AnnotatedMethods() {}
 
   /** Finds the methods in the order of the beans. */
-  static void forEach(
+  public static void forEach(
       ListableBeanFactory beans,
       Class<? extends Annotation> annotation,
       BiConsumer<String, Method> found) {
@@ -27,7 +27,7 @@ final class AnnotatedMethods {
   }
 
   /** Finds the classes of the application's own beans, with the name of each bean. */
-  static void forEachClass(ListableBeanFactory beans, BiConsumer<String, Class<?>> found) {
+  public static void forEachClass(ListableBeanFactory beans, BiConsumer<String, Class<?>> found) {
     BeanClasses classes = new BeanClasses(beans);
     for (String name : classes.names()) {
       Class<?> type = classes.of(name);
@@ -41,12 +41,12 @@ final class AnnotatedMethods {
    * Whether a bean is Spring's own. Searching the methods of all these beans would slow down the
    * start of a child noticeably.
    */
-  static boolean isSprings(Class<?> type) {
+  public static boolean isSprings(Class<?> type) {
     return type.getName().startsWith("org.springframework.")
         && !AnnotatedElementUtils.isAnnotated(type, Component.class);
   }
 
-  static <A extends Annotation> Map<Method, A> of(Class<?> type, Class<A> annotation) {
+  public static <A extends Annotation> Map<Method, A> of(Class<?> type, Class<A> annotation) {
     return MethodIntrospector.selectMethods(
         type,
         (MetadataLookup<@Nullable A>)

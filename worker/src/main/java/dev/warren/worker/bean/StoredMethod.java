@@ -1,4 +1,4 @@
-package dev.warren.worker.autoconfigure;
+package dev.warren.worker.bean;
 
 import dev.warren.Calls;
 import dev.warren.TaskRef;
@@ -37,20 +37,20 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param owner the class of its bean
  */
-record StoredMethod(Class<?> owner, Method method, Stored annotation) {
+public record StoredMethod(Class<?> owner, Method method, Stored annotation) {
 
   private static final List<String> RETRYABLE =
       List.of(
           "org.springframework.resilience.annotation.Retryable",
           "org.springframework.retry.annotation.Retryable");
 
-  static List<StoredMethod> of(Class<?> owner) {
+  public static List<StoredMethod> of(Class<?> owner) {
     return AnnotatedMethods.of(owner, Stored.class).entrySet().stream()
         .map(found -> new StoredMethod(owner, found.getKey(), found.getValue()))
         .toList();
   }
 
-  static boolean isMarked(Method method) {
+  public static boolean isMarked(Method method) {
     return AnnotatedElementUtils.hasAnnotation(method, Stored.class);
   }
 
@@ -60,7 +60,7 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
    * @param known what the method's other annotations and interfaces declare, or null
    * @throws ConfigurationException if the method cannot be stored
    */
-  DeclaredTask task(@Nullable DeclaredTask known, StringValueResolver placeholders) {
+  public DeclaredTask task(@Nullable DeclaredTask known, StringValueResolver placeholders) {
     requireSignature();
     if (known != null && known.isOnce()) {
       requireNoRetryable();
@@ -115,17 +115,17 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
   }
 
   /** Its annotation, if the method listens for commits; else null. */
-  @Nullable TransactionalEventListener transactionalListener() {
+  public @Nullable TransactionalEventListener transactionalListener() {
     return AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
   }
 
-  boolean returnsFuture() {
+  public boolean returnsFuture() {
     Class<?> type = method.getReturnType();
     return type != Object.class && type.isAssignableFrom(CompletableFuture.class);
   }
 
   /** A type of the method, with the variables that the bean's class binds. */
-  Type resolved(Type type) {
+  public Type resolved(Type type) {
     return GenericTypeResolver.resolveType(type, owner);
   }
 
@@ -136,7 +136,7 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
             : Void.class);
   }
 
-  static TypeReference<Object> reference(Type result) {
+  public static TypeReference<Object> reference(Type result) {
     return new TypeReference<>() {
       @Override
       public Type getType() {
@@ -146,14 +146,14 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
   }
 
   /** Checks what needs no other bean. */
-  void requireSignature() {
+  public void requireSignature() {
     requireProxyable();
     requireReceivableResult();
     requireCommitPhase();
   }
 
   /** Checks that JSON can carry the types of the arguments and of the result. */
-  void requireJson(JsonMapper json) {
+  public void requireJson(JsonMapper json) {
     for (Parameter parameter : method.getParameters()) {
       String fault =
           parameter.getType() == TaskContext.class
@@ -223,7 +223,7 @@ record StoredMethod(Class<?> owner, Method method, Stored annotation) {
     }
   }
 
-  ConfigurationException refused(String why) {
+  public ConfigurationException refused(String why) {
     return new ConfigurationException(this + " cannot be @Stored: " + why, null);
   }
 
