@@ -33,8 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>C2: FULL follows only a {@code basic.nack} from the broker, and for a task queue only if
  *       the queue is full (see {@link QueueFullCheck}). If the channel closes, or no answer comes
  *       in time, the outcome is UNKNOWN.
- *   <li>C3: One thread, the writer's, writes to the channel. No caller waits for a socket. A broker
- *       in this process has none, so there the callers take turns as the writer.
+ *   <li>C3: One thread, the writer's, writes to the channel. No caller waits for a socket.
  *   <li>C4: Memory is bounded: beyond {@value #MOST_IN_FLIGHT} messages in flight a publish is
  *       refused.
  *   <li>C5: An idle publisher learns within about a second that the broker is blocked, because it
@@ -126,6 +125,22 @@ public final class ConfirmedPublisher implements AutoCloseable {
     message.outcome().whenComplete((outcome, failure) -> ended(message, outcome, failure));
     String blocked = link.blockedReason();
     EncodingException unwritable = unwritable(message.routingKey(), message.properties());
+    if (unwritable != null) {
+      message.outcome().completeExceptionally(unwritable);
+    } else if (blocked != null) {
+      message.refuse("the broker accepts no messages: " + blocked, true);
+    } else if (closed || !isOpen()) {
+      message.refuse(link.unreachable(), false);
+    } else if (leaderless.contains(message.routingKey())) {
+      message.refuse(LeaderlessQueues.describe(message.routingKey()), false);
+    } else if (inFlight.get() > MOST_IN_FLIGHT) {
+      message.refuse(MOST_IN_FLIGHT + " messages wait for the broker already", false);
+    } else {
+      window.add(message);
+      if (closed) {
+        refuseUnwritten();
+      }
+    }
     return message.outcome();
   }
 

@@ -1,6 +1,5 @@
 package dev.warren.worker.autoconfigure;
 
-import static dev.warren.worker.outcome.Outcomes.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -182,7 +181,7 @@ class TaskBeansTest {
     return outcome.getClass().getSimpleName().toUpperCase(Locale.ROOT)
         + " "
         + (outcome.error() == null
-            ? JSON.writeValueAsString(result(outcome))
+            ? JSON.writeValueAsString(outcome instanceof Outcome.Succeeded it ? it.result() : null)
             : outcome.error().message());
   }
 

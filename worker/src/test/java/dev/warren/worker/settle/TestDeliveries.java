@@ -123,7 +123,12 @@ public final class TestDeliveries {
     Channel channel =
         proxy(
             Channel.class,
-            (self, method, args) -> method.getName().equals("getConnection") ? connection() : true);
+            (self, method, args) ->
+                switch (method.getName()) {
+                  case "getConnection" -> connection();
+                  case "rpc" -> null;
+                  default -> true;
+                });
     return new Delivery(
         channel,
         null,
