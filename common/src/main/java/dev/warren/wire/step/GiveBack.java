@@ -14,6 +14,9 @@ public record GiveBack(Reason reason, Duration delay, @Nullable TaskError error)
 
   public static final GiveBack UNBEGUN = after(Duration.ZERO);
 
+  /** The message of a deferral whose worker keeps no copy of the task on the broker. */
+  public static final String NO_COPY = "given back";
+
   public enum Reason {
     /** It has not run, so the attempt does not count. */
     UNBEGUN,

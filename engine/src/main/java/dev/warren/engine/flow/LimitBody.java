@@ -1,5 +1,7 @@
 package dev.warren.engine.flow;
 
+import dev.warren.wire.RefusalException;
+
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.engine.request.ErrorDetail;
@@ -30,7 +32,7 @@ public record LimitBody(
         @Schema(
             oneOf = {String.class, BigDecimal.class},
             description =
-                "how many may start in a time, as 100/s, 5/min or 10/30s; a number is per second")
+                "how many may start in a time, or their cost, as 100/s, 5/min or 10/30s; a number is per second")
         @Nullable JsonNode rate,
     @Min(1)
         @Max(MOST)
@@ -44,7 +46,8 @@ public record LimitBody(
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode admitted,
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode waiting,
     @Schema(description = LimitBody.IGNORED) @Nullable JsonNode closedUntil,
-    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode beforePause) {
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode beforePause,
+    @Schema(description = LimitBody.IGNORED) @Nullable JsonNode present) {
 
   static final String IGNORED = "ignored, so that the view of a limit can be sent back";
 

@@ -9,6 +9,7 @@ import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.Turn;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Timestamps;
+import dev.warren.wire.step.GiveBack;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.job.FailureLog;
 import dev.warren.worker.job.JobLifecycle;
@@ -31,7 +32,6 @@ import java.util.stream.Stream;
 final class TaskDelays {
 
   private static final Duration FARTHEST = Duration.ofDays(90);
-  private static final String UNKNOWN_REPORTED = "warren_unknown_reported";
   private static final String ERRORS = "warren_errors";
   private static final int MAX_ERRORS = 5;
   private static final int MAX_ERROR_LENGTH = 300;
@@ -52,13 +52,17 @@ final class TaskDelays {
   /** Delays an unknown task. Its caller hears of that once, and after each claim. */
   void deferUnknown(
       Delivery delivery, TaskMessage task, Instant since, Duration wait, TaskError why) {
+    if (holdsPermits(delivery, task)) {
+      giveBack(delivery, task, wait, why);
+      return;
+    }
     Map<String, Object> headers = new LinkedHashMap<>();
     headers.put(WireFormat.UNKNOWN_SINCE, since.toString());
     boolean isReportDue =
-        delivery.message().headers().get(UNKNOWN_REPORTED) == null
+        delivery.message().headers().get(WireFormat.UNKNOWN_REPORTED) == null
             && !clock.instant().isBefore(since.plus(JobLifecycle.UNKNOWN_QUIET));
     if (isReportDue) {
-      headers.put(UNKNOWN_REPORTED, true);
+      headers.put(WireFormat.UNKNOWN_REPORTED, true);
     }
     if (isReportDue || delivery.hasClaimed()) { // each claim has shown the task as running
       replies.announce(delivery, task, new TaskReport(TaskStatus.RETRY, null, why, null));
@@ -117,6 +121,10 @@ final class TaskDelays {
    * queue.
    */
   void defer(Delivery delivery, TaskMessage task, Duration wait, Map<String, Object> headers) {
+    if (holdsPermits(delivery, task)) {
+      giveBack(delivery, task, wait, new TaskError(TaskError.DEFERRED, GiveBack.NO_COPY, null));
+      return;
+    }
     if (delivery.message().headers().containsKey(Turn.HEADER) && Life.of(task.headers()) != null) {
       replies.announce(
           delivery,
@@ -125,6 +133,19 @@ final class TaskDelays {
               .dueAt(clock.instant().plus(wait)));
     }
     delay(delivery, wait, headers);
+  }
+
+  private static boolean holdsPermits(Delivery delivery, TaskMessage task) {
+    return Life.of(task.headers()) != null
+        && !Turn.read(delivery.message().headers().get(Turn.HEADER)).limits().isEmpty();
+  }
+
+  /** Lets the task wait in its store, because a copy on the broker would keep its permits. */
+  private void giveBack(Delivery delivery, TaskMessage task, Duration wait, TaskError why) {
+    TaskReport report =
+        new TaskReport(TaskStatus.RETRY, null, why, null).dueAt(clock.instant().plus(wait));
+    delivery.willComeAgain();
+    delivery.ackAfter(replies.announceConfirmed(delivery, task, report));
   }
 
   /** Delays a task with additional headers. Dead-letters it if the copy has no room for them. */

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.logging.OncePerMinute;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.step.EndNote;
+import dev.warren.worker.outcome.Failure;
+import dev.warren.worker.outcome.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -39,6 +43,16 @@ class FailureLogTest {
     now += Duration.ofMinutes(1).toNanos();
     failures.failed(task(), error("Error"));
     assertThat(traces(output)).isEqualTo(3);
+  }
+
+  @Test
+  void aNameLogsOneSnoozeAMinute(CapturedOutput output) {
+    Outcome.Retry snooze = new Outcome.Retry(new Failure(error(TaskError.SNOOZE), null, EndNote.SNOOZED, null, List.of()), Duration.ZERO);
+
+    failures.retriedByStore(task(), snooze, Instant.EPOCH);
+    failures.retriedByStore(task(), snooze, Instant.EPOCH);
+
+    assertThat(output).containsOnlyOnce("snoozes");
   }
 
   private static long traces(CapturedOutput output) {
