@@ -142,7 +142,7 @@ public class LifecycleTasks {
   }
 
   @Task("life.batch")
-  @Batch(size = 3, maxWait = "5m") // only a full batch runs in time
+  @Batch(size = 3, maxWait = "1m") // only a full batch runs in time
   public List<String> batch(List<String> texts) {
     return texts.stream().map(text -> text + " of " + texts.size()).toList();
   }
