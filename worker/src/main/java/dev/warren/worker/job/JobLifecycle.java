@@ -139,7 +139,7 @@ public final class JobLifecycle {
   /** The first rule that applies decides. */
   private Admission admit(Job job, TaskMessage task) {
     Instant now = clock.instant();
-    if (job.hasExpired() || (task.expires() != null && !now.isBefore(task.expires()))) {
+    if (job.hasExpired() || hasExpired(task)) {
       return new Admission.End(Outcome.expired());
     }
     boolean isKnown = ChordMessage.is(task) || registry.knows(task);
@@ -168,6 +168,10 @@ public final class JobLifecycle {
     return rule != null && lacksLimits(job, task, rule)
         ? new Admission.NeedsLimits(rule)
         : new Admission.Run();
+  }
+
+  private boolean hasExpired(TaskMessage task) {
+    return task.expires() != null && !clock.instant().isBefore(task.expires());
   }
 
   private boolean hasSteps(TaskMessage task) {
@@ -235,6 +239,10 @@ public final class JobLifecycle {
   }
 
   private void takeQuota(Job job, TaskMessage task) {
+    if (hasExpired(task)) { // while it waited for the slots of a heavy task
+      settle(job, task, Outcome.expired(), null);
+      return;
+    }
     boolean runsCode = registry.apart(task) == null;
     Duration wait = runsCode ? registry.acquirePermit(task) : null;
     if (wait != null) {
