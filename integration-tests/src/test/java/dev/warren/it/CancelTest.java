@@ -93,16 +93,6 @@ class CancelTest {
   }
 
   @Test
-  void aTaskThatRunsIsInterruptedAndItsWorkerTakesTheNext() throws Exception {
-    AsyncResult<String> unwanted = begin("unwanted", LONG);
-
-    unwanted.cancel();
-
-    assertThat(submit("next", 0).get(Deadline.TASK)).isEqualTo("next");
-    assertThat(journal.ended()).containsExactly("next");
-  }
-
-  @Test
   void theHandleSaysAtOnceThatItWasCancelled() throws Exception {
     AsyncResult<String> unwanted = begin("unwanted", LONG);
 

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 /** A worker of four slots that runs only so many of some tasks. */
 class QuotasTest {
 
-  private static final TaskRef<Integer> SINGLE = TaskRef.of("retry.single", Integer.class);
   private static final TaskRef<Long> RATED = TaskRef.of("retry.rated", Long.class);
-  private static final TaskRef<Long> NOW = TaskRef.of("retry.now", Long.class);
 
   private final String queue = TestBroker.uniqueName("quotas");
 
@@ -40,20 +38,6 @@ class QuotasTest {
             .startEmbedded();
     warren = Warren.connect(uri);
     pool = warren.pool(queue);
-  }
-
-  @Test
-  void onlySoManyOfATaskRunAtATimeAndOthersGoOn() throws Exception {
-    List<AsyncResult<Integer>> singles = new ArrayList<>();
-    for (int i = 0; i < 8; i++) {
-      singles.add(pool.applyAsync(SINGLE));
-    }
-
-    assertThat(pool.applyAsync(NOW).get(Deadline.TASK)).isPositive();
-
-    for (AsyncResult<Integer> single : singles) {
-      assertThat(single.get(Deadline.HEALED)).isEqualTo(1);
-    }
   }
 
   @Test

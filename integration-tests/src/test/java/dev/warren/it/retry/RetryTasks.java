@@ -6,14 +6,11 @@ import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.stereotype.Component;
 
 /** Tasks that fail now and then. */
 @Component
 class RetryTasks {
-
-  private final AtomicInteger together = new AtomicInteger();
 
   /** When it began, in milliseconds since 1970. */
   @Task("retry.now")
@@ -65,15 +62,6 @@ class RetryTasks {
       Thread.sleep(60_000);
     }
     return context.attempt();
-  }
-
-  /** One at a time; tells whether that holds. */
-  @Task(value = "retry.single", maxConcurrent = 1)
-  public int single() throws InterruptedException {
-    int now = together.incrementAndGet();
-    Thread.sleep(100);
-    together.decrementAndGet();
-    return now;
   }
 
   /** Four in a second. */

@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 import dev.warren.client.stored.StepClient;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskMessage;
+import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
@@ -19,8 +20,11 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.job.StoreRuns;
+import dev.warren.worker.job.TaskReport;
+import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.PauseDetector;
+import dev.warren.worker.settle.Settlement;
 import dev.warren.worker.settle.TestDeliveries;
 import dev.warren.worker.step.StepLine;
 import dev.warren.worker.step.StepRun;
@@ -99,9 +103,18 @@ class TaskClaimsTest {
     PauseDetector detector = new PauseDetector(time::get);
     Delivery ordered =
         TestDeliveries.arriving(detector, Map.of(Life.HEADER, 1L, Ticket.CLAIM, "lineage"));
-    StepAnswer granted = new StepAnswer.Granted(new StepAnswer.Grant("q", 1, 0, 0, 0, null, null, null), new StepAnswer.Page(false, List.of(), false, List.of()));
+    StepAnswer granted =
+        new StepAnswer.Granted(
+            new StepAnswer.Grant("q", 1, 0, 0, 0, null, null, null),
+            new StepAnswer.Page(false, List.of(), false, List.of()));
     when(engine.askBriefly(any(), any())).thenReturn(granted);
-    when(engine.ask(any(), any(), any())).thenReturn(switch (now) { case "RELEASED" -> new StepAnswer.Released(); case "SILENT" -> new StepAnswer.Silent(""); default -> new StepAnswer.Done(false, List.of()); });
+    when(engine.ask(any(), any(), any()))
+        .thenReturn(
+            switch (now) {
+              case "RELEASED" -> new StepAnswer.Released();
+              case "SILENT" -> new StepAnswer.Silent("");
+              default -> new StepAnswer.Done(false, List.of());
+            });
     AtomicBoolean hasBegun = new AtomicBoolean();
     TaskRegistry registry = new TaskRegistry(wire);
     registry.register("any", new Work(hasBegun), Work.class.getMethod("run"));
@@ -142,5 +155,23 @@ class TaskClaimsTest {
 
     assertThat(job.granted(mock(RETURNS_MOCKS))).isEqualTo(staysOpen);
     verify(delivery, times(staysOpen ? 0 : 1)).abandon();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theExpiryOfAFirstMessageCarriesATicketIfItsTaskMustClaim(boolean mustClaim) {
+    TaskMessage task = stored();
+    Delivery delivery = mock();
+    TaskClaims claims = mock();
+    when(claims.mustClaim(delivery, task)).thenReturn(mustClaim);
+    Settlement settlement =
+        new Settlement(mock(), wire, mock(), mock(), mock(), mock(RETURNS_MOCKS));
+    WaitingDeliveries.Parts parts =
+        new WaitingDeliveries.Parts(mock(), settlement, mock(), claims, mock(), nanos -> {});
+
+    new DeliveredJob(delivery, task, parts, mock())
+        .complete(task, new TaskReport(TaskStatus.REVOKED, null, Outcome.expired().error(), null));
+
+    verify(delivery, times(mustClaim ? 1 : 0)).claims();
   }
 }
