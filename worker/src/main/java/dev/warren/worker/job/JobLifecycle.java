@@ -139,7 +139,7 @@ public final class JobLifecycle {
   /** The first rule that applies decides. */
   private AdmissionDecision admit(Job job, TaskMessage task) {
     Instant now = clock.instant();
-    if (job.hasExpired() || (task.expires() != null && !now.isBefore(task.expires()))) {
+    if (job.hasExpired() || hasExpired(task)) {
       return new AdmissionDecision.End(Outcome.expired());
     }
     boolean isKnown = ChordMessage.is(task) || registry.knows(task);
@@ -171,6 +171,10 @@ public final class JobLifecycle {
     return rule != null && lacksLimits(job, task, rule)
         ? new AdmissionDecision.NeedsLimits(rule)
         : new AdmissionDecision.Run();
+  }
+
+  private boolean hasExpired(TaskMessage task) {
+    return task.expires() != null && !clock.instant().isBefore(task.expires());
   }
 
   private boolean hasSteps(TaskMessage task) {
@@ -238,6 +242,10 @@ public final class JobLifecycle {
   }
 
   private void takeQuota(Job job, TaskMessage task) {
+    if (hasExpired(task)) { // while it waited for the slots of a heavy task
+      settle(job, task, Outcome.expired(), null);
+      return;
+    }
     boolean runsCode = registry.apart(task) == null;
     Duration wait = runsCode ? registry.acquirePermit(task) : null;
     if (wait != null) {
