@@ -19,10 +19,15 @@ import org.jspecify.annotations.Nullable;
 public record UnwrappedBody(
     List<@Nullable Object> args, Map<String, @Nullable Object> kwargs, TypeHints hints) {
 
+  /** No chunk is deeper or longer. Other lists are left to the writer, which has the limits. */
+  private static final int MAX_DEPTH = 3;
+
+  private static final int MAX_ITEMS = 100_000;
+
   /** Returns null if no argument has such a wrapper, or one may have another. */
   public static @Nullable UnwrappedBody of(List<?> args, Map<String, ?> kwargs) {
     List<@Nullable Object> plainArgs = new ArrayList<>(args.size());
-    TypeHints ofArgs = unwrapAll(args, plainArgs);
+    TypeHints ofArgs = unwrapAll(args, plainArgs, 0);
     if (ofArgs == null) {
       return null;
     }
@@ -30,7 +35,7 @@ public record UnwrappedBody(
     Map<String, TypeHints> fields = new LinkedHashMap<>();
     for (Map.Entry<String, ?> named : kwargs.entrySet()) {
       List<@Nullable Object> plain = new ArrayList<>(1);
-      TypeHints hints = unwrap(named.getValue(), plain);
+      TypeHints hints = unwrap(named.getValue(), plain, 0);
       if (hints == null) {
         return null;
       }
@@ -49,11 +54,12 @@ public record UnwrappedBody(
     return new UnwrappedBody(plainArgs, plainKwargs, TypeHints.ofParts(Map.of(), parts));
   }
 
-  private static @Nullable TypeHints unwrapAll(List<?> values, List<@Nullable Object> plain) {
+  private static @Nullable TypeHints unwrapAll(
+      List<?> values, List<@Nullable Object> plain, int depth) {
     NavigableMap<Integer, TypeHints> items = new TreeMap<>();
     TypeHints previous = TypeHints.NONE;
     for (Object value : values) {
-      TypeHints hints = unwrap(value, plain);
+      TypeHints hints = unwrap(value, plain, depth);
       if (hints == null) {
         return null;
       }
@@ -68,7 +74,8 @@ public record UnwrappedBody(
   /**
    * Adds a value's plain form to a list, and returns its hints; null if only writing finds them.
    */
-  private static @Nullable TypeHints unwrap(@Nullable Object value, List<@Nullable Object> plain) {
+  private static @Nullable TypeHints unwrap(
+      @Nullable Object value, List<@Nullable Object> plain, int depth) {
     return switch (value) {
       case CheckedValue checked when checked.needsOnlyItsClass() -> {
         plain.add(checked.value());
@@ -79,10 +86,11 @@ public record UnwrappedBody(
         yield node.hints;
       }
       case CheckedValue _, StyledValue _ -> null;
+      case List<?> items when depth >= MAX_DEPTH || items.size() > MAX_ITEMS -> null;
       case List<?> items -> { // of a chunk, because a user's own list is in a CheckedValue
         List<@Nullable Object> parts = new ArrayList<>(items.size());
         plain.add(parts);
-        yield unwrapAll(items, parts);
+        yield unwrapAll(items, parts, depth + 1);
       }
       case null, default -> {
         plain.add(value);
