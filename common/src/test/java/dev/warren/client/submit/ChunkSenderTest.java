@@ -67,9 +67,11 @@ class ChunkSenderTest {
                   getClass().getClassLoader(),
                   new Class<?>[] {PoolContext.class},
                   (proxy, method, arguments) ->
-                      method.getName().equals("portTo")
-                          ? new SlowParent()
-                          : method.invoke(warren, arguments));
+                      switch (method.getName()) {
+                        case "portTo" -> new SlowParent();
+                        case "wireOf" -> ((PoolContext) warren).localWire();
+                        default -> method.invoke(warren, arguments);
+                      });
       PoolTasks tasks =
           new PoolTasks(client, "q", () -> "replies", new PoolLifecycle("q"), null, null);
       ChunkSender sender =
