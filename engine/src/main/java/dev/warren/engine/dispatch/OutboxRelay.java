@@ -159,12 +159,9 @@ public final class OutboxRelay implements AutoCloseable {
     loop.join(CLOSE_LIMIT);
   }
 
-  /** Runs some due workflows on this thread. Returns whether it found any. */
+  /** Publishes some due tasks on this thread. Returns whether it found any. */
   public boolean step() throws InterruptedException {
-    return broker.get() == Queues.State.UP
-        && publishAll(
-                store.claimDuePlans(clock.instant(), publisher.leaseEnd(), BATCH, paused.get()))
-            > 0;
+    return broker.get() == Queues.State.UP && publishDue();
   }
 
   /** Whether a task waits for the broker's answer. Never blocks. */

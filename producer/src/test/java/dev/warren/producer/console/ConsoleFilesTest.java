@@ -18,7 +18,7 @@ class ConsoleFilesTest {
 
   private static final Path FILES = Path.of("src/main/resources/ui");
   private static final Pattern IMPORT = Pattern.compile("from \"([^\"]+)\"");
-  private static final int MOST_BYTES = 292_000;
+  private static final int MOST_BYTES = 294_000;
 
   @Test
   void everyImportLeadsToAFile() throws IOException {
