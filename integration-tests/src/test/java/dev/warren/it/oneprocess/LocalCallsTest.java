@@ -12,7 +12,6 @@ import dev.warren.TaskId;
 import dev.warren.TaskStatus;
 import dev.warren.WarrenException.NoSuchTaskException;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.intake.IntakeConsumers;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.StatementCounter;
@@ -23,7 +22,6 @@ import java.util.UUID;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -38,11 +36,6 @@ class LocalCallsTest {
   private final Instance worker = new Instance(url).start();
   private final Instance web = new Instance(url).set("warren.worker.enabled", false).start();
   private final StoredTasks tasks = web.tasks();
-
-  @BeforeAll
-  void takeNoMessages() {
-    web.ofEngine(IntakeConsumers.class).close();
-  }
 
   @AfterAll
   void stop() {

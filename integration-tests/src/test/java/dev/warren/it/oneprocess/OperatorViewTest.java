@@ -30,7 +30,7 @@ import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
-import dev.warren.rabbit.Broker;
+import dev.warren.transport.Transport;
 import dev.warren.worker.Schedule;
 import dev.warren.worker.Task;
 import java.time.Duration;
@@ -84,7 +84,7 @@ class OperatorViewTest {
       submit(one);
 
       assertThatThrownBy(() -> submit(one)).hasMessageContaining("max-length");
-      assertThat(one.ofEngine(Broker.class).queueStatus("tasks").size()).isEqualTo(4);
+      assertThat(one.ofEngine(Transport.class).queueStatus("tasks").size()).isEqualTo(4);
       Deadline.awaitAsserted(
           "the figures",
           Deadline.TASK,
