@@ -35,7 +35,7 @@ final class UnreachableParts implements SmartInitializingSingleton {
             .anyMatch(beans::containsSingleton);
     if (!beans.containsBean("warrenWorkerRuntime")) {
       log.warn(
-          "warren.embedded is true, but this application has no worker, and no other process can reach its broker. Only pools with their own processes run tasks. Add warren-worker-spring-boot-starter and a @Task method, or remove warren.embedded to use RabbitMQ");
+          "warren.embedded is true, but this application has no worker, and no other process can reach its queues. Only pools with their own processes run tasks. Add warren-worker-spring-boot-starter and a @Task method, or remove warren.embedded to use RabbitMQ");
     } else if (!hasEngine && !hasClient) {
       log.warn(
           "warren.embedded is true, but no bean of this application calls tasks, and no other process can reach its worker. Inject Warren where you call them, or remove warren.embedded to use RabbitMQ");

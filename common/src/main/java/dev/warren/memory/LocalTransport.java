@@ -214,10 +214,17 @@ public class LocalTransport implements Transport, LocalWorkers.Host {
     return () -> workers().childSocket();
   }
 
+  /** Drops the items and dead letters that a test has left. */
+  public void clear() {
+    items.clear();
+    deadLetters.clear();
+  }
+
   /** Forgets the queues that the settings do not name, for a test's next application. */
   public void forgetQueues() {
     declared.retainAll(settings.queues().keySet());
     control.pauses.clear();
+    clear();
   }
 
   /** Drops the direct tasks that wait, and ends the workers of pools. */

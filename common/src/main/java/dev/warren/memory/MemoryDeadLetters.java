@@ -43,6 +43,10 @@ final class MemoryDeadLetters implements DeadLetters {
     }
   }
 
+  synchronized void clear() {
+    byQueue.clear();
+  }
+
   synchronized int count(String queue) {
     return of(queue).size();
   }

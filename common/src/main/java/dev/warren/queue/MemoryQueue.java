@@ -97,6 +97,16 @@ public final class MemoryQueue {
     return locked(() -> moves);
   }
 
+  /** Drops the items that wait. Returns whether the queue has no handle. */
+  boolean clear() {
+    return locked(() -> {
+      items.clear();
+      hasRoom.signalAll();
+      isAllDone.signalAll();
+      return handles.isEmpty();
+    });
+  }
+
   void closeHandles() {
     locked(() -> List.copyOf(handles)).forEach(Handle::close);
   }

@@ -48,6 +48,11 @@ public final class MemoryQueues implements ItemPort {
     return queues.values().stream().mapToLong(MemoryQueue::moves).sum();
   }
 
+  /** Drops the items that wait, and the queues that have no handle. */
+  public synchronized void clear() {
+    queues.values().removeIf(MemoryQueue::clear);
+  }
+
   /** Closes all handles, also those of child processes. */
   public synchronized void closeHandles() {
     queues.values().forEach(MemoryQueue::closeHandles);

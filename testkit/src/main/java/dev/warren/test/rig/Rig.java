@@ -329,7 +329,7 @@ public final class Rig implements AutoCloseable {
 
   // --- the end of a test -------------------------------------------------------------------------
 
-  /** Ends all faults, and drops the tasks that wait in memory. */
+  /** Ends all faults, and drops the tasks and items that wait in memory. */
   public void empty() {
     heal();
     underWay.stopFeeds();
@@ -344,6 +344,7 @@ public final class Rig implements AutoCloseable {
                     && !site.engine.isBusy()
                     && !underWay.isBusy(true)));
     ((MemoryHub) site.transport.workers()).clear();
+    site.transport.clear();
   }
 
   /** Forgets all tasks, items and faults, and returns to the present. */

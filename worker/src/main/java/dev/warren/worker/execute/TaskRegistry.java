@@ -403,7 +403,10 @@ public final class TaskRegistry {
   /** Returns whether calls of a task may run one after the other, without a rule between them. */
   public boolean isPlain(String name) {
     TaskRules its = rules.get(name);
-    return its != null && its.quota() == null && !countsSingleCalls(name);
+    return its != null
+        && its.quota() == null
+        && slots.getOrDefault(name, 1) == 1
+        && !countsSingleCalls(name);
   }
 
   PythonValues pythonValues() {

@@ -287,6 +287,14 @@ class WarrenTestTest {
     assertThat(bookings(what)).isEqualTo(2);
   }
 
+  @RepeatedTest(2)
+  void aTestFindsNoItemOfAnEarlierOne(WarrenProbe warren) throws Exception {
+    try (var queue = warren.warren().queue("left-behind", 5, String.class)) {
+      assertThat(queue.size()).isZero();
+      queue.put("item");
+    }
+  }
+
   @Test
   void schedulesFireAsTimeMoves(WarrenProbe warren) {
 
