@@ -2,7 +2,9 @@ package dev.warren.engine.bulk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.mockito.Mockito.mock;
 
+import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
@@ -32,6 +34,7 @@ import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskStory;
 import dev.warren.memory.LocalTransport;
+import dev.warren.transport.DeadLetters;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.CheckpointFormat;
@@ -95,12 +98,18 @@ public abstract class BulkContract {
   }
 
   private Erasure erasure() {
+    DeadLetters unreadable =
+        mock(
+            DeadLetters.class,
+            call -> {
+              throw new BrokerUnavailableException("it is away", false);
+            });
     return new Erasure(
         tasks.database,
         operations,
         tasks.inserts,
         tasks.retention,
-        new BrokerCopies(broker, broker.deadLetters(), broker.claimers()));
+        new BrokerCopies(broker, unreadable, broker.claimers()));
   }
 
   private BulkLoop loop() {
