@@ -2,6 +2,7 @@ package dev.warren.engine.history;
 
 import dev.warren.engine.task.CountedTask;
 import dev.warren.engine.task.TaskOutcome;
+import dev.warren.schedule.Hash;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public final class TaskCounts {
    *
    * @param runTimes see {@link Durations#toText}
    * @param waitTimes see {@link Durations#toText}
-   * @param key empty if the tasks have none, or none with a count of its own
+   * @param key its {@link #digest}; empty if the tasks have none, or none with a count of its own
    */
   public record Count(
       String queue,
@@ -105,6 +106,11 @@ public final class TaskCounts {
         times.tasks,
         times.run.toText(),
         times.wait.toText(),
-        key.key);
+        key.key.isEmpty() ? "" : digest(key.key));
+  }
+
+  /** A key may name a person, and counts outlive an erasure. */
+  static String digest(String key) {
+    return Hash.of(key).hex();
   }
 }

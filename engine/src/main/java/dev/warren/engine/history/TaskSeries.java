@@ -8,6 +8,7 @@ import dev.warren.engine.history.SeriesQuery.Metric;
 import dev.warren.engine.history.SeriesQuery.Point;
 import dev.warren.engine.history.TaskCounts.Count;
 import dev.warren.engine.search.TaskConditions;
+import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskRows;
@@ -117,7 +118,8 @@ public final class TaskSeries implements OldRows {
    * The points that have tasks, in no order. Several points with the same index and name add up.
    */
   public List<Point> read(SeriesQuery query) {
-    TaskConditions conditions = new TaskConditions(query.filter(), database.isPostgres());
+    TaskConditions conditions =
+        new TaskConditions(withDigests(query.filter()), database.isPostgres());
     String chosen =
         (query.by() == Dimension.WORKER ? "and worker <> ''" : "") + conditions.others();
     String sql =
@@ -140,6 +142,19 @@ public final class TaskSeries implements OldRows {
         .params(conditions.parameters())
         .query(TaskSeries::point)
         .list();
+  }
+
+  private static TaskFilter withDigests(TaskFilter filter) {
+    UnaryOperator<TaskFilter.Value> digested =
+        key -> new TaskFilter.Exact(TaskCounts.digest(((TaskFilter.Exact) key).text()));
+    return new TaskFilter(
+        filter.conditions().stream()
+            .map(one ->
+                one.field() == TaskFilter.Field.KEY
+                    ? new TaskFilter.Condition(
+                        one.field(), one.isNegated(), one.values().stream().map(digested).toList())
+                    : one)
+            .toList());
   }
 
   /** Unites a query for each range of the index that I2 names. One statement sees one snapshot. */

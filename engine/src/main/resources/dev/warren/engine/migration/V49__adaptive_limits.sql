@@ -15,5 +15,5 @@ create table limit_value (
   primary key (limit_name, bucket)
 );
 
--- As task.flow, with only the key; null for tasks without a key, or whose key has no own count.
+-- As task.flow, with only a digest of the key; null for tasks without a key, or whose key has no own count.
 alter table task_series add column flow text;

@@ -106,7 +106,9 @@ public abstract class SeriesContract {
     series.add(
         NOW.minusSeconds(900),
         IntStream.rangeClosed(1, 300)
-            .mapToObj(i -> new Count("q", "t", "w", TaskOutcome.SUCCEEDED, i, "", "", "k" + i))
+            .mapToObj(i ->
+                new Count(
+                    "q", "t", "w", TaskOutcome.SUCCEEDED, i, "", "", TaskCounts.digest("k" + i)))
             .toList());
     series.tidy(NOW, Duration.ofMinutes(1));
 
