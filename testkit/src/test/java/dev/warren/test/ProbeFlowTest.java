@@ -12,7 +12,11 @@ import dev.warren.TaskStatus;
 import dev.warren.Unique;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.WarrenException.TaskRevokedException;
+import dev.warren.engine.problem.Cause;
+import dev.warren.engine.problem.FoundProblem;
+import dev.warren.engine.problem.ProblemList;
 import dev.warren.worker.RetryLater;
+import dev.warren.worker.Snooze;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
@@ -60,6 +64,12 @@ class ProbeFlowTest {
 
     @Task(value = "rare", rateLimit = "1/h")
     public void rare() {}
+
+    @Task("sleepy")
+    @SuppressWarnings("DoNotCallSuggester")
+    public void sleepy() {
+      throw Snooze.of(ofMinutes(10));
+    }
 
     @Task("loop")
     public void loop() {
@@ -126,6 +136,29 @@ class ProbeFlowTest {
     probe.advance(ofMinutes(1));
 
     assertThat(journal).containsExactly("a@0", "b@0", "a@30", "a@30");
+  }
+
+  @Test
+  void aTaskThatKeepsSnoozingIsAProblemAfterAnHour() {
+    tasks.enqueue(TaskRef.of("sleepy", Object.class).with());
+
+    probe.advance(ofMinutes(55));
+    assertThat(problems()).doesNotContain(Cause.TASKS_SNOOZING);
+
+    probe.advance(ofMinutes(10));
+    assertThat(problems()).contains(Cause.TASKS_SNOOZING);
+  }
+
+  private List<Cause> problems() {
+    return probe
+        .lookUps()
+        .rig()
+        .ask(
+            ProblemList.class,
+            list -> {
+              list.refresh();
+              return list.report().problems().stream().map(FoundProblem::cause).toList();
+            });
   }
 
   @Test

@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li><b>I1</b> It cuts once for each round of refusals, to just below the load that was refused.
- *   <li><b>I2</b> It reopens with one probe. Each call that gets through allows one more
- *       unconfirmed call, as in TCP's slow start. A call has got through when it has ended, or has
+ *   <li><b>I2</b> It reopens with one probe. Each call that gets through allows several more
+ *       unconfirmed calls, as in TCP's slow start. A call has got through when it has ended, or has
  *       run for longer than a refusal takes.
- *   <li><b>I3</b> A refused probe teaches nothing about the level. The pauses between probes grow.
+ *   <li><b>I3</b> A refused probe teaches nothing about the level, and the refusal with which an
+ *       outage has begun teaches little. The pauses between probes grow.
  *   <li><b>I4</b> It climbs only while it binds: slowly up to the level of the last refusal, and
  *       then ever faster.
  * </ol>
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
 
   /** The share of the refused level at which a climb begins. */
-  private static final double CUT = 0.92;
+  private static final double CUT = 0.95;
 
   /** A load above this share of the last one counts as no lower. */
   private static final double SAME_LOAD = 0.95;
@@ -55,8 +56,16 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   /** The first refusal has queued behind a whole ceiling of starts, so its lag is not typical. */
   private static final double MAX_FIRST_LAG = 0.1;
 
-  private static final double PAUSE_PER_OUTAGE = 0.05;
+  /** Running calls drain while a limit reopens, so that takes few rounds. The level bounds it. */
+  private static final int WINDOW_PER_CONFIRMED = 7;
+
+  /** Pauses that grow with the root of an outage give the least delay for a number of probes. */
+  private static final double PAUSE_PER_ROOT_OF_OUTAGE = 0.33;
+
   private static final double MAX_PROBE_PAUSE = 60;
+
+  /** A partner that refuses every probe for so long is away, and not just full. */
+  private static final double MIN_OUTAGE = 20;
 
   /**
    * The partner may not count costs at all, so one costly task must not stop the limit for hours.
@@ -73,6 +82,10 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
    */
   public record Level(double permits, double rate, int load) {
     static final Level UNKNOWN = new Level(Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, 0);
+
+    Level atLeast(Level other) {
+      return new Level(Math.max(permits, other.permits), Math.max(rate, other.rate), load);
+    }
 
     Level times(double factor) {
       return new Level(permits * factor, rate * factor, load);
@@ -108,6 +121,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
    * @param progress the time for which the limit has bound, in plateaus
    * @param last when it last bound
    * @param next when the pace allows the next start
+   * @param before the level before the last lesson
    */
   public record Climb(
       double since,
@@ -117,8 +131,9 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
       double cost,
       double progress,
       double last,
-      double next) {
-    static final Climb NONE = new Climb(0, 0, MIN_PLATEAU, 0, 0, 0, 0, 0);
+      double next,
+      Level before) {
+    static final Climb NONE = new Climb(0, 0, MIN_PLATEAU, 0, 0, 0, 0, 0, Level.UNKNOWN);
   }
 
   /**
@@ -136,15 +151,31 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
           Level.UNKNOWN, new Refusal(now, load, lag, wait, now, true), Climb.NONE);
     }
     Refusal last = before.refusal;
-    if (last.pending || admittedAt < before.climb.since) { // I1
-      return new AdaptiveLimit(before.level, last.with(last.load - 1, last.pending), before.climb);
+    if (before.isOfLastRound(admittedAt)) { // I1
+      return before.withOneLess();
     }
     double idle = Math.max(0, before.climb.since - last.at - last.pause);
     double since = before.climb.starts == 1 ? last.since + idle : now; // I3
-    double pause = Math.max(wait, Math.min(MAX_PROBE_PAUSE, (now - since) * PAUSE_PER_OUTAGE));
+    double backOff = Math.sqrt(Math.max(0, now - since)) * PAUSE_PER_ROOT_OF_OUTAGE;
+    double pause = Math.max(wait, Math.min(MAX_PROBE_PAUSE, backOff));
     double lag = Math.max(now - admittedAt, (now - admittedAt + last.lag) / 2);
     return new AdaptiveLimit(
         before.level, new Refusal(now, load, lag, pause, since, true), before.climb);
+  }
+
+  /** Returns whether a task was admitted before the last refusal was known. */
+  boolean isOfLastRound(double admittedAt) {
+    return refusal.pending || admittedAt < climb.since;
+  }
+
+  /** Takes a task out of the refused load, because the partner has not had it or has refused it. */
+  AdaptiveLimit withOneLess() {
+    int load = Math.max(1, refusal.load - 1);
+    boolean isLearned = !refusal.pending && !refusal.isOfProbe() && load > 1;
+    return new AdaptiveLimit(
+        isLearned ? new Level(level.permits * load / refusal.load, level.rate, load) : level,
+        refusal.with(load, refusal.pending),
+        climb);
   }
 
   /**
@@ -172,7 +203,8 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
             climb.cost + cost,
             climb.progress + (binds ? Math.max(0, step) : 0),
             binds ? now : climb.last,
-            Math.max(climb.next, now - PACE_SLACK) + interval);
+            Math.max(climb.next, now - PACE_SLACK) + interval,
+            climb.before);
     return next.progress >= RECOVERED ? null : new AdaptiveLimit(level, refusal, next);
   }
 
@@ -182,10 +214,11 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
     double loss = refusal.isOfProbe() ? 0 : refusal.pause * drained;
     double plateau =
         Math.clamp(Math.max(PLATEAU_PER_LOSS * loss, 8 * refusal.lag), MIN_PLATEAU, MAX_PLATEAU);
+    Level before = refusal.isOfProbe() ? climb.before : level;
     return new AdaptiveLimit(
         learned(),
         refusal.with(refusal.load, false),
-        new Climb(now, now - refusal.since, plateau, 0, 0, 0, now, now));
+        new Climb(now, now - refusal.since, plateau, 0, 0, 0, now, now, before));
   }
 
   /**
@@ -194,7 +227,9 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
    */
   private Level learned() {
     if (refusal.isOfProbe()) {
-      return level; // I3
+      return refusal.at - refusal.since > MIN_OUTAGE
+          ? level.atLeast(climb.before.times(MAX_RATE_CUT))
+          : level; // I3
     }
     Level reached = level.times(factor(Math.max(1, climb.progress)));
     int load = refusal.load;
@@ -247,7 +282,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   /** Returns how many more tasks may start beside those that have not got through yet (I2). */
   long window(int unconfirmed) {
     long confirmed = refusal.pending ? 0 : Math.max(0, climb.starts - unconfirmed);
-    return 1 + confirmed - unconfirmed;
+    return 1 + WINDOW_PER_CONFIRMED * confirmed - unconfirmed;
   }
 
   /** Returns whether no call is known to have got through since the last refusal. */

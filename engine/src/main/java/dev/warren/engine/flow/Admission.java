@@ -128,7 +128,8 @@ public final class Admission implements AutoCloseable {
   }
 
   private void admit(ToIntFunction<String> window) throws InterruptedException {
-    AdmissionRound.Queues queues = new AdmissionRound.Queues(window, relay::leaseFor);
+    AdmissionRound.Queues queues =
+        new AdmissionRound.Queues(window, relay::leaseFor, keeps.paused()::isPaused);
     AdmissionRound.Admitted admitted = rounds.run(clock, queues);
     if (!admitted.claims().isEmpty()) {
       FailPoint.ADMISSION_COMMITTED.hit();

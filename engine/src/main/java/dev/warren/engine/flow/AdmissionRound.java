@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,10 @@ public final class AdmissionRound {
    * @param lease the end of a lease for a task that the caller publishes; null leaves it to the
    *     relay
    */
-  public record Queues(ToIntFunction<String> window, Function<String, @Nullable Instant> lease) {}
+  public record Queues(
+      ToIntFunction<String> window,
+      Function<String, @Nullable Instant> lease,
+      Predicate<String> isPaused) {}
 
   /**
    * What a round has done.
@@ -156,13 +160,14 @@ public final class AdmissionRound {
       Gates gates = limits.gates(now);
       LaneRows lanes = new LaneRows(database);
       TurnChanges changes = new TurnChanges(database, lanes, gates, now);
-      changes.countPermits(true);
+      changes.countPermits(true, queues.isPaused);
       // After the permits, because a task that has just ended may close its limit.
       Timers timers = timers(now);
       if (!changes.freed().isEmpty() && !timers.request.isAfter(TurnRequests.FIRST)) {
         requests = TurnRequests.withClosings(database, requests, MOST_REQUESTS);
       }
       changes.take(requests);
+      changes.holdWithdrawn(queues.isPaused);
       if (!timers.lane.isAfter(now)) {
         lanes.wake(now);
       }

@@ -89,7 +89,7 @@ public final class FlowReads {
 
   private Gates gates(Instant now) {
     Gates gates = limits.gates(now);
-    new TurnChanges(database, new LaneRows(database), gates, now).countPermits(false);
+    new TurnChanges(database, new LaneRows(database), gates, now).countPermits(false, _ -> false);
     return gates;
   }
 

@@ -266,6 +266,16 @@ public final class Gate {
     isChanged = true;
   }
 
+  /** Notes that a worker has not begun a task. Returns whether a closing may be the reason. */
+  boolean withdraw(Instant admittedAt) {
+    if (adaptive == null || !adaptive.isOfLastRound(seconds(admittedAt))) {
+      return false;
+    }
+    adaptive = adaptive.withOneLess();
+    isChanged = true;
+    return true;
+  }
+
   /** The bucket to store; null if the stored one is still right. */
   public @Nullable Bucket changed() {
     return isChanged || unstarted != stored.unstarted

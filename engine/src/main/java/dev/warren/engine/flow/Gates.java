@@ -149,6 +149,15 @@ public final class Gates {
     }
   }
 
+  /** Notes that a worker has not begun a task. Returns whether a closing may be the reason. */
+  boolean withdraw(Turn turn, Instant admittedAt) {
+    boolean isClosed = false;
+    for (Gate gate : of(turn.limits(), turn.key())) {
+      isClosed |= gate.withdraw(admittedAt);
+    }
+    return isClosed;
+  }
+
   /** The gates that this round has looked at. */
   public Collection<Gate> all() {
     return gates.values();

@@ -81,6 +81,7 @@ final class TurnChanges {
   private final Map<String, Integer> unstarted = new HashMap<>();
   private final Map<String, Integer> freed = new HashMap<>();
   private final List<Request> later = new ArrayList<>();
+  private final List<UUID> withdrawn = new ArrayList<>();
   private final List<UUID> expired = new ArrayList<>();
 
   /** Where a task is. */
@@ -106,8 +107,9 @@ final class TurnChanges {
    * Counts the permits in the gates, and frees the others.
    *
    * @param parks false for a reader, which must not write
+   * @param isPaused the queues whose tasks need no permits until they resume
    */
-  void countPermits(boolean parks) {
+  void countPermits(boolean parks, Predicate<String> isPaused) {
     List<Request> givenBack = new ArrayList<>();
     List<TurnOf> admitted = new ArrayList<>();
     Map<UUID, Whereabouts> tasks = new HashMap<>();
@@ -120,11 +122,13 @@ final class TurnChanges {
         tasks.put(turn.task(), whereabouts(row));
       }
       Instant dueAt = TaskRows.timestamp(row, "publish_at");
-      if (!turn.turn().limits().isEmpty()
-          && dueAt != null
-          && dueAt.isAfter(now)
-          && dueAt.equals(TaskRows.timestamp(row, "heard_at"))) {
-        givenBack.add(Request.of(turn.task(), Kind.TURN, dueAt));
+      if (!turn.turn().limits().isEmpty() && dueAt != null) {
+        boolean isDue = !dueAt.isAfter(now);
+        if (isDue
+            ? isPaused.test(turn.queue())
+            : dueAt.equals(TaskRows.timestamp(row, "heard_at"))) {
+          givenBack.add(Request.of(turn.task(), Kind.TURN, dueAt));
+        }
       }
     });
     if (parks) {
@@ -150,7 +154,7 @@ final class TurnChanges {
     ended.forEach(turn -> review(turn, tasks.getOrDefault(turn.task(), Whereabouts.DELETED)));
   }
 
-  /** A task that a worker has given back until a later time needs a new permit then. */
+  /** A task that is given back until a later time, or whose queue is paused, needs a new permit. */
   private void park(List<Request> givenBack, Map<UUID, Whereabouts> tasks) {
     for (Request one :
         database.changed(
@@ -160,6 +164,18 @@ final class TurnChanges {
       database.rowCache().evict(List.of(one.task()));
       tasks.computeIfPresent(one.task(), (_, task) -> new Whereabouts(task.state, true, false));
       later.add(one);
+      withdrawn.add(one.task());
+    }
+  }
+
+  /** A task that has not begun because of a closing or a pause keeps its place. */
+  void holdWithdrawn(Predicate<String> isPaused) {
+    for (UUID id : withdrawn) {
+      TurnOf turn = Objects.requireNonNull(stored.get(id));
+      if (gates.withdraw(turn.turn(), admittedAt.getOrDefault(id, now))
+          || isPaused.test(turn.queue())) {
+        turns.putIfAbsent(id, turn.at(Stage.HOLDING));
+      }
     }
   }
 

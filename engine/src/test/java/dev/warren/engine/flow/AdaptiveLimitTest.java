@@ -176,7 +176,7 @@ class AdaptiveLimitTest {
             usual.lag);
     Simulation run = new Simulation(partner, 3).until(105);
 
-    assertThat(run.until(300).refused).isLessThan(70);
+    assertThat(run.until(300).refused).isLessThan(90);
     assertThat(run.until(420).used()).isGreaterThan(partner.lag > 1 ? 0.3 : 0.55);
   }
 

@@ -454,6 +454,45 @@ public abstract class AdmissionContract extends FlowFixture {
   }
 
   @Test
+  void tasksThatDoNotBeginAfterAClosingKeepTheirPlacesAndDoNotCountAsLoad() {
+    limit("crm", "{'concurrent':20}");
+    List<UUID> all = submit(40, "'limits':'crm'");
+    start(admit().subList(0, 6));
+    refuse(all.subList(5, 6), false);
+    TaskUpdate.Extras soon = new TaskUpdate.Extras(clock.instant().plusSeconds(3), null, false);
+    TaskError notice = new TaskError(TaskError.DEFERRED, GiveBack.NO_COPY, null);
+    for (UUID id : all.subList(6, 20)) {
+      store.apply(
+          List.of(new TaskUpdate(id, 0, TaskStatus.RETRY, null, notice, "w", 1, null, null, soon)),
+          clock.instant());
+    }
+    assertThat(admit()).isEmpty();
+    succeed(all.subList(0, 5));
+    clock.tick(MINUTE);
+
+    List<UUID> running = new ArrayList<>();
+    for (int i = 0; i < 10; i++) {
+      running.addAll(start(admit()));
+      clock.tick(Duration.ofMillis(100));
+    }
+
+    assertThat(running).isEqualTo(all.subList(5, 10));
+  }
+
+  @Test
+  void tasksThatAPauseKeepsInTheStoreGiveUpTheirPermitsAndKeepTheirPlaces() {
+    limit("crm", "{'concurrent':2}");
+    List<UUID> paused = submit(4, "'limits':'crm'");
+    rounds.run(clock, new AdmissionRound.Queues(_ -> window, _ -> null, _ -> false));
+    assertThat(reads.uses(clock.instant()).get("crm").admitted()).isEqualTo(2);
+
+    rounds.run(clock, new AdmissionRound.Queues(_ -> 0, _ -> null, _ -> true));
+
+    assertThat(reads.uses(clock.instant()).get("crm").admitted()).isZero();
+    assertThat(admit()).isEqualTo(paused.subList(0, 2));
+  }
+
+  @Test
   void aTaskThatIsAlwaysRefusedDoesNotStopItsLimitForGood() {
     limit("crm", "{'concurrent':1}");
     List<UUID> both = submit(2, "'limits':'crm'");

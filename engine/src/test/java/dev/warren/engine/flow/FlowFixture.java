@@ -104,7 +104,8 @@ public abstract class FlowFixture {
   /** Runs rounds until none has work, and publishes nothing. */
   List<Claim> claim() {
     AdmissionRound.Queues queues =
-        new AdmissionRound.Queues(queue -> window, queue -> clock.instant().plusSeconds(4));
+        new AdmissionRound.Queues(
+            queue -> window, queue -> clock.instant().plusSeconds(4), _ -> false);
     List<Claim> claims = new ArrayList<>();
     for (int round = 0; round < 100; round++) {
       AdmissionRound.Admitted admitted = rounds.run(clock, queues);

@@ -80,6 +80,7 @@ public final class JobLifecycle {
   private final StallSigns signs;
   private final RunningTasks running = new RunningTasks();
   private final UnsettledJobs unsettled = new UnsettledJobs();
+  private final ClosedLimits closedLimits;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final FailureLog failures = new FailureLog(new OncePerMinute());
   private volatile Observer observer = (job, task, outcome) -> {}; // set before the start
@@ -106,6 +107,7 @@ public final class JobLifecycle {
     this.maxTasks = new MaxTasks(properties.maxTasks(), beforeLast);
     this.clock = slots.clock();
     this.signs = new StallSigns(clock);
+    this.closedLimits = new ClosedLimits(clock);
   }
 
   /** Takes a job through its life, in the calling slot. Never throws. */
@@ -289,6 +291,11 @@ public final class JobLifecycle {
   // --- run it ------------------------------------------------------------------------------------
 
   private void run(Job job, TaskMessage call, @Nullable StepRun steps) {
+    Duration closedFor = closedLimits.remaining(job);
+    if (closedFor != null) { // only now, because a burst of tasks waits for its claims together
+      defer(job, call, closedFor);
+      return;
+    }
     try (WarrenTelemetry.Attempt span = reports.begin(job, call)) {
       TaskMessage task = span.trace(call);
       Instant startedAt = clock.instant();
@@ -362,6 +369,7 @@ public final class JobLifecycle {
    * @param startedAt when the task began to run; null if it did not
    */
   public void settle(Job job, TaskMessage task, Outcome outcome, @Nullable Instant startedAt) {
+    closedLimits.note(job, outcome);
     observer.settles(job, task, outcome);
     signs.settled(job.queue(), task.task(), outcome, startedAt);
     switch (outcome) {
