@@ -257,12 +257,18 @@ public final class Gate {
     hold(cost, false, now);
   }
 
-  /** Admits nothing for a time, and learns from the refusal of a task that has asked for that. */
-  void close(Duration wait, Instant admittedAt) {
+  /**
+   * Admits nothing for a time, and learns from the refusal of a task that has asked for that.
+   *
+   * @param isOftenRefused such a task says nothing about the level, unless it is the probe
+   */
+  void close(Duration wait, Instant admittedAt, boolean isOftenRefused) {
     openAt = latest(openAt, now.plus(wait));
-    adaptive =
-        AdaptiveLimit.refused(
-            adaptive, seconds(now), seconds(admittedAt), admitted + ended, wait.toMillis() / 1e3);
+    if (!isOftenRefused || (adaptive != null && adaptive.climb().starts() <= 1)) {
+      adaptive =
+          AdaptiveLimit.refused(
+              adaptive, seconds(now), seconds(admittedAt), admitted + ended, wait.toMillis() / 1e3);
+    }
     isChanged = true;
   }
 

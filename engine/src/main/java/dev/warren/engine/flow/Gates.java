@@ -139,11 +139,11 @@ public final class Gates {
   }
 
   /** Closes what the failure of a task asks for. A task closes only limits of its own. */
-  public void close(Turn turn, TurnNote note, Instant admittedAt) {
+  public void close(Turn turn, TurnNote note, Instant admittedAt, boolean isOftenRefused) {
     if (note.closes() != null && turn.limits().contains(note.closes())) {
       for (Gate gate : of(List.of(note.closes()), turn.key())) {
         if (note.keyOnly() == (gate.id().key() != null)) {
-          gate.close(Duration.ofMillis(note.millis()), admittedAt);
+          gate.close(Duration.ofMillis(note.millis()), admittedAt, isOftenRefused);
         }
       }
     }

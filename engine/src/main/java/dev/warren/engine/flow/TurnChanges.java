@@ -62,6 +62,9 @@ final class TurnChanges {
   private static final int RETURNING = -1;
   private static final int REFUSALS_IN_PLACE = 10;
 
+  /** A task that its partner never takes must not lower the limit of all others without end. */
+  private static final int REFUSALS_THAT_TEACH = 3;
+
   /** The end of an undo asks for a review sooner. */
   private static final Duration LOOK_AT_UNDO = Duration.ofMinutes(1);
 
@@ -296,7 +299,11 @@ final class TurnChanges {
     if (note == null) {
       return;
     }
-    gates.close(task.options().flow().turn(), note, admittedAt.getOrDefault(task.id(), now));
+    gates.close(
+        task.options().flow().turn(),
+        note,
+        admittedAt.getOrDefault(task.id(), now),
+        task.attempts() > REFUSALS_THAT_TEACH);
     TurnOf turn = stored.get(task.id());
     if (turn != null
         && turn.stage() == Stage.ADMITTED

@@ -96,7 +96,9 @@ class AdaptiveLimitTest {
       held.forEach(call -> gate.hold(1, true, at(call.admittedAt)));
       ended.forEach(_ -> gate.release());
       Duration wait = Duration.between(START, at(partner.retryAfter));
-      ended.stream().filter(Call::isRefused).forEach(call -> gate.close(wait, at(call.admittedAt)));
+      ended.stream()
+          .filter(Call::isRefused)
+          .forEach(call -> gate.close(wait, at(call.admittedAt), false));
       while (gate.block() == null) {
         gate.admit(1);
         held.add(call());

@@ -454,6 +454,30 @@ public abstract class AdmissionContract extends FlowFixture {
   }
 
   @Test
+  void aTaskThatIsAlwaysRefusedStopsLoweringItsLimit() {
+    limit("crm", "{'concurrent':20}");
+    UUID never = submit("'key':'a','limits':'crm'");
+    submit(300, "'key':'b','limits':'crm'");
+    List<Instant> lessons = new ArrayList<>();
+
+    for (int refusals = 0; refusals < 8; refusals++) {
+      List<UUID> running = new ArrayList<>();
+      for (int i = 0; i < 60 && (running.size() < 2 || !running.contains(never)); i++) {
+        clock.tick(Duration.ofSeconds(1));
+        running.addAll(start(admit()));
+      }
+      assertThat(running.remove(never)).isTrue();
+      refuse(List.of(never), false);
+      assertThat(admit()).isEmpty();
+      succeed(running);
+      lessons.add(reads.uses(clock.instant()).get("crm").value().refusedAt());
+      clock.tick(MINUTE);
+    }
+
+    assertThat(lessons.subList(3, 8)).containsOnly(lessons.get(2));
+  }
+
+  @Test
   void tasksThatDoNotBeginAfterAClosingKeepTheirPlacesAndDoNotCountAsLoad() {
     limit("crm", "{'concurrent':20}");
     List<UUID> all = submit(40, "'limits':'crm'");

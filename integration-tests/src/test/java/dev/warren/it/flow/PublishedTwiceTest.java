@@ -46,7 +46,7 @@ class PublishedTwiceTest {
             ProducerProcess.on(ofEngine.before(uri)).queue("tasks").startEmbedded();
         PlainAmqp amqp = PlainAmqp.to(uri);
         Warren warren = Warren.connect(uri);
-        LogLines log = new LogLines("dev.warren.worker.settle")) {
+        LogLines log = new LogLines("dev.warren.worker.job")) {
       TaskId<Integer> task = enqueueUnconfirmed(ofEngine, warren, tag);
       GetResponse other = amqp.awaitOne("tasks", Deadline.TASK);
       ofEngine.toClient(AmqpProxy.UNCHANGED).disconnect();
