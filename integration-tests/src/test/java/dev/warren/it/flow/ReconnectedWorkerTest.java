@@ -52,7 +52,7 @@ class ReconnectedWorkerTest {
                 .running(FlowWork.class)
                 .startEmbedded();
         Warren warren = Warren.connect(uri);
-        LogLines log = new LogLines("dev.warren.worker.slot")) {
+        LogLines log = new LogLines("dev.warren.worker")) {
       TaskId<Integer> first =
           warren.stored().enqueue(DEAF.with(tag, 1).key(tag).inOrder().expiresAt(expires));
       TaskId<Integer> second = warren.stored().enqueue(DEAF.with(tag, 2).key(tag).inOrder());

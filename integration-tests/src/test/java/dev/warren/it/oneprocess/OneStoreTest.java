@@ -178,7 +178,7 @@ class OneStoreTest {
   @Test
   void aRestoreIsReviewedOnceAndAMessageOfATaskThatItLacksDoesNotRun() throws Exception {
     String broker = TestBroker.shared().newVirtualHost();
-    try (LogLines log = new LogLines("dev.warren.worker.slot");
+    try (LogLines log = new LogLines("dev.warren.worker");
         Instance before = new Instance(database).onRabbit(broker);
         Instance restored = new Instance(database).onRabbit(broker);
         Instance restarted = new Instance(database).onRabbit(broker)) {
