@@ -93,6 +93,8 @@ public final class StoreSource implements Claimer {
   }
 
   /**
+   * Begins to take tasks.
+   *
    * @param claimer this source, or a test that decides when it claims
    */
   public void start(Claimer claimer) {

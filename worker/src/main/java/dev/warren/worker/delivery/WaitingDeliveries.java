@@ -144,7 +144,7 @@ public final class WaitingDeliveries {
       return;
     }
     if (delivery.isLastAttempt()) {
-      delivery.lastAttemptOver().thenRun(this::reconsider);
+      var _ = delivery.lastAttemptOver().thenRun(this::reconsider);
     }
     try {
       if (!holdBehindEarlierRun(delivery)) { // a channel may have closed since its arrival
@@ -207,7 +207,7 @@ public final class WaitingDeliveries {
         "task {} {} still runs here or has just ended, so its redelivery waits",
         WireFormat.taskName(earlier.message()),
         id);
-    var unused = earlier.done().thenRun(() -> release(delivery, earlier));
+    var _ = earlier.done().thenRun(() -> release(delivery, earlier));
     return true;
   }
 
@@ -286,13 +286,14 @@ public final class WaitingDeliveries {
   }
 
   private void offer(Delivery delivery) {
-    settlement
-        .offer(delivery)
-        .thenAccept(isTaken -> {
-          if (!isTaken) {
-            enqueue(delivery);
-          }
-        });
+    var _ =
+        settlement
+            .offer(delivery)
+            .thenAccept(isTaken -> {
+              if (!isTaken) {
+                enqueue(delivery);
+              }
+            });
   }
 
   /**

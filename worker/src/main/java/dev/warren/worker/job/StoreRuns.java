@@ -50,6 +50,8 @@ public record StoreRuns(TaskRegistry registry, WorkerProperties properties, Warr
   }
 
   /**
+   * Returns the claim of a run.
+   *
    * @param lineage the text in {@link Ticket#CLAIM}, or null
    */
   public StepRequest.RunClaim claim(

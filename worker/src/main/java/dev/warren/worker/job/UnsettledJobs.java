@@ -47,7 +47,7 @@ public final class UnsettledJobs {
 
   public void add(HeldTask delivery) {
     unsettled.add(delivery);
-    delivery.done().whenComplete((done, failure) -> remove(delivery));
+    var _ = delivery.done().whenComplete((done, failure) -> remove(delivery));
   }
 
   private void remove(HeldTask delivery) {

@@ -44,7 +44,7 @@ class WaitingDeliveriesTest {
   private static final String BODY = "[[], {}, {}]";
 
   /** What keeps a delivery from becoming a job, in the order of the checks. */
-  private enum Obstacle {
+  enum Obstacle {
     CLOSED_CHANNEL,
     DEAD_LETTERED,
     LOST,
