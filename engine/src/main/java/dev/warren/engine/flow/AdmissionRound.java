@@ -115,14 +115,20 @@ public final class AdmissionRound {
     this.limits = new LimitRows(database, after);
   }
 
+  /** Waits for the lock. A slow machine may take its time, because nothing repeats this change. */
   static void lock(Database database) {
-    lock(database, "");
+    lock(database, PLAIN_INDEX_SCANS, "");
   }
 
-  private static boolean lock(Database database, String mode) {
+  /** Returns false if another engine has the lock. */
+  static boolean lockForRound(Database database) {
+    return lock(database, PLAIN_INDEX_SCANS + SHORT_STANDSTILL, " skip locked");
+  }
+
+  private static boolean lock(Database database, String settings, String mode) {
+    String sql = "select %s from admission_lock where one = 1 for update%s";
     return database.exists(
-        "select %s from admission_lock where one = 1 for update%s"
-            .formatted(database.isPostgres() ? PLAIN_INDEX_SCANS + SHORT_STANDSTILL : "one", mode));
+        database.isPostgres() ? sql.formatted(settings, mode) : sql.formatted("one", ""));
   }
 
   /** When a round may have work. Takes no lock. */
@@ -151,7 +157,7 @@ public final class AdmissionRound {
   /** Runs a round, unless another engine is in one. */
   public Admitted run(Clock clock, Queues queues) {
     return database.write(() -> {
-      if (!lock(database, database.isPostgres() ? " skip locked" : "")) {
+      if (!lockForRound(database)) {
         return new Admitted(List.of(), Map.of(), clock.instant().plus(WHILE_BUSY), true);
       }
       Instant now = DatabaseTime.micros(clock.instant());

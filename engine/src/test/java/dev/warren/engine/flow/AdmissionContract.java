@@ -696,7 +696,7 @@ public abstract class AdmissionContract extends FlowFixture {
     UUID id = submit("'key':'a'");
 
     whileUncommitted(
-        AdmissionRound::lock,
+        AdmissionRound::lockForRound,
         false,
         () -> {
           limit("any", "{}");
