@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -48,6 +49,9 @@ import tools.jackson.databind.JsonNode;
 class ThreeInstancesCrashTest {
   private static final String TASKS = "/warren/api/v1/tasks";
   private static final int LIMIT = 2;
+
+  /** Answers to a request that a kill or a freeze has met, or to its repeat. */
+  private static final List<String> ASK_AGAIN = List.of("in-progress", "request-timeout");
 
   /** A run that has ended so shortly before a fault may not be recorded. */
   private static final long UNRECORDED_MILLIS = 2_000;
@@ -95,6 +99,7 @@ class ThreeInstancesCrashTest {
   private final List<ShopProcess> serving = new CopyOnWriteArrayList<>();
   private final List<Failure> failures = new ArrayList<>();
   private final Map<String, String> idsByTag = new ConcurrentHashMap<>();
+  private volatile Future<?> load = new CompletableFuture<>();
   private volatile boolean isOver;
   @TempDir private Path folder;
 
@@ -111,7 +116,7 @@ class ThreeInstancesCrashTest {
     for (ShopProcess instance : List.of(launch(), launch(), launch())) {
       serve(instance);
     }
-    Future<?> load = caller.submit(this::load);
+    load = caller.submit(this::load);
     List<Fault> faults =
         new ArrayList<>(Turn.faults("warren.instances.faults", List.of(Fault.values()), 1));
     Collections.shuffle(faults, new Random(seed));
@@ -165,7 +170,7 @@ class ThreeInstancesCrashTest {
         try {
           Rest rest = all.get(random.nextInt(all.size())).rest();
           Rest.Answer answer = rest.post(TASKS, Map.of("Idempotency-Key", tag), call);
-          if (answer.status() < 500) {
+          if (answer.status() < 500 && !ASK_AGAIN.contains(answer.problem())) {
             assertThat(answer.status()).as(answer.body()).isIn(200, 202);
             idsByTag.put(tag, answer.json().path("id").asString());
           }
@@ -192,7 +197,12 @@ class ThreeInstancesCrashTest {
     return Deadline.awaitValue(
         "a run",
         Deadline.HEALED,
-        () -> Ledger.read(ledger()).stream().filter(wanted).findFirst().orElse(null));
+        () -> {
+          if (load.state() == Future.State.FAILED) {
+            throw new AssertionError("the calls have stopped", load.exceptionNow());
+          }
+          return Ledger.read(ledger()).stream().filter(wanted).findFirst().orElse(null);
+        });
   }
 
   private void inject(Fault fault, ShopProcess victim) throws Exception {
