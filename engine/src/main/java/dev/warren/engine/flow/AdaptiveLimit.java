@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param level where the partner has refused, without a pending refusal
  * @param climb the starts since it has reopened; with a pending refusal, those that led to it
+ * @param earlier the level before the last lesson
  */
-public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
+public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level earlier) {
 
   /** The share of the refused level at which a climb begins. */
   private static final double CUT = 0.95;
@@ -121,7 +122,6 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
    * @param progress the time for which the limit has bound, in plateaus
    * @param last when it last bound
    * @param next when the pace allows the next start
-   * @param before the level before the last lesson
    */
   public record Climb(
       double since,
@@ -131,9 +131,8 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
       double cost,
       double progress,
       double last,
-      double next,
-      Level before) {
-    static final Climb NONE = new Climb(0, 0, MIN_PLATEAU, 0, 0, 0, 0, 0, Level.UNKNOWN);
+      double next) {
+    static final Climb NONE = new Climb(0, 0, MIN_PLATEAU, 0, 0, 0, 0, 0);
   }
 
   /**
@@ -148,7 +147,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
     if (before == null) {
       double lag = Math.min(now - admittedAt, MAX_FIRST_LAG);
       return new AdaptiveLimit(
-          Level.UNKNOWN, new Refusal(now, load, lag, wait, now, true), Climb.NONE);
+          Level.UNKNOWN, new Refusal(now, load, lag, wait, now, true), Climb.NONE, Level.UNKNOWN);
     }
     Refusal last = before.refusal;
     if (before.isOfLastRound(admittedAt)) { // I1
@@ -160,7 +159,10 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
     double pause = Math.max(wait, Math.min(MAX_PROBE_PAUSE, backOff));
     double lag = Math.max(now - admittedAt, (now - admittedAt + last.lag) / 2);
     return new AdaptiveLimit(
-        before.level, new Refusal(now, load, lag, pause, since, true), before.climb);
+        before.level,
+        new Refusal(now, load, lag, pause, since, true),
+        before.climb,
+        before.earlier);
   }
 
   /** Returns whether a task was admitted before the last refusal was known. */
@@ -175,7 +177,8 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
     return new AdaptiveLimit(
         isLearned ? new Level(level.permits * load / refusal.load, level.rate, load) : level,
         refusal.with(load, refusal.pending),
-        climb);
+        climb,
+        earlier);
   }
 
   /**
@@ -203,9 +206,8 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
             climb.cost + cost,
             climb.progress + (binds ? Math.max(0, step) : 0),
             binds ? now : climb.last,
-            Math.max(climb.next, now - PACE_SLACK) + interval,
-            climb.before);
-    return next.progress >= RECOVERED ? null : new AdaptiveLimit(level, refusal, next);
+            Math.max(climb.next, now - PACE_SLACK) + interval);
+    return next.progress >= RECOVERED ? null : new AdaptiveLimit(level, refusal, next, earlier);
   }
 
   /** Slow calls run on through a closing, so it costs little and the limit may try again soon. */
@@ -214,11 +216,12 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
     double loss = refusal.isOfProbe() ? 0 : refusal.pause * drained;
     double plateau =
         Math.clamp(Math.max(PLATEAU_PER_LOSS * loss, 8 * refusal.lag), MIN_PLATEAU, MAX_PLATEAU);
-    Level before = refusal.isOfProbe() ? climb.before : level;
+    Level before = refusal.isOfProbe() ? earlier : level;
     return new AdaptiveLimit(
         learned(),
         refusal.with(refusal.load, false),
-        new Climb(now, now - refusal.since, plateau, 0, 0, 0, now, now, before));
+        new Climb(now, now - refusal.since, plateau, 0, 0, 0, now, now),
+        before);
   }
 
   /**
@@ -228,7 +231,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb) {
   private Level learned() {
     if (refusal.isOfProbe()) {
       return refusal.at - refusal.since > MIN_OUTAGE
-          ? level.atLeast(climb.before.times(MAX_RATE_CUT))
+          ? level.atLeast(earlier.times(MAX_RATE_CUT))
           : level; // I3
     }
     Level reached = level.times(factor(Math.max(1, climb.progress)));
