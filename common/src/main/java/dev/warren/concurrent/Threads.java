@@ -108,7 +108,7 @@ public final class Threads {
   /** Runs a job after some milliseconds, unless the timer is shut down. Never blocks. */
   public static void later(ScheduledExecutorService timer, long millis, Runnable job) {
     try {
-      timer.schedule(job, millis, TimeUnit.MILLISECONDS);
+      var _ = timer.schedule(job, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       log.debug("A timer is shut down; its job does not run");
     }
@@ -122,7 +122,7 @@ public final class Threads {
       ScheduledExecutorService timer, Duration time, CompletableFuture<?> unless, Runnable job) {
     try {
       Future<?> timeout = timer.schedule(job, time.toNanos(), TimeUnit.NANOSECONDS);
-      unless.whenComplete((value, failure) -> timeout.cancel(false));
+      var _ = unless.whenComplete((value, failure) -> timeout.cancel(false));
       return true;
     } catch (RejectedExecutionException e) {
       return false;

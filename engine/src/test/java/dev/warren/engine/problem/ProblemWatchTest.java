@@ -19,8 +19,8 @@ import dev.warren.engine.schedule.StoredSchedule;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerEvent;
-import dev.warren.rabbit.Broker;
 import dev.warren.transport.QueueCounts;
+import dev.warren.transport.Queues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ class ProblemWatchTest {
         Duration.ZERO);
   }
 
-  private void observe(int second, Broker.State broker, QueueSituation queue) {
+  private void observe(int second, Queues.State broker, QueueSituation queue) {
     Instant now = BEGIN.plusSeconds(second);
     latest =
         watch.observe(
@@ -88,7 +88,7 @@ class ProblemWatchTest {
   }
 
   private void observe(int second, QueueStatus status) {
-    observe(second, Broker.State.UP, new QueueSituation("mail", status, null, null));
+    observe(second, Queues.State.UP, new QueueSituation("mail", status, null, null));
   }
 
   private List<String> codes() {
@@ -155,13 +155,13 @@ class ProblemWatchTest {
   void aFailedReadOfAQueueForgetsNothing() {
     QueueSituation unknown = new QueueSituation("mail", null, null, null);
     observe(0, new QueueStatus("mail", 10, 10, 0, 0, 7));
-    observe(5, Broker.State.UP, unknown);
+    observe(5, Queues.State.UP, unknown);
     assertThat(codes()).isEmpty();
 
     observe(30, new QueueStatus("mail", 10, 10, 0, 0, 8));
     assertThat(codes()).containsExactly("no-worker", "queue-full", "dead-letters");
 
-    observe(35, Broker.State.DOWN, unknown);
+    observe(35, Queues.State.DOWN, unknown);
     observe(40, new QueueStatus("mail", 10, 10, 0, 0, 8)); // the workers are connecting again
     assertThat(codes()).containsExactly("dead-letters");
   }
@@ -182,8 +182,8 @@ class ProblemWatchTest {
     QueuePause pause = new QueuePause("mail", true, "no paper", "ada", BEGIN, null, 1, true);
     QueueSituation queue =
         new QueueSituation("mail", new QueueStatus("mail", 3, 10, 0, 0, 0), 7_000.0, pause);
-    observe(0, Broker.State.UP, queue);
-    observe(60, Broker.State.UP, queue);
+    observe(0, Queues.State.UP, queue);
+    observe(60, Queues.State.UP, queue);
 
     assertThat(latest)
         .containsExactly(
@@ -193,7 +193,7 @@ class ProblemWatchTest {
 
   @Test
   void aBrokerThatIsAwayHidesWhatIsUnknown() {
-    observe(0, Broker.State.DOWN, new QueueSituation("mail", null, null, null));
+    observe(0, Queues.State.DOWN, new QueueSituation("mail", null, null, null));
 
     assertThat(codes()).containsExactly("broker-unavailable");
   }

@@ -14,6 +14,7 @@ import dev.warren.engine.worker.Throughput;
 import dev.warren.engine.worker.WorkerEvent;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.rabbit.Broker;
+import dev.warren.transport.Queues;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -56,10 +57,10 @@ class FactFinderTest {
   }
 
   private List<Reason> reasons(int consumers) {
-    return reasons(TaskState.QUEUED, Broker.State.UP, consumers);
+    return reasons(TaskState.QUEUED, Queues.State.UP, consumers);
   }
 
-  private List<Reason> reasons(TaskState state, Broker.State brokerState, int consumers) {
+  private List<Reason> reasons(TaskState state, Queues.State brokerState, int consumers) {
     Broker broker = mock();
     when(broker.state()).thenReturn(brokerState);
     when(broker.queueStatus("tasks")).thenReturn(new QueueStatus("tasks", 50, 99, consumers, 0, 0));
@@ -118,7 +119,7 @@ class FactFinderTest {
       int silence,
       int consumers,
       boolean isAnswering,
-      Broker.State broker,
+      Queues.State broker,
       String codes) {
     work(10, 2, "1@host");
     work(silence, 0);
@@ -137,7 +138,7 @@ class FactFinderTest {
     work(40, 2, "2@host");
 
     assertThat(reasons(4)).extracting(Reason::code).containsExactly("position", "busy");
-    assertThat(reasons(TaskState.STARTED, Broker.State.UP, 4).get(0).fields())
+    assertThat(reasons(TaskState.STARTED, Queues.State.UP, 4).get(0).fields())
         .containsEntry("worker", "1@host")
         .containsEntry("workerSilentFor", 40.0);
   }
