@@ -113,6 +113,10 @@ class OwnWorkTest {
               later.idempotencyKey(key),
               later.unique(key),
               REPORT.with("all", 1).debounce(key, Duration.ofDays(1), Duration.ofDays(1)))) {
+        if (call.id() != null && doors.indexOf(door) == 2) {
+          assertThatThrownBy(() -> door.apply(call)).hasMessageContaining("use idempotencyKey");
+          continue;
+        }
         TaskCall<String> acme = call.header("tenant", "acme");
         TaskId<String> first = tasks.enqueue(acme.header("request", "1"));
         TaskId<String> repeat = door.apply(acme.header("request", "2"));
