@@ -105,6 +105,12 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Also for MySQL, whose own driver is under the GPL. This one is under the LGPL. -->
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.warren</groupId>
       <artifactId>warren-engine</artifactId>
       <version>${project.version}</version>

@@ -47,7 +47,7 @@ public final class ProducerCommand implements Callable<Integer> {
       names = "--database",
       paramLabel = "URL",
       description =
-          "jdbc:postgresql://host:5432/name. Default: SPRING_DATASOURCE_URL, else a file in WARREN_DATA_DIR")
+          "jdbc:postgresql://host:5432/name, or jdbc:mysql or jdbc:mariadb. Default: SPRING_DATASOURCE_URL, else a file in WARREN_DATA_DIR")
   private @Nullable String database;
 
   @Option(

@@ -66,7 +66,8 @@ public final class TaskInserts {
 
   /** A withdrawn retry does not count, but another retry of the same task does. */
   private static final String UNMARK_RETRIED =
-      "update task set retried_as = (select later.id from task later where later.retry_of = task.id limit 1)"
+      "update task set retried_as = (select later.id from (select distinct id, retry_of from task where retry_of = any(:earlier)) later"
+          + " where later.retry_of = task.id limit 1)"
           + " where id = any(:earlier) and retried_as = any(:ids)";
 
   private final Database database;

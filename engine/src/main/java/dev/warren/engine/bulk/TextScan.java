@@ -28,9 +28,7 @@ record TextScan(String table, String id, String condition, List<String> index) {
     boolean hasMore = !values.isEmpty();
     while (hasMore) {
       String rest = condition + (after.isEmpty() ? "" : " and " + key + " > ?");
-      String end =
-          " order by %s offset %s rows fetch first row only"
-              .formatted(String.join(",", index), PAGE - 1);
+      String end = " order by %s limit 1 offset %s".formatted(String.join(",", index), PAGE - 1);
       List<Object> upTo = select(database, key, rest + end, after);
       hasMore = !upTo.isEmpty();
       String page = rest + (hasMore ? " and " + key + " <= ?" : "");

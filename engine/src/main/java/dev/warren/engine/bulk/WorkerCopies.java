@@ -43,7 +43,7 @@ record WorkerCopies(Database database) {
 
   private static final String TEXTS =
       Stream.of(
-              "task_id, args || kwargs from task_content where task_id",
+              "task_id as id, args || kwargs as content from task_content where task_id",
               "id, concat(result, on_failure) from task where id",
               "task_id, step_value from task_step where task_id",
               "task_id, concat(signal_value, declined_value) from task_signal where task_id",
@@ -53,7 +53,7 @@ record WorkerCopies(Database database) {
               Collectors.joining(
                   " = any(:ids) union all select ",
                   "select * from (select ",
-                  " = any(:ids)) as texts (id, content) where content like :blob or content like :wrapped"));
+                  " = any(:ids)) as texts where content like :blob or content like :wrapped"));
 
   /** Returns the orders for tasks that still have their rows, and counts the blobs that stay. */
   List<NewRow> orders(

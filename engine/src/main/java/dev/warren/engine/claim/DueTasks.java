@@ -1,6 +1,7 @@
 package dev.warren.engine.claim;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.StepState;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.jdbc.support.SqlArrayValue;
 
 /**
@@ -95,15 +97,33 @@ public final class DueTasks {
               MAX_BYTES,
               CLAIMED);
 
-  private static final String ON_H2 =
+  private static final String PICK =
       "select id, content_bytes from task use index (%s) where %s and queue = :queue and publish_at between :since and :now and "
           + IS_WANTED.formatted(":elsewhere")
           + " order by %s limit :limit for update skip locked";
 
   private static final List<String> BY_PRIORITY_ON_H2 =
       List.of(
-          ON_H2.formatted("task_due_rank", "due_rank > 0", "due_rank desc, publish_at"),
-          ON_H2.formatted("task_publish_at", "due_rank is null", "publish_at"));
+          PICK.formatted("task_due_rank", "due_rank > 0", "due_rank desc, publish_at"),
+          PICK.formatted("task_publish_at", "due_rank is null", "publish_at"));
+
+  /** One index has both. InnoDB would lock all rows that it has to sort. */
+  private static final List<String> BY_PRIORITY_ON_MYSQL =
+      List.of(
+          BY_PRIORITY_ON_H2.getFirst(),
+          PICK.formatted("task_due_rank", "due_rank is null", "due_rank desc, queue, publish_at"));
+
+  private static final String START =
+      """
+      update task set %s, state = 'STARTED', attempts = 1, worker = :worker, started_at = :now,
+        run_state = :run, dispatch = 0, stepless = (task = any(:plain)),
+        durable_state = case when task = any(:durable) then :durableState
+          when parent_id is not null then :childState end,
+        application = case when task = any(:durable) then :application end,
+        app_version = case when task = any(:durable) then :version end
+      where id = any(:ids) and %s and (task = any(:plain) or task = any(:durable))
+      """
+          .formatted(IS_CLAIMED, IS_FIRST);
 
   private static final Comparator<Row> ORDER =
       Comparator.comparingInt((Row row) -> -row.priority()).thenComparing(Row::dueSince);
@@ -168,26 +188,14 @@ public final class DueTasks {
         new ArrayList<>(
             database.isPostgres()
                 ? database.read(() -> claimAtOnce(request))
-                : database.write(() -> claimOnH2(request)));
+                : database.write(() -> claimInSteps(request)));
     rows.sort(ORDER);
     return rows;
   }
 
   private List<Row> claimAtOnce(Request request) {
-    StepState steps = request.first.run.steps();
     TaskCache cache = new TaskCache(database);
-    return database
-        .sql(ON_POSTGRES)
-        .param("owner", request.owner)
-        .param("worker", request.first.run.worker(), Types.VARCHAR)
-        .param("now", SqlValues.time(request.now))
-        .param("run", steps.run().text(), Types.VARCHAR)
-        .param("durableState", steps.durable().text(), Types.VARCHAR)
-        .param("childState", request.first.child.text(), Types.VARCHAR)
-        .param("application", steps.durable().application(), Types.VARCHAR)
-        .param("version", steps.durable().version(), Types.VARCHAR)
-        .param("plain", SqlValues.texts(request.first.plain))
-        .param("durable", SqlValues.texts(request.first.durable))
+    return withFirstAttempts(database.sql(ON_POSTGRES), request)
         .param("queues", column(request.lanes, Lane::queue))
         .param("shares", column(request.lanes, Lane::share))
         .param("cursors", column(request.lanes, Lane::since))
@@ -201,16 +209,32 @@ public final class DueTasks {
         .list();
   }
 
+  private static StatementSpec withFirstAttempts(StatementSpec statement, Request request) {
+    StepState steps = request.first.run.steps();
+    return statement
+        .param("owner", request.owner)
+        .param("worker", request.first.run.worker(), Types.VARCHAR)
+        .param("now", SqlValues.time(request.now))
+        .param("run", steps.run().text(), Types.VARCHAR)
+        .param("durableState", steps.durable().text(), Types.VARCHAR)
+        .param("childState", request.first.child.text(), Types.VARCHAR)
+        .param("application", steps.durable().application(), Types.VARCHAR)
+        .param("version", steps.durable().version(), Types.VARCHAR)
+        .param("plain", SqlValues.texts(request.first.plain))
+        .param("durable", SqlValues.texts(request.first.durable));
+  }
+
   private static SqlArrayValue column(List<Lane> lanes, Function<Lane, Object> value) {
     return SqlValues.texts(lanes.stream().map(value).map(Object::toString).toList());
   }
 
-  /** It only takes the rows. Each run then asks for its attempt. */
-  private List<Row> claimOnH2(Request request) {
+  /** On H2 it only takes the rows. Each run then asks for its attempt. */
+  private List<Row> claimInSteps(Request request) {
     List<Picked> picked = new ArrayList<>();
     for (Lane lane : request.lanes) {
       int end = Math.min(request.limit, picked.size() + lane.share);
-      for (String sql : BY_PRIORITY_ON_H2) {
+      for (String sql :
+          database.dialect() == Dialect.H2 ? BY_PRIORITY_ON_H2 : BY_PRIORITY_ON_MYSQL) {
         if (picked.size() < end) {
           picked.addAll(
               database
@@ -230,12 +254,19 @@ public final class DueTasks {
     }
     List<UUID> ids =
         SqlValues.reaching(picked, Picked::bytes, MAX_BYTES).stream().map(Picked::id).toList();
-    database
-        .sql(
-            "update task set %s, state = %s where id = any(:ids)".formatted(IS_CLAIMED, QUEUED),
-            ids)
-        .param("owner", request.owner)
-        .update();
+    int started =
+        database.dialect() == Dialect.H2
+            ? 0
+            : withFirstAttempts(database.sql(START, ids), request).update();
+    if (started < ids.size()) {
+      database
+          .sql(
+              "update task set %s, state = %s where id = any(:ids) and publish_at is not null"
+                  .formatted(IS_CLAIMED, QUEUED),
+              ids)
+          .param("owner", request.owner)
+          .update();
+    }
     return database
         .sql("select " + CLAIMED + " from task where id = any(:ids) order by id", ids)
         .query(DueTasks::row)
@@ -254,14 +285,22 @@ public final class DueTasks {
 
   /** Ends the pause of the tasks that wait for a worker with one of these names. */
   void wakeUnknown(Set<String> names, Instant now) {
-    database
-        .standalone(
-            "update task set publish_at = :now where id in (select id from task where state = 'RETRYING'"
-                + " and error_type = :unknown and publish_at > :now and task = any(:names) for update skip locked)")
-        .param("now", SqlValues.time(now))
-        .param("unknown", TaskError.NOT_REGISTERED)
-        .param("names", SqlValues.texts(names))
-        .update();
+    database.write(() -> {
+      List<UUID> waiting =
+          database
+              .sql(
+                  "select id from task where state = 'RETRYING' and error_type = :unknown"
+                      + " and publish_at > :now and task = any(:names) for update skip locked")
+              .param("now", SqlValues.time(now))
+              .param("unknown", TaskError.NOT_REGISTERED)
+              .param("names", SqlValues.texts(names))
+              .query(UUID.class)
+              .list();
+      database.batchAtOnce(
+          "update task set publish_at = ? where id = ?",
+          waiting,
+          (to, id) -> to.timestamp(now).id(id));
+    });
     database
         .standalone(
             "update turn_request set due_at = :now where due_at > :now and kind = 'TURN' and task_id in (select id from task"

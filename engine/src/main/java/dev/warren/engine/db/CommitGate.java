@@ -30,8 +30,7 @@ final class CommitGate {
   private static final String PROBE = "select 1 from engine_lease for key share";
 
   private static final String PROBE_WAITS =
-      "select 1 from pg_stat_activity where datname = current_database() and state = 'active' and query = '%s'"
-          .formatted(PROBE);
+      "select 1 from pg_stat_activity where datname = current_database() and state = 'active' and query like 'select 1 from %engine_lease for key share'";
 
   /** Writers wait this long for another's probe, which is enough for one that succeeds. */
   private static final int JOIN_MILLIS = 250;

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.core.BatchPreparedStatementSetter;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -48,9 +49,10 @@ import org.springframework.transaction.support.TransactionTemplate;
  *       was sent. If the database will never accept the values, it is a {@link
  *       DataIntegrityViolationException}.
  *   <li><b>I2</b> A transaction that conflicts with another (deadlock, serialization failure, row
- *       lock) is retried up to three times within 3 s.
+ *       lock) is retried up to three times within 3 s. A deadlock of MySQL is retried for all of
+ *       that time, because InnoDB also locks index entries, in an order of its own.
  *   <li><b>I3</b> A statement takes at most 3 s.
- *   <li><b>I4</b> PostgreSQL ends a transaction that stands still for 8 s.
+ *   <li><b>I4</b> The server ends a transaction that stands still for 8 s.
  *   <li><b>I5</b> A file of H2 has one writer at a time; see {@link WriteTurns}.
  *   <li><b>I6</b> On PostgreSQL no commit is cancelled, and none begins while commits hang; see
  *       {@link CommitGate}.
@@ -84,6 +86,7 @@ public final class Database {
 
   private final RowCache rowCache = new RowCache();
   private final @Nullable PostgresConnections postgres;
+  private final Dialect dialect;
   private final boolean isOfThisProcess;
   private final WriteTurns turns;
   private final CommitGate gate;
@@ -98,6 +101,12 @@ public final class Database {
     HikariDataSource pool = poolOf(source);
     this.postgres =
         pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
+    this.dialect =
+        switch (pool == null ? null : pool.getDataSource()) {
+          case PostgresConnections _ -> Dialect.POSTGRESQL;
+          case MySqlConnections _ -> Dialect.MYSQL;
+          case null, default -> Dialect.H2;
+        };
     this.isOfThisProcess =
         pool != null
             && String.valueOf(pool.getJdbcUrl())
@@ -123,6 +132,10 @@ public final class Database {
 
   // --- transactions ----------------------------------------------------------------------------
 
+  public Dialect dialect() {
+    return dialect;
+  }
+
   public boolean isPostgres() {
     return postgres != null;
   }
@@ -140,12 +153,16 @@ public final class Database {
   /** Runs a transaction. */
   public <T extends @Nullable Object> T write(Supplier<T> work) {
     abortOptimisticWrite();
+    if (AFTER_COMMIT.get() != null) {
+      return once(work); // joins the open transaction, and a conflict repeats all of that
+    }
     long begin = System.nanoTime();
     for (int retries = 0; ; retries++) {
       try {
         return onceAndThen(work);
       } catch (LostRaceException e) {
-        if (retries == MOST_RETRIES || System.nanoTime() - begin > RETRY_NANOS) {
+        if ((retries >= MOST_RETRIES && !isMySqlDeadlock(e))
+            || System.nanoTime() - begin > RETRY_NANOS) {
           throw new StoreUnavailableException(
               "the database refused %d times, because of other transactions".formatted(retries + 1),
               e.getCause(),
@@ -287,6 +304,9 @@ public final class Database {
     try {
       return work.get();
     } catch (DataAccessException e) {
+      if (AFTER_COMMIT.get() != null && isMySqlDeadlock(e)) {
+        throw e; // the transaction around this read is repeated
+      }
       throw unavailable(e, true);
     }
   }
@@ -328,9 +348,6 @@ public final class Database {
   }
 
   private <T extends @Nullable Object> T onceAndThen(Supplier<T> work) {
-    if (AFTER_COMMIT.get() != null) {
-      return once(work); // joins the open transaction
-    }
     gate.requireOpen();
     List<Runnable> actions = new ArrayList<>();
     AFTER_COMMIT.set(actions);
@@ -383,6 +400,12 @@ public final class Database {
             cause instanceof QueryTimeoutException
                 || cause instanceof ConcurrencyFailureException
                 || (cause instanceof SQLException sql && LOCK_TIMEOUT.equals(sql.getSQLState())));
+  }
+
+  private static boolean isMySqlDeadlock(RuntimeException e) {
+    return Causes.of(e).stream()
+        .anyMatch(cause ->
+            cause instanceof SQLException sql && sql.getErrorCode() == MySqlSession.DEADLOCK);
   }
 
   private static void pause(LostRaceException why) {
@@ -543,6 +566,10 @@ public final class Database {
    */
   public <T> void batchAtOnce(String sql, List<T> items, ItemBinding<T> binding) {
     OptimisticWrite write = OPTIMISTIC.get();
+    if (dialect == Dialect.MYSQL) {
+      batch(sql.startsWith("update") ? sql + MySqlTemplate.AT_ONCE : sql, items, binding);
+      return;
+    }
     if (!isPostgres() || items.size() < (write == null ? FEW_ROWS : 1)) {
       batch(sql, items, binding);
       return;
@@ -564,6 +591,10 @@ public final class Database {
    * values}, and then has no count for each.
    */
   public <T> List<T> changed(String sql, List<T> items, ItemBinding<T> binding) {
+    if (dialect == Dialect.MYSQL && sql.startsWith("insert")) {
+      String insert = sql.replace("on conflict do nothing", "");
+      return items.stream().filter(item -> tryInsert(insert, item, binding)).toList();
+    }
     int[] counts = counts(sql, items, binding);
     List<T> changed = new ArrayList<>(items.size());
     for (int i = 0; i < counts.length; i++) {
@@ -572,6 +603,16 @@ public final class Database {
       }
     }
     return changed;
+  }
+
+  /** MySQL counts a duplicate like a new row, but its transaction outlives a failed statement. */
+  private <T> boolean tryInsert(String sql, T item, ItemBinding<T> binding) {
+    try {
+      batch(sql, List.of(item), binding);
+      return true;
+    } catch (DuplicateKeyException e) {
+      return false;
+    }
   }
 
   private <T> int[] counts(String sql, List<T> items, ItemBinding<T> binding) {

@@ -2,7 +2,6 @@ package dev.warren.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.DriverDataSource;
-import dev.warren.WarrenException.ConfigurationException;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -20,6 +19,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -33,9 +34,19 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  *       depends on are added to the URL if they are missing.
  *   <li>PostgreSQL: a timeout of 3 s for a server that no longer answers, inserts of many rows at
  *       once, {@link PostgresConnections} and {@link PromptReconnection}.
+ *   <li>MySQL and MariaDB: the same with {@link MySqlConnections}.
  * </ul>
+ *
+ * <p>The parameter {@code currentSchema} of the URL names the store's schema, or on MySQL the
+ * prefix of its tables. The driver does not get it, because a pooler would refuse or drop it.
  */
 public final class DatabaseSettings {
+
+  /** The schema of an embedded engine, and the prefix of the tables on MySQL, unless one is set. */
+  public static final String DEFAULT_SCHEMA = "warren";
+
+  /** The SQL state with which an unfit server is refused. The message has the remedy. */
+  public static final String UNFIT = "WU000";
 
   static final String APPLICATION_NAME = "warren-producer";
 
@@ -45,11 +56,11 @@ public final class DatabaseSettings {
   private static final List<String> H2_SETTINGS =
       List.of("WRITE_DELAY=0", "MODE=PostgreSQL", "DATABASE_TO_LOWER=TRUE", "LOCK_TIMEOUT=3000");
 
-  private static final String POSTGRESQL = "jdbc:postgresql:";
-  private static final Pattern SCHEMA = Pattern.compile(".*[?&]currentSchema=([^&]+)");
-  private static final String SECONDS = "3";
-  private static final String CONNECT_SECONDS = "2";
-
+  private static final String CURRENT_SCHEMA = "currentSchema";
+  private static final Pattern SCHEMA = Pattern.compile(".*[?&]" + CURRENT_SCHEMA + "=([^&]+)");
+  private static final Pattern ONE_NAME = Pattern.compile("\"([^\"`]+)\"|([\\w-]+)");
+  private static final String SOCKET_TIMEOUT = "socketTimeout";
+  private static final int CONNECT_SECONDS = 2;
   private static final Set<PosixFilePermission> OWN_FILE =
       PosixFilePermissions.fromString("rw-------");
   private static final FileAttribute<?> OWN_FOLDER =
@@ -59,29 +70,41 @@ public final class DatabaseSettings {
 
   public static void apply(HikariDataSource pool) {
     String url = pool.getJdbcUrl();
-    if (url == null) {
-      return;
+    switch (url == null ? null : Dialect.of(url)) {
+      case null -> {}
+      case H2 -> {
+        pool.setJdbcUrl(url.startsWith(H2_FILE) ? prepared(withNeeded(url)) : url);
+        pool.setDataSource(
+            new LocalLoginTimeout(driver(pool, pool.getJdbcUrl(), pool.getDataSourceProperties())));
+      }
+      case POSTGRESQL -> {
+        int second = url.startsWith("jdbc:aws-wrapper:") ? 1000 : 1; // it takes milliseconds
+        setDefault(pool, url, "tcpKeepAlive", true);
+        setDefault(pool, url, "connectTimeout", CONNECT_SECONDS * second);
+        setDefault(pool, url, "loginTimeout", CONNECT_SECONDS * second);
+        setDefault(pool, url, SOCKET_TIMEOUT, Database.STATEMENT_SECONDS * second);
+        setDefault(pool, url, "cancelSignalTimeout", CONNECT_SECONDS);
+        setDefault(pool, url, "ApplicationName", APPLICATION_NAME);
+        setDefault(pool, url, "reWriteBatchedInserts", true);
+        pool.setTransactionIsolation(null); // each connection has the store's own
+        pool.setDataSource(
+            PostgresConnections.forStore(
+                new PromptReconnection(serverDriver(pool, true)),
+                pool.getConnectionInitSql() == null,
+                schemaOf(url)));
+      }
+      case MYSQL -> {
+        setDefault(pool, url, "connectTimeout", CONNECT_SECONDS * 1000);
+        // A second more, so that the server ends a slow statement, and with it its locks.
+        setDefault(pool, url, SOCKET_TIMEOUT, (Database.STATEMENT_SECONDS + 1) * 1000);
+        pool.setTransactionIsolation(null);
+        pool.setDataSource(mySql(new PromptReconnection(serverDriver(pool, true)), url));
+      }
     }
-    if (url.startsWith("jdbc:h2:")) {
-      pool.setJdbcUrl(url.startsWith(H2_FILE) ? prepared(withNeeded(url)) : url);
-      pool.setDataSource(new LocalLoginTimeout(driver(pool, pool.getDataSourceProperties())));
-    } else if (url.startsWith(POSTGRESQL)) {
-      setDefault(pool, url, "tcpKeepAlive", "true");
-      setDefault(pool, url, "connectTimeout", CONNECT_SECONDS);
-      setDefault(pool, url, "loginTimeout", CONNECT_SECONDS);
-      setDefault(pool, url, "socketTimeout", SECONDS);
-      setDefault(pool, url, "cancelSignalTimeout", CONNECT_SECONDS);
-      setDefault(pool, url, "ApplicationName", APPLICATION_NAME);
-      setDefault(pool, url, "reWriteBatchedInserts", "true");
-      pool.setTransactionIsolation(null); // each connection has the store's own
-      pool.setDataSource(
-          new PostgresConnections(
-              new PromptReconnection(driver(pool, pool.getDataSourceProperties())),
-              pool.getConnectionInitSql() == null
-                  ? List.of(PostgresConnections.ALWAYS_BY_INDEX, PostgresConnections.LIMIT_SESSION)
-                  : List.of(),
-              schemaOf(url)));
-    }
+  }
+
+  private static DataSource mySql(DataSource driver, String url) {
+    return new MySqlConnections(driver, Objects.requireNonNullElse(schemaOf(url), DEFAULT_SCHEMA));
   }
 
   /**
@@ -91,71 +114,75 @@ public final class DatabaseSettings {
    * @return null if the pool's connections have no timeout of ours
    */
   public static @Nullable DataSource withoutTimeout(HikariDataSource pool) {
-    String url = pool.getJdbcUrl();
-    if (url == null || !url.startsWith(POSTGRESQL)) {
+    String url = String.valueOf(pool.getJdbcUrl());
+    return switch (Dialect.of(url)) {
+      case null -> null;
+      case H2 -> null;
+      case POSTGRESQL ->
+          PoolCredentials.appliedTo(PostgresConnections.forFlyway(serverDriver(pool, false)), pool);
+      case MYSQL -> PoolCredentials.appliedTo(mySql(serverDriver(pool, false), url), pool);
+    };
+  }
+
+  /** Returns the one schema that a URL names last; null for none, and for a search path. */
+  public static @Nullable String schemaOf(String url) {
+    Matcher last = SCHEMA.matcher(url);
+    Matcher name =
+        ONE_NAME.matcher(
+            last.lookingAt() ? URLDecoder.decode(last.group(1), StandardCharsets.UTF_8) : "");
+    if (!name.matches()) {
       return null;
     }
+    return name.group(1) != null ? name.group(1) : name.group(2).toLowerCase(Locale.ROOT);
+  }
+
+  private static DataSource serverDriver(HikariDataSource pool, boolean hasTimeout) {
+    String url = pool.getJdbcUrl();
     Properties properties = new Properties();
     properties.putAll(pool.getDataSourceProperties());
-    properties.remove("socketTimeout");
-    return PoolCredentials.appliedTo(
-        new PostgresConnections(driver(pool, properties), List.of(), schemaOf(url)), pool);
-  }
-
-  /** The driver takes the last value of a parameter. */
-  private static @Nullable String schemaOf(String url) {
-    Matcher last = SCHEMA.matcher(url);
-    return last.lookingAt()
-        ? URLDecoder.decode(last.group(1), StandardCharsets.UTF_8).replaceAll("[\" ]", "")
-        : null;
-  }
-
-  /**
-   * Stops the start if a pooler refuses or drops the schema of the URL. Any other failure to
-   * connect may pass.
-   */
-  public static void requireSchema(HikariDataSource pool) {
-    String schema = schemaOf(String.valueOf(pool.getJdbcUrl()));
-    DataSource direct = withoutTimeout(pool);
-    if (schema == null || direct == null) {
-      return;
+    Set<String> dropped = new HashSet<>();
+    if (!hasTimeout) {
+      dropped.add(SOCKET_TIMEOUT);
     }
-    try {
-      direct.getConnection().close();
-    } catch (SQLException e) {
-      if (PostgresConnections.WRONG_SCHEMA.equals(e.getSQLState())
-          || String.valueOf(e.getMessage()).contains("unsupported startup parameter")) {
-        throw new ConfigurationException(
-            "the engine cannot reach its schema '%s' through a pooler such as PgBouncer (%s). Give the engine PostgreSQL's own address; in an application, set warren.engine.datasource.url, .username and .password"
-                .formatted(schema, e.getMessage()),
-            e);
-      }
+    if (schemaOf(url) != null) {
+      dropped.add(CURRENT_SCHEMA);
     }
+    dropped.forEach(properties::remove);
+    if (Dialect.of(url) == Dialect.MYSQL) {
+      properties.putAll(MySqlConnections.OPTIONS);
+      dropped.addAll(MySqlConnections.OPTIONS.keySet());
+    }
+    return driver(pool, without(dropped, url), properties);
   }
 
-  private static DataSource driver(HikariDataSource pool, Properties properties) {
+  private static String without(Set<String> parameters, String url) {
+    String[] parts = url.split("\\?", 2);
+    String query =
+        Stream.of(parts.length == 1 ? new String[0] : parts[1].split("&", -1))
+            .filter(one -> !parameters.contains(one.replaceFirst("=.*", "")))
+            .collect(Collectors.joining("&"));
+    return query.isEmpty() ? parts[0] : parts[0] + "?" + query;
+  }
+
+  private static DataSource driver(HikariDataSource pool, String url, Properties properties) {
     return new DriverDataSource(
-        pool.getJdbcUrl(),
-        pool.getDriverClassName(),
-        properties,
-        pool.getUsername(),
-        pool.getPassword());
+        url, pool.getDriverClassName(), properties, pool.getUsername(), pool.getPassword());
   }
 
   /** Refuses another kind of database, before Spring Boot looks for its driver. */
   public static void requireSupported(String url) {
-    if (!url.startsWith("jdbc:h2:") && !url.startsWith(POSTGRESQL)) {
+    if (Dialect.of(url) == null) {
       throw new InvalidConfigurationPropertyValueException(
           "spring.datasource.url",
           url.replaceFirst("//.*@", "//").replaceFirst("[?;].*", ""), // without a password
-          "The producer keeps its tasks in H2 or in PostgreSQL. Set a URL such as"
+          "The producer keeps its tasks in PostgreSQL, MySQL, MariaDB or H2. Set a URL such as"
               + " jdbc:postgresql://host:5432/warren, or remove the setting to use a file of H2.");
     }
   }
 
-  private static void setDefault(HikariDataSource pool, String url, String property, String value) {
+  private static void setDefault(HikariDataSource pool, String url, String property, Object value) {
     if (!url.contains(property + "=")) {
-      pool.getDataSourceProperties().putIfAbsent(property, value);
+      pool.getDataSourceProperties().putIfAbsent(property, value.toString());
     }
   }
 
@@ -185,7 +212,7 @@ public final class DatabaseSettings {
           url,
           "The file cannot be written (%s). Set warren.producer.data to a folder that can, or"
                   .formatted(e)
-              + " spring.datasource.url to a PostgreSQL database.");
+              + " spring.datasource.url to a database server.");
     }
     return H2_FILE + base.normalize() + url.substring(end);
   }

@@ -8,7 +8,7 @@ public final class DatabaseTime {
 
   private DatabaseTime() {}
 
-  /** Truncates to whole microseconds, as both databases do. */
+  /** Truncates to whole microseconds, as all databases do. */
   public static Instant micros(Instant timestamp) {
     return timestamp.truncatedTo(ChronoUnit.MICROS);
   }

@@ -1,7 +1,5 @@
 package dev.warren.engine.db;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -10,14 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.util.ClassUtils;
 
 /**
  * Connections to PostgreSQL that keep state in their session only if the session is their own.
- * Behind a pooler such as PgBouncer, each transaction may get a session that others use, too.
+ * Behind a pooler such as PgBouncer, each transaction may get a session that others use, too. So
+ * each statement gets the full names of its tables here; see {@link TableNames}.
  */
 final class PostgresConnections extends LocalLoginTimeout {
 
@@ -40,17 +44,14 @@ final class PostgresConnections extends LocalLoginTimeout {
       "set transaction isolation level read committed; " + LIMIT_TRANSACTION;
 
   /** The same for a session that is the store's own, whose transactions then need none. */
-  static final String LIMIT_SESSION = LIMIT_TRANSACTION.replace("s', true)", "s', false)");
-
-  /** The SQL state with which a connection is refused that would use another schema. */
-  static final String WRONG_SCHEMA = "3F000";
+  private static final String LIMIT_SESSION = LIMIT_TRANSACTION.replace("s', true)", "s', false)");
 
   /**
    * PostgreSQL keeps a plan that it made for an empty table, which reads all of it, until the table
    * is analyzed a minute later. There is an index for every query of the store. A small table that
    * is read whole then looks so costly that the server would compile the query each time.
    */
-  static final String ALWAYS_BY_INDEX = "set enable_seqscan = off; set jit = off";
+  private static final String ALWAYS_BY_INDEX = "set enable_seqscan = off; set jit = off";
 
   /** Lets the server notice a machine that is gone, whatever its session was doing. */
   private static final String KEEP_ALIVE =
@@ -64,19 +65,42 @@ final class PostgresConnections extends LocalLoginTimeout {
   private static final String PATH_OF_SESSION = "SELECT set_config('search_path', ?, false)";
   private static final String PATH_OF_TRANSACTION = "SELECT set_config('search_path', ?, true)";
 
+  private static final int MAX_CACHED = 2000;
+  private static final Logger log = LoggerFactory.getLogger(PostgresConnections.class);
+
   private final List<String> sessionSettings;
-  private final @Nullable String schema;
+  private final boolean isForFlyway;
+  private final Map<String, String> qualified = new ConcurrentHashMap<>();
   private final Map<Connection, Integer> processes = new WeakHashMap<>(); // guarded by itself
-  private volatile boolean isPooled; // written by the threads that connect
+  private final AtomicBoolean isPooled = new AtomicBoolean();
+  private volatile @Nullable String schema; // if the URL names none, set by the first statements
+
+  private PostgresConnections(
+      DataSource driver,
+      List<String> sessionSettings,
+      boolean isForFlyway,
+      @Nullable String schema) {
+    super(driver);
+    this.sessionSettings = sessionSettings;
+    this.isForFlyway = isForFlyway;
+    this.schema = schema;
+  }
 
   /**
-   * @param sessionSettings statements for a connection whose session is its own
-   * @param schema the one that the URL chooses, or null
+   * Returns the connections of the store's pool.
+   *
+   * @param tunesSessions false if the user sets the sessions up
+   * @param schema null for the default schema of the database's user
    */
-  PostgresConnections(DataSource driver, List<String> sessionSettings, @Nullable String schema) {
-    super(driver);
-    this.schema = schema;
-    this.sessionSettings = sessionSettings;
+  static PostgresConnections forStore(
+      DataSource driver, boolean tunesSessions, @Nullable String schema) {
+    return new PostgresConnections(
+        driver, tunesSessions ? List.of(ALWAYS_BY_INDEX, LIMIT_SESSION) : List.of(), false, schema);
+  }
+
+  /** Returns connections for migrations, whose transactions set their own search path. */
+  static PostgresConnections forFlyway(DataSource driver) {
+    return new PostgresConnections(driver, List.of(), true, null);
   }
 
   @Override
@@ -91,11 +115,11 @@ final class PostgresConnections extends LocalLoginTimeout {
 
   /** Whether all connections so far have {@link #LIMIT_SESSION}. */
   boolean areSessionsLimited() {
-    return !isPooled && sessionSettings.contains(LIMIT_SESSION);
+    return !isPooled.get() && sessionSettings.contains(LIMIT_SESSION);
   }
 
   boolean isPooled() {
-    return isPooled;
+    return isPooled.get();
   }
 
   /** Returns the server's process ids of the open connections, and of some that were closed. */
@@ -107,10 +131,10 @@ final class PostgresConnections extends LocalLoginTimeout {
 
   private Connection prepared(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      // The driver's classes are on the class path at run time only.
-      BeanWrapper driver = PropertyAccessorFactory.forBeanPropertyAccess(connection);
+      BeanWrapper driver = driverOf(connection);
       Object announced = driver.getPropertyValue("backendPID"); // a pooler makes up a number
-      if (Objects.equals(announced, serverProcess(statement))) {
+      boolean isOwn = Objects.equals(announced, serverProcess(statement));
+      if (isOwn) {
         synchronized (processes) {
           processes.put(connection, (Integer) announced);
         }
@@ -119,48 +143,80 @@ final class PostgresConnections extends LocalLoginTimeout {
         for (String setting : sessionSettings) {
           statement.execute(setting);
         }
-        return connection;
+      } else {
+        driver.setPropertyValue("prepareThreshold", 0); // no statement is kept, and so no plan
+        if (!isPooled.getAndSet(true) && !isForFlyway) {
+          log.info(
+              "The store is behind a pooler or proxy, so it keeps no prepared statements, and polls also while idle. The server's own address is faster");
+        }
       }
-      requireSchema(statement);
-      isPooled = true;
-      driver.setPropertyValue("prepareThreshold", 0); // no statement is kept, and so no plan
-      return withLocalSettings(connection);
+      if (isForFlyway) {
+        return isOwn ? connection : withLocalSettings(connection);
+      }
+      return withFullNames(Connection.class, connection, connection);
     } catch (SQLException | RuntimeException e) {
       connection.close();
       throw e;
     }
   }
 
-  /** A pooler may drop the URL's schema, and the store would then use the application's tables. */
-  private void requireSchema(Statement statement) throws SQLException {
-    try (ResultSet path = statement.executeQuery("show search_path")) {
-      if (schema != null
-          && path.next()
-          && !(path.getString(1).replaceAll("[\" ]", "") + ",").startsWith(schema + ",")) {
-        throw new SQLException(
-            "the pooler has replaced the search path %s by %s".formatted(schema, path.getString(1)),
-            WRONG_SCHEMA);
+  /** Returns PostgreSQL's own connection inside any wrapper. Its class exists at run time only. */
+  private static BeanWrapper driverOf(Connection connection) throws SQLException {
+    Class<?> type =
+        ClassUtils.resolveClassName(
+            "org.postgresql.PGConnection", PostgresConnections.class.getClassLoader());
+    return PropertyAccessorFactory.forBeanPropertyAccess(connection.unwrap(type));
+  }
+
+  /** Wraps a connection, or a plain statement of it. */
+  private <T> T withFullNames(Class<T> type, T target, Connection connection) {
+    return JdbcProxies.of(
+        type,
+        (proxy, method, arguments) -> {
+          String name = method.getName();
+          if (arguments != null
+              && arguments[0] instanceof String sql
+              && (name.equals("prepareStatement") || name.startsWith("execute"))) {
+            arguments[0] = qualify(sql, connection);
+          }
+          Object result = JdbcProxies.forward(target, method, arguments);
+          return name.equals("createStatement") && result instanceof Statement statement
+              ? withFullNames(Statement.class, statement, connection)
+              : result;
+        });
+  }
+
+  private String qualify(String sql, Connection connection) throws SQLException {
+    String full = qualified.get(sql);
+    if (full == null) {
+      full = TableNames.areIn(sql) ? TableNames.inSchema(sql, schema(connection)) : sql;
+      if (qualified.size() > MAX_CACHED) {
+        qualified.clear();
       }
+      qualified.put(sql, full);
     }
+    return full;
+  }
+
+  private String schema(Connection connection) throws SQLException {
+    String known = schema == null ? connection.getSchema() : schema;
+    if (known == null) {
+      throw new SQLException("no schema of the search path exists", "3F000");
+    }
+    schema = known;
+    return known;
   }
 
   /** Flyway sets the search path of the session, and has no option against it. */
   private static Connection withLocalSettings(Connection connection) {
-    return (Connection)
-        Proxy.newProxyInstance(
-            PostgresConnections.class.getClassLoader(),
-            new Class<?>[] {Connection.class},
-            (proxy, method, arguments) -> {
-              if (method.getName().equals("prepareStatement")
-                  && PATH_OF_SESSION.equals(arguments[0])) {
-                arguments[0] = PATH_OF_TRANSACTION;
-              }
-              try {
-                return method.invoke(connection, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getTargetException();
-              }
-            });
+    return JdbcProxies.of(
+        Connection.class,
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("prepareStatement") && PATH_OF_SESSION.equals(arguments[0])) {
+            arguments[0] = PATH_OF_TRANSACTION;
+          }
+          return JdbcProxies.forward(connection, method, arguments);
+        });
   }
 
   private static int serverProcess(Statement statement) throws SQLException {

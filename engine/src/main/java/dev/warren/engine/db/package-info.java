@@ -1,5 +1,5 @@
 /**
- * Connections, transactions, and the two dialects.
+ * Connections, transactions, and the dialects.
  *
  * <ul>
  *   <li>Each engine opens up to ten connections to the database ({@code
@@ -8,10 +8,10 @@
  *   <li>The only engine of a PostgreSQL database stops polling while nothing is due. It notices a
  *       new engine within 2 s, by the {@code ApplicationName} of its connections, so set that in
  *       the URL of all engines or of none. With that name set, beside another engine, behind a
- *       pooler and on H2, an engine keeps polling.
+ *       pooler, on MySQL and on H2, an engine keeps polling.
  *   <li>An idle engine deletes tasks on time, and other old rows, such as the audit's, up to 15
  *       minutes later.
- *   <li>If an engine freezes, or its machine dies without closing its sockets, PostgreSQL ends its
+ *   <li>If an engine freezes, or its machine dies without closing its sockets, the server ends its
  *       open transaction after 8 s. Until then, the other engines record the replies of all tasks
  *       whose rows are not locked. Before PostgreSQL 17, an engine that freezes in the middle of a
  *       statement keeps its locks until it wakes or ends.

@@ -105,9 +105,12 @@ public final class OutboxClaims {
   /** As {@link #claimDue}, for the tasks that the engine runs itself. */
   List<Claim> claimDuePlans(Instant now, Instant leaseUntil, int limit, Set<String> except) {
     return claim(
-        database.isPostgres()
-            ? " and task in " + TaskRows.PLANS + " and not queue = any(:queue)"
-            : " and id in (select id from task where due_rank = -1) and not queue = any(:queue)",
+        switch (database.dialect()) {
+              case POSTGRESQL -> " and task in " + TaskRows.PLANS;
+              case MYSQL -> " and due_rank = -1";
+              case H2 -> " and id in (select id from task where due_rank = -1)";
+            }
+            + " and not queue = any(:queue)",
         SqlValues.texts(except),
         new DueScan(),
         now,
@@ -313,8 +316,8 @@ public final class OutboxClaims {
       Set<UUID> again = new HashSet<>();
       database
           .changed(
-              "update task set publish_at = ?, dispatch = coalesce(dispatch, 0) + 1,"
-                  + " stepless = (dispatch is null or stepless), run_state = null, wait_reason = null"
+              "update task set publish_at = ?, stepless = (dispatch is null or stepless),"
+                  + " dispatch = coalesce(dispatch, 0) + 1, run_state = null, wait_reason = null"
                   + " where id = ? and heard_at = ?"
                   + " and publish_at is null",
               sorted,

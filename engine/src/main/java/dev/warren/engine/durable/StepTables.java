@@ -371,7 +371,7 @@ public final class StepTables {
     database.sql("delete from task_step where task_id = ?").param(task).update();
     database
         .sql(
-            "delete from task_signal where task_id = :task and signal_value is null and arrival < (select max(arrival) from task_signal where task_id = :task) - "
+            "delete from task_signal where task_id = :task and signal_value is null and arrival < (select arrival from (select max(arrival) as arrival from task_signal where task_id = :task) newest) - "
                 + SIGNALS_KEPT)
         .param("task", task)
         .update();

@@ -80,7 +80,11 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       isOff = true;
       return;
     }
-    OwnDatabase database = OwnDatabase.open(pool, settings.schema());
+    OwnDatabase database =
+        OwnDatabase.open(
+            pool,
+            settings.schema(),
+            application.getBean(Transport.class).settings().maxMessageBytes());
     try {
       if (!database.pool().getJdbcUrl().startsWith("jdbc:h2:")) {
         StoreOwner.of(application, settings).claim(database.pool(), application, settings);
@@ -115,7 +119,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       if (broker instanceof LocalTransport
           && database.pool().getJdbcUrl().startsWith("jdbc:h2:mem:")) {
         log.warn(
-            "Stored tasks end with this process, because the database is in memory. To keep them, set spring.datasource.url to a file of H2 or to PostgreSQL");
+            "Stored tasks end with this process, because the database is in memory. To keep them, set spring.datasource.url to a file of H2 or to a database server");
       }
     } catch (RuntimeException | Error e) {
       database.close();

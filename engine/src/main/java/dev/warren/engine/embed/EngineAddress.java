@@ -2,6 +2,7 @@ package dev.warren.engine.embed;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.db.PoolCredentials;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -14,12 +15,11 @@ import org.springframework.boot.jdbc.DataSourceBuilder;
 
 /** Finds the database of an embedded engine, in its settings or beside the application's. */
 final class EngineAddress {
-  private static final String POSTGRESQL = "jdbc:postgresql:";
   private static final Pattern H2 =
       Pattern.compile("jdbc:h2:(?!tcp:|ssl:)(mem:|file:)?([^;]*)(;.*)?");
   private static final Pattern SCHEMA = Pattern.compile("[?&]currentSchema=([^&]*)");
   private static final String SET_URL =
-      "set warren.engine.datasource.url, .username and .password to a PostgreSQL database";
+      "set warren.engine.datasource.url, .username and .password to a database in PostgreSQL, MySQL or MariaDB";
 
   private EngineAddress() {}
 
@@ -36,13 +36,13 @@ final class EngineAddress {
     if (url == null) {
       DataSource source = application.getIfUnique();
       copy(addressOf(source), pool, settings);
-      if (pool.getJdbcUrl().startsWith(POSTGRESQL)
+      if (Dialect.of(pool.getJdbcUrl()) != Dialect.H2
           && own.username() == null
           && own.password() == null) {
         // Asked for each new connection, because passwords rotate. The second H2 keeps its first.
         pool.setCredentialsProvider(() -> PoolCredentials.of(addressOf(source)));
       }
-    } else if (url.startsWith(POSTGRESQL) || url.startsWith("jdbc:h2:")) {
+    } else if (Dialect.of(url) != null) {
       pool.setJdbcUrl(url);
     } else {
       throw unsupported(url);
@@ -59,7 +59,7 @@ final class EngineAddress {
   private static HikariDataSource addressOf(@Nullable DataSource source) {
     if (source == null) {
       throw new ConfigurationException(
-          "the engine needs a database, and the application has no primary data source; add spring-boot-starter-jdbc with H2 or PostgreSQL, or "
+          "the engine needs a database, and the application has no primary data source; add spring-boot-starter-jdbc with a driver, or "
               + SET_URL,
           null);
     }
@@ -90,8 +90,13 @@ final class EngineAddress {
                   own.username() == null && own.password() == null
                       ? from.getPassword()
                       : own.password()));
-    } else if (url.startsWith(POSTGRESQL)) {
-      requireApart(from, settings.schema());
+    } else if (Dialect.of(url) == Dialect.POSTGRESQL || Dialect.of(url) == Dialect.MYSQL) {
+      if (Dialect.of(url) == Dialect.POSTGRESQL) {
+        requireApart(from, settings.schema());
+      }
+      if (from.getDriverClassName() != null) { // a wrapping driver may not register itself
+        to.setDriverClassName(from.getDriverClassName());
+      }
       to.setJdbcUrl(url);
       to.getDataSourceProperties().putAll(from.getDataSourceProperties());
     } else {
@@ -131,7 +136,7 @@ final class EngineAddress {
 
   private static ConfigurationException unsupported(String url) {
     return new ConfigurationException(
-        "the engine keeps its tasks in PostgreSQL or an embedded H2, not in %s; %s"
+        "the engine keeps its tasks in PostgreSQL, MySQL, MariaDB or an embedded H2, not in %s; %s"
             .formatted(url.replaceFirst("(//|@|[?;]).*", ""), SET_URL),
         null);
   }

@@ -1,5 +1,6 @@
 package dev.warren.engine.embed;
 
+import dev.warren.engine.db.DatabaseSettings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
@@ -7,8 +8,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * The settings of an engine inside an application ({@code warren.engine.*}).
  *
  * @param enabled whether this process runs the engine. Default: true
- * @param schema the schema of the engine's tables in PostgreSQL. The engine creates it.
- *     Applications share a store only if they set it. Default: warren
+ * @param schema the schema of the engine's tables in PostgreSQL, or the prefix of their names in
+ *     MySQL. Applications share a store only if they set it. Default: warren
  * @param poolSize how many connections the engine may open to its database. At least 6. Default: 10
  */
 @ConfigurationProperties("warren.engine")
@@ -22,7 +23,7 @@ public record EngineSettings(Boolean enabled, String schema, Integer poolSize, A
       @Nullable Integer poolSize,
       @Nullable Address datasource) {
     this.enabled = enabled == null || enabled;
-    this.schema = schema == null ? "warren" : schema;
+    this.schema = schema == null ? DatabaseSettings.DEFAULT_SCHEMA : schema;
     this.poolSize = poolSize == null ? 10 : poolSize;
     this.datasource = datasource == null ? new Address(null, null, null) : datasource;
     if (!this.schema.matches("[a-z_][a-z0-9_]{0,62}")) {
@@ -40,8 +41,8 @@ public record EngineSettings(Boolean enabled, String schema, Integer poolSize, A
   /**
    * Where the engine keeps its tables.
    *
-   * @param url the JDBC URL of the engine's database, PostgreSQL or H2. Default: the application's
-   *     PostgreSQL, or a second H2 beside the application's
+   * @param url the JDBC URL of the engine's database. Default: the application's, or a second H2
+   *     beside the application's
    * @param username the engine's user in that database. Default: the application's, unless the URL
    *     is set
    * @param password the password of that user. Default: the application's, unless the URL or the

@@ -14,15 +14,17 @@ import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Silent;
 import dev.warren.wire.step.Unfinished;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.springframework.core.NestedExceptionUtils;
 
 /** The store of an engine that does not run. A rehearsal reads it as it is, without a migration. */
 final class ReadOnlyStore implements RehearsalSource {
-  private static final String HAS_TABLES =
-      "select count(*) > 0 from information_schema.tables where table_schema = current_schema and table_name = 'task'";
+  /** The SQL states of a missing table on PostgreSQL, MySQL and H2. */
+  private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S04");
 
   /** Ahead of the database's clock, so that the first page has the newest tasks. */
   private static final Clock AHEAD = Clock.offset(Clock.systemUTC(), Duration.ofDays(1));
@@ -44,11 +46,22 @@ final class ReadOnlyStore implements RehearsalSource {
   @Override
   public Unfinished unfinished(List<String> queues, String cursor) {
     try {
-      return database.read(() -> database.sql(HAS_TABLES).query(Boolean.class).single())
-          ? tasks.page(queues, cursor)
-          : new Unfinished(List.of(), null, List.of());
+      return hasTables() ? tasks.page(queues, cursor) : new Unfinished(List.of(), null, List.of());
     } catch (StoreUnavailableException e) {
       throw new EngineUnavailableException(explain(e));
+    }
+  }
+
+  private boolean hasTables() {
+    try {
+      database.read(() -> database.exists("select 1 from task where 1 = 0"));
+      return true;
+    } catch (StoreUnavailableException e) {
+      if (NestedExceptionUtils.getMostSpecificCause(e) instanceof SQLException cause
+          && NO_TABLE.contains(String.valueOf(cause.getSQLState()))) {
+        return false;
+      }
+      throw e;
     }
   }
 

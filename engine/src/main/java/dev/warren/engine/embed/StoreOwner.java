@@ -13,7 +13,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * The application that a store on PostgreSQL belongs to. Two applications on one database find the
+ * The application that a store on a server belongs to. Two applications on one database find the
  * same default schema, and would run each other's tasks. So the first one to start keeps the store,
  * and another one may join only by naming the schema. Each component is empty if it is unknown.
  *

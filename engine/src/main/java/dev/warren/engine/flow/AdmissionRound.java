@@ -3,6 +3,7 @@ package dev.warren.engine.flow;
 import dev.warren.engine.FailPoint;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRequests.Request;
 import dev.warren.engine.task.AfterCommit;
@@ -122,13 +123,18 @@ public final class AdmissionRound {
 
   /** Returns false if another engine has the lock. */
   static boolean lockForRound(Database database) {
+    if (database.dialect() == Dialect.MYSQL) { // as SHORT_STANDSTILL, until the transaction ends
+      database.sql("set wait_timeout = 2").update();
+    }
     return lock(database, PLAIN_INDEX_SCANS + SHORT_STANDSTILL, " skip locked");
   }
 
   private static boolean lock(Database database, String settings, String mode) {
     String sql = "select %s from admission_lock where one = 1 for update%s";
     return database.exists(
-        database.isPostgres() ? sql.formatted(settings, mode) : sql.formatted("one", ""));
+        sql.formatted(
+            database.isPostgres() ? settings : "one",
+            database.dialect() == Dialect.H2 ? "" : mode));
   }
 
   /** When a round may have work. Takes no lock. */

@@ -316,7 +316,8 @@ public final class GroupLifecycle {
     database
         .standalone(
 """
-update task set retried_as = (select id from task where group_id = :retry and first_item = 0)
+update task set retried_as = (select id from
+                (select id from task where group_id = :retry and first_item = 0 limit 1) first_part)
 where group_id = :source and state <> 'SUCCEEDED' and retried_as is null
 """)
         .param("retry", retry)

@@ -80,9 +80,9 @@ public final class ErrorGroups {
 
   private static final String DELETE_UNUSED =
       """
-      delete from error_group g
-      where not exists (select 1 from task t where t.error_fingerprint = g.fingerprint)
-        and not exists (select 1 from item_error i where i.fingerprint = g.fingerprint) and
+      delete from error_group
+      where not exists (select 1 from task t where t.error_fingerprint = error_group.fingerprint)
+        and not exists (select 1 from item_error i where i.fingerprint = error_group.fingerprint) and
       """;
 
   private static final String FORGET_OLD = DELETE_UNUSED + "last_seen < :before";
@@ -90,8 +90,8 @@ public final class ErrorGroups {
   private static final String FORGET_MANY =
       """
       delete from error_group where last_seen < (
-        select last_seen from error_group order by last_seen desc offset :most rows
-        fetch first 1 rows only)
+        select last_seen from (
+          select last_seen from error_group order by last_seen desc limit 1 offset :most) last_kept)
       """;
 
   private final Database database;

@@ -65,7 +65,7 @@ public final class TaskSeries implements OldRows {
 
   private static final String POINTS =
       """
-      select (bucket - %s) / %s as point, %s as name, sum(tasks) as tasks, string_agg(%s, ' ') as times
+      select floor((bucket - %s) / %s) as point, %s as name, sum(tasks) as tasks, string_agg(%s, ' ') as times
       from task_series %s and outcome = any(:outcomes) %s group by point, name
       """;
 
@@ -119,7 +119,7 @@ public final class TaskSeries implements OldRows {
    */
   public List<Point> read(SeriesQuery query) {
     TaskConditions conditions =
-        new TaskConditions(withDigests(query.filter()), database.isPostgres());
+        new TaskConditions(withDigests(query.filter()), database.dialect().hasFastLike());
     String chosen =
         (query.by() == Dimension.WORKER ? "and worker <> ''" : "") + conditions.others();
     String sql =

@@ -5,6 +5,7 @@ import dev.warren.WarrenException.OutcomeUnknownException;
 import dev.warren.concurrent.Gathering;
 import dev.warren.concurrent.Threads;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.NotAcceptedException;
@@ -80,7 +81,8 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
     this.requests = requests;
     this.watches = watches;
     this.hasFallback = hasFallback;
-    this.callersMayWrite = database.isPostgres(); // an interrupt would close a file of H2
+    this.callersMayWrite =
+        database.dialect() != Dialect.H2; // an interrupt would close a file of H2
     this.commits =
         new GroupCommit<>(
             "warren-own-intake",

@@ -241,7 +241,7 @@ public final class ObservedTasks implements OldRows {
     database
         .standalone(
             "select submitted_at from observed_task order by submitted_at desc"
-                + " offset :most rows fetch first 1 rows only")
+                + " limit 1 offset :most")
         .param("most", MOST)
         .query((row, index) -> TaskRows.instant(row, "submitted_at"))
         .optional()

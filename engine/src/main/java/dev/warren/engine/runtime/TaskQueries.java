@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads tasks and groups from H2 or PostgreSQL. Thread-safe. */
+/** Reads tasks and groups from the store. Thread-safe. */
 public final class TaskQueries implements QueryStore {
   private final Database database;
   private final TaskReads reads;

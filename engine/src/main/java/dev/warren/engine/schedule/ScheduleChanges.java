@@ -266,10 +266,10 @@ final class ScheduleChanges {
   private void trimRuns(List<String> schedules) {
     database.batch(
         "delete from schedule_run where schedule_id = ? and outcome <> 'BUFFERED' and tick <"
-            + " (select tick from schedule_run where schedule_id = ? order by tick desc"
+            + " (select tick from (select tick from schedule_run where schedule_id = ? order by tick desc"
             + " limit 1 offset "
             + MOST_RUNS
-            + ")",
+            + ") last_kept)",
         schedules,
         (to, id) -> to.text(id).text(id));
   }

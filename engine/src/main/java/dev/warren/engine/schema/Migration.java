@@ -1,6 +1,8 @@
 package dev.warren.engine.schema;
 
 import dev.warren.concurrent.Threads;
+import dev.warren.engine.db.DatabaseSettings;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.time.Backoff;
 import dev.warren.time.RetryLoop;
@@ -45,46 +47,48 @@ final class Migration implements DisposableBean {
   private static final String NOT_PERMITTED = "42501";
   private static final String NO_SUCH_DATABASE = "3D000";
 
-  private static final Set<String> LOCKED = Set.of("55P03", "40P01");
+  private static final Set<String> LOCKED = Set.of("55P03", "40P01", "40001");
 
   private final String url;
   private final String settings;
+  private final @Nullable Dialect dialect;
+  private final @Nullable String schema;
+  private final long maxValueBytes;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
-   * @param url the URL of the database, for messages
-   */
-  Migration(String url) {
-    this(url, "spring.datasource");
-  }
-
-  /**
+   * Prepares the migration of a database.
+   *
    * @param settings the prefix of the settings that name the database, for messages
+   * @param maxValueBytes the size of the largest value that the store has to keep
    */
-  Migration(String url, String settings) {
+  Migration(String url, String settings, long maxValueBytes) {
     this.settings = settings;
     this.url = url.replaceFirst("[?].*", "");
+    this.dialect = Dialect.of(url);
+    this.schema = DatabaseSettings.schemaOf(url);
+    this.maxValueBytes = maxValueBytes;
   }
 
   /** Adds the migrations: those for all databases, and those for this one. */
   FluentConfiguration configure(FluentConfiguration flyway) {
-    if (vendor().equals("postgresql")) {
+    if (dialect == Dialect.POSTGRESQL) {
       flyway.callbacks(new MigrationLockTimeout());
+      if (schema != null) {
+        flyway.schemas(schema);
+      }
     }
     return flyway
         .locations(
             "classpath:dev/warren/engine/migration",
-            "classpath:dev/warren/engine/migration-" + vendor())
+            "classpath:dev/warren/engine/migration-"
+                + (dialect == Dialect.H2 ? "h2" : "postgresql"))
         .javaMigrations(
             new V22__sizes_and_error_groups(),
             new V38__hashes_of_named_keys(),
             new V42__steps_without_suffixes(),
             new V45__errors_of_stored_chunks(),
             new V46__winners_and_strict_code());
-  }
-
-  private String vendor() {
-    return url.startsWith("jdbc:h2:") ? "h2" : "postgresql";
   }
 
   void migrate(Flyway flyway) {
@@ -135,7 +139,15 @@ final class Migration implements DisposableBean {
                     ? "warren.producer.data to another folder, or "
                     : "")
                 + settings
-                + ".url to a PostgreSQL database, which several can share.");
+                + ".url to a database server, which several can share.");
+      }
+      if (state.equals(DatabaseSettings.UNFIT)) {
+        throw wrongSetting(String.valueOf(cause.getMessage()));
+      }
+      if (state.equals(NOT_PERMITTED) && dialect == Dialect.MYSQL) {
+        throw wrongSetting(
+            "The user may not create or use the store's tables (%s). Grant it SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX and REFERENCES on this database, or set %s.username to another user."
+                .formatted(cause.getMessage(), settings));
       }
       if (state.startsWith(NOT_AUTHORIZED)) {
         throw wrongSetting(
@@ -182,15 +194,26 @@ final class Migration implements DisposableBean {
   }
 
   private void migrateAndLog(Flyway flyway) {
-    if (vendor().equals("postgresql")) {
-      requireUnicode(flyway.getConfiguration().getDataSource());
+    DataSource source = flyway.getConfiguration().getDataSource();
+    if (dialect == Dialect.MYSQL) {
+      int pending = MySqlMigrations.pending(source, maxValueBytes);
+      if (pending > 0) {
+        migrateAndLog(pending, () -> MySqlMigrations.migrate(source));
+      }
+      return;
     }
-    int pending = flyway.info().pending().length;
+    if (dialect == Dialect.POSTGRESQL) {
+      requireUnicode(source);
+    }
+    migrateAndLog(flyway.info().pending().length, flyway::migrate);
+  }
+
+  private void migrateAndLog(int pending, Runnable migration) {
     if (pending > 0) {
       log.info("Migrating the database's tables: {} steps; this may take a while", pending);
     }
     long began = System.nanoTime();
-    migrateAroundLocks(flyway);
+    migrateAroundLocks(migration);
     if (pending > 0) {
       log.info(
           "Migrated the database's tables in {} s",
@@ -198,15 +221,15 @@ final class Migration implements DisposableBean {
     }
   }
 
-  private void migrateAroundLocks(Flyway flyway) {
+  private void migrateAroundLocks(Runnable migration) {
     new RetryLoop(LONGEST_PAUSE, LONGEST_PAUSE)
         .on(e -> e instanceof FlywayException failure && isLocked(sqlCause(failure)))
         .pausingWith(time -> {
           log.warn(
-              "An open transaction keeps a table of the store from being migrated; trying again. pg_stat_activity shows it");
+              "An open transaction keeps a table of the store from being migrated; trying again. pg_stat_activity or SHOW PROCESSLIST shows it");
           return !closed.await(time.toMillis(), TimeUnit.MILLISECONDS);
         })
-        .run(flyway::migrate);
+        .run(migration::run);
   }
 
   private static boolean isLocked(@Nullable SQLException cause) {

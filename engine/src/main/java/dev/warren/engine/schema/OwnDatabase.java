@@ -21,39 +21,38 @@ public final class OwnDatabase implements AutoCloseable {
   private final HikariDataSource pool;
   private final Migration migration;
 
-  private OwnDatabase(HikariDataSource pool) {
+  private OwnDatabase(HikariDataSource pool, long maxValueBytes) {
     this.pool = pool;
-    this.migration = new Migration(pool.getJdbcUrl(), "warren.engine.datasource");
+    this.migration = new Migration(pool.getJdbcUrl(), "warren.engine.datasource", maxValueBytes);
   }
 
   /**
    * Starts a pool and migrates the tables. Blocks for that, unless the database is unavailable.
    *
-   * @param pool has an address of H2 or PostgreSQL and a size, and has not been used
-   * @param schema for the tables and their history on PostgreSQL
+   * @param pool has an address and a size, and has not been used
+   * @param schema for the tables and their history on PostgreSQL; their prefix on MySQL
+   * @param maxValueBytes the size of the largest value that the store has to keep
    */
-  public static OwnDatabase open(HikariDataSource pool, String schema) {
+  public static OwnDatabase open(HikariDataSource pool, String schema, long maxValueBytes) {
     boolean isH2 = pool.getJdbcUrl().startsWith("jdbc:h2:");
     pool.setJdbcUrl(storeUrl(pool.getJdbcUrl(), schema));
     pool.setPoolName("warren-store");
     pool.setConnectionTimeout(CONNECTION_MILLIS);
     pool.setValidationTimeout(VALIDATION_MILLIS);
     pool.setInitializationFailTimeout(-1);
-    if (!isH2) { // each connection is a process of the server
+    if (!isH2) { // each connection is a process or a thread of the server
       pool.setMinimumIdle(MIN_IDLE);
       pool.setIdleTimeout(IDLE_MILLIS);
     }
-    OwnDatabase database = new OwnDatabase(pool);
+    OwnDatabase database = new OwnDatabase(pool, maxValueBytes);
     Runnable unmute = isH2 ? muteVersionWarning() : () -> {};
     try {
       DatabaseSettings.apply(pool);
-      DatabaseSettings.requireSchema(pool);
       DataSource patient = DatabaseSettings.withoutTimeout(pool);
       FluentConfiguration flyway =
           Flyway.configure(OwnDatabase.class.getClassLoader())
               .dataSource(Objects.requireNonNullElse(patient, pool));
-      database.migration.migrate(
-          database.migration.configure(isH2 ? flyway : flyway.schemas(schema)).load());
+      database.migration.migrate(database.migration.configure(flyway).load());
       return database;
     } catch (RuntimeException e) {
       database.close();
@@ -84,7 +83,7 @@ public final class OwnDatabase implements AutoCloseable {
     return url.startsWith("jdbc:h2:") ? DatabaseSettings.withNeeded(url) : inSchema(url, schema);
   }
 
-  /** The driver takes the last value of a parameter. */
+  /** The last value of the parameter counts; see {@link DatabaseSettings}. */
   private static String inSchema(String url, String schema) {
     return url + (url.contains("?") ? "&" : "?") + "currentSchema=" + schema;
   }

@@ -1,29 +1,40 @@
 package dev.warren.engine.schema;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.WarrenSettings;
 import dev.warren.engine.Standalone;
 import dev.warren.engine.db.DatabaseSettings;
+import java.util.Map;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
 
 /** Gives Spring Boot's data source ({@code spring.datasource.*}) and Flyway to the store. */
 @Standalone
 @Configuration(proxyBeanMethods = false)
 public class ProducerDatabase {
+  private static final String URL = "spring.datasource.url";
+  private static final String MYSQL = "jdbc:mysql:";
+
   @Bean
   FlywayMigrationStrategy storeMigrationStrategy(Migration migration) {
     return migration::migrate;
   }
 
   @Bean
-  Migration storeMigration(HikariDataSource source) {
-    return new Migration(String.valueOf(source.getJdbcUrl()));
+  Migration storeMigration(HikariDataSource source, ObjectProvider<WarrenSettings> settings) {
+    return new Migration(
+        String.valueOf(source.getJdbcUrl()),
+        "spring.datasource",
+        settings.stream().mapToLong(WarrenSettings::maxMessageBytes).max().orElse(0));
   }
 
   @Bean
@@ -40,10 +51,29 @@ public class ProducerDatabase {
 
   /** Runs before the pool is created. */
   @Bean
-  static BeanFactoryPostProcessor storeKindCheck(Environment environment) {
-    return beans ->
-        DatabaseSettings.requireSupported(
-            environment.getProperty("spring.datasource.url", "jdbc:h2:"));
+  static BeanFactoryPostProcessor storeKindCheck(ConfigurableEnvironment environment) {
+    return beans -> {
+      String url = environment.getProperty(URL, "jdbc:h2:");
+      DatabaseSettings.requireSupported(url);
+      if (url.startsWith(MYSQL) && !ClassUtils.isPresent("com.mysql.cj.jdbc.Driver", null)) {
+        environment
+            .getPropertySources()
+            .addFirst(new MapPropertySource("warren-mysql", Map.of(URL, forMariaDbDriver(url))));
+      }
+    };
+  }
+
+  /**
+   * The producer ships MariaDB's driver, because MySQL's is under the GPL. Unless the URL says
+   * otherwise, it encrypts without checking the certificate, as MySQL's driver would.
+   */
+  static String forMariaDbDriver(String url) {
+    String own = "jdbc:mariadb:" + url.substring(MYSQL.length());
+    return url.matches("(?i).*[?&](sslMode(?!=PREFERRED)|useSSL).*")
+        ? own
+        : own.replaceFirst("(?i)sslMode=PREFERRED&?", "")
+            + (own.contains("?") ? "&" : "?")
+            + "sslMode=trust";
   }
 
   /** Runs before the pool opens its first connection. */
@@ -54,7 +84,6 @@ public class ProducerDatabase {
       public Object postProcessBeforeInitialization(Object bean, String name) {
         if (bean instanceof HikariDataSource pool) {
           DatabaseSettings.apply(pool);
-          DatabaseSettings.requireSchema(pool);
         }
         return bean;
       }

@@ -46,7 +46,7 @@ public final class ScratchDatabase {
     // On a busy machine, H2 needs longer to load than a pool waits. The migration would then go on
     // in the background.
     new JdbcTemplate(new DriverManagerDataSource(pool.getJdbcUrl())).execute("select 1");
-    try (OwnDatabase database = OwnDatabase.open(pool, "")) {
+    try (OwnDatabase database = OwnDatabase.open(pool, "", 0)) {
       JdbcTemplate jdbc = new JdbcTemplate(database.pool());
       List<String> script =
           jdbc.query("script nopasswords nosettings", (row, index) -> row.getString(1));

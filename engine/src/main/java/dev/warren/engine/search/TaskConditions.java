@@ -40,17 +40,17 @@ public final class TaskConditions {
   private final String indexed;
   private final String others;
   private final boolean isOfTrace;
-  private final boolean isPostgres;
+  private final boolean hasFastLike;
 
-  public TaskConditions(TaskFilter filter, boolean isPostgres) {
-    this(filter, Set.of(), isPostgres);
+  public TaskConditions(TaskFilter filter, boolean hasFastLike) {
+    this(filter, Set.of(), hasFastLike);
   }
 
   /**
    * @param missing fields that the table does not have; they match nothing
    */
-  public TaskConditions(TaskFilter filter, Set<Field> missing, boolean isPostgres) {
-    this.isPostgres = isPostgres;
+  public TaskConditions(TaskFilter filter, Set<Field> missing, boolean hasFastLike) {
+    this.hasFastLike = hasFastLike;
     this.missing = missing;
     this.indexed = sql(filter, true);
     this.others = sql(filter, false);
@@ -268,10 +268,10 @@ public final class TaskConditions {
   private String matches(String column, String pattern) {
     String asText = column.equals("id") ? "cast(id as varchar)" : column;
     // H2's LIKE tries every way to spread a text over the wildcards.
-    if (!isPostgres && pattern.indexOf('*') != pattern.lastIndexOf('*')) {
+    if (!hasFastLike && pattern.indexOf('*') != pattern.lastIndexOf('*')) {
       return asText + " regexp " + parameter(Wildcards.regex(pattern));
     }
-    return asText + " like " + parameter(like(pattern)) + " escape '\\'";
+    return asText + " like " + parameter(like(pattern)) + " escape '!'";
   }
 
   private String between(String column, Object first, Object last) {
@@ -279,7 +279,7 @@ public final class TaskConditions {
   }
 
   private static String like(String pattern) {
-    return pattern.replace("\\", "\\\\").replace("%", "\\%").replace("_", "\\_").replace('*', '%');
+    return pattern.replace("!", "!!").replace("%", "!%").replace("_", "!_").replace('*', '%');
   }
 
   private String parameter(Object value) {

@@ -1,6 +1,7 @@
 package dev.warren.engine.search;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.StoredTask;
@@ -58,7 +59,7 @@ public final class TaskListing {
   /** A group has few parts beside all other tasks, and an index of its own. */
   private List<StoredTask> parts(TaskQuery query) {
     TaskConditions search =
-        new TaskConditions(query.search(), walk.missing(), database.isPostgres());
+        new TaskConditions(query.search(), walk.missing(), database.dialect().hasFastLike());
     Place before = query.before() == null ? Place.FIRST : query.before();
     return walk.bound(
             "select "
@@ -106,7 +107,10 @@ public final class TaskListing {
         PLANNED_ROWS.matcher(
             database
                 .sql("explain select 1 from %s where state = '%s'".formatted(walk.table(), state))
-                .query(String.class)
+                .query((row, index) ->
+                    database.dialect() == Dialect.MYSQL
+                        ? "rows=" + row.getLong("rows")
+                        : row.getString(1))
                 .list()
                 .toString());
     return rows.find() ? Integer.parseInt(rows.group(1)) : 0;

@@ -55,7 +55,7 @@ public record TaskWalk(
     if (states.isEmpty()) {
       return new FoundTasks(List.of(), null);
     }
-    TaskConditions search = new TaskConditions(filter, missing, database.isPostgres());
+    TaskConditions search = new TaskConditions(filter, missing, database.dialect().hasFastLike());
     String others = search.others() + more;
     Place end = others.isEmpty() ? null : end(search, states, before);
     String conditions =

@@ -52,6 +52,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -458,7 +459,9 @@ public abstract class BulkContract {
     for (List<String> index : List.of(List.of("id"), List.of("state", "submitted_at"))) {
       assertThat(
               new TextScan("task", "id", "state = 'QUEUED'", index)
-                  .idsContaining(tasks.database, "state", Set.of("UEUE", "absent")))
+                  .idsContaining(tasks.database, "state", Set.of("UEUE", "absent")).stream()
+                      .map(id -> UUID.fromString(id.toString()))
+                      .collect(Collectors.toSet()))
           .isEqualTo(Set.copyOf(ids));
     }
   }

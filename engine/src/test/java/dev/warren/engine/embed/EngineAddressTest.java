@@ -111,11 +111,10 @@ class EngineAddressTest {
   }
 
   @Test
-  void anApplicationOnMysqlNamesAnotherDatabaseWhichNeverGetsItsPassword() {
-    HikariDataSource application =
-        application("jdbc:mysql://127.0.0.1/shop?password=secret", "shop");
+  void anApplicationOnDb2NamesAnotherDatabaseWhichNeverGetsItsPassword() {
+    HikariDataSource application = application("jdbc:db2://127.0.0.1/shop?password=secret", "shop");
     assertThatThrownBy(() -> pool(DEFAULTS, application))
-        .hasMessageContainingAll("jdbc:mysql", "warren.engine.datasource.url")
+        .hasMessageContainingAll("jdbc:db2", "warren.engine.datasource.url")
         .hasMessageNotContaining("secret");
 
     HikariDataSource pool =

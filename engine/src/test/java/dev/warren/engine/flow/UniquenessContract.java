@@ -394,7 +394,7 @@ public abstract class UniquenessContract extends FlowFixture {
   }
 
   @Test
-  void aSeriesThatAnEarlierReleaseBeganGoesOnInItsLane() throws SQLException {
+  protected void aSeriesThatAnEarlierReleaseBeganGoesOnInItsLane() throws SQLException {
     String series = "'debounce':{'key':'d','quiet':5},'key':";
     UUID waiting = submit(series + "'a'");
     UUID hashOfFormat3 =
@@ -419,7 +419,7 @@ public abstract class UniquenessContract extends FlowFixture {
   }
 
   @Test
-  void aWorkflowOfAnEarlierReleaseKeepsItsKey() throws SQLException {
+  protected void aWorkflowOfAnEarlierReleaseKeepsItsKey() throws SQLException {
     UUID mail = submit(workflow("mail", 1));
     UUID hashOfFormat4 =
         Hash.uuid(

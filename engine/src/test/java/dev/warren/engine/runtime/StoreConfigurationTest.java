@@ -141,7 +141,7 @@ class StoreConfigurationTest {
   @ValueSource(
       strings = {
         "jdbc:derby:memory:x",
-        "jdbc:mysql://127.0.0.1/x?password=secret",
+        "jdbc:db2://127.0.0.1/x?password=secret",
         "jdbc:sqlserver://127.0.0.1;password=secret",
         "postgres://warren:secret@127.0.0.1/x"
       })
@@ -149,7 +149,7 @@ class StoreConfigurationTest {
     context
         .withPropertyValues("spring.datasource.url=" + url)
         .run(failed -> {
-          assertStopped(failed, "in H2 or in PostgreSQL");
+          assertStopped(failed, "in PostgreSQL, MySQL, MariaDB or H2");
           assertThat(failed.getStartupFailure()).message().doesNotContain("secret");
         });
   }

@@ -17,7 +17,7 @@ class OwnDatabaseTest {
     HikariDataSource pool = new HikariDataSource();
     pool.setJdbcUrl("jdbc:h2:mem:own-database");
 
-    OwnDatabase.open(pool, "").close();
+    OwnDatabase.open(pool, "", 0).close();
 
     assertThat(log.getAll()).doesNotContain("verified");
     assertThat(LoggerFactory.getLogger(Database.class).isWarnEnabled()).isTrue();

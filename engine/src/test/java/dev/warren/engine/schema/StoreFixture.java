@@ -140,7 +140,7 @@ public final class StoreFixture {
 
   /** Migrates as a producer does at its start. */
   public static void upgrade(DataSource source) {
-    Migration migration = new Migration("jdbc:" + vendor(source) + ":");
+    Migration migration = new Migration("jdbc:" + vendor(source) + ":", "spring.datasource", 0);
     migration.migrate(migration.configure(Flyway.configure().dataSource(source)).load());
   }
 

@@ -1,9 +1,11 @@
 package dev.warren.it.kit;
 
+import dev.warren.engine.db.Dialect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Set;
@@ -25,11 +27,17 @@ public final class StoredText {
     Set<String> places = new TreeSet<>();
     for (DataSource source : databases) {
       JdbcTemplate sql = new JdbcTemplate(source);
+      boolean isMysql =
+          Boolean.TRUE.equals(
+              sql.execute(
+                  (Connection one) -> Dialect.of(one.getMetaData().getURL()) == Dialect.MYSQL));
+      String quote = isMysql ? "`" : "\"";
       for (String table :
           sql.queryForList(
-              "select table_name from information_schema.tables where lower(table_schema) = 'public'",
+              "select table_name from information_schema.tables where lower(table_schema) = "
+                  + (isMysql ? "database()" : "'public'"),
               String.class)) {
-        if (sql.queryForList("select * from \"" + table + "\"").stream()
+        if (sql.queryForList("select * from " + quote + table + quote).stream()
             .flatMap(row -> row.values().stream())
             .map(value ->
                 value instanceof byte[] bytes

@@ -13,6 +13,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.springframework.util.FileSystemUtils;
 
@@ -20,14 +22,16 @@ import org.springframework.util.FileSystemUtils;
  * A private server of the installed MySQL or MariaDB, which all test classes of this JVM share.
  * Without the program a test is skipped with a line that says so; with {@code CI=true} it fails.
  */
-public final class TestMysql {
+public final class TestMysql implements AutoCloseable {
   /** May do everything, and has no password. */
   public static final String USER = "root";
 
-  /** The two servers. The system property {@code warren.test.<name>} names another program. */
+  /** The servers. The system property {@code warren.test.<name>} names another program. */
   public enum Kind {
     MYSQL("/opt/mysql-8.4/bin/mysqld"),
-    MARIADB("/usr/sbin/mariadbd");
+    MARIADB("/usr/sbin/mariadbd"),
+    /** With MariaDB's driver, as the producer reaches MySQL. */
+    MYSQL_9("/opt/mysql-9/bin/mysqld");
 
     private final String program;
 
@@ -44,6 +48,8 @@ public final class TestMysql {
 
   private final Kind kind;
   private final int port = FreePort.next();
+  private final List<String> command = new ArrayList<>();
+  private volatile @Nullable LoggedProcess process;
 
   private TestMysql(Kind kind) {
     this.kind = kind;
@@ -51,10 +57,11 @@ public final class TestMysql {
 
   /** The server of a kind; the first caller waits for its start. */
   public static synchronized TestMysql shared(Kind kind) {
-    return SHARED.computeIfAbsent(kind, TestMysql::started);
+    return SHARED.computeIfAbsent(kind, TestMysql::own);
   }
 
-  private static TestMysql started(Kind kind) {
+  /** Starts a server of the caller's own, to be killed and closed. */
+  public static TestMysql own(Kind kind) {
     Path program = Path.of(System.getProperty("warren.test." + kind.vendor(), kind.program));
     if (!Files.isExecutable(program)) {
       String message =
@@ -73,19 +80,19 @@ public final class TestMysql {
   }
 
   private void start(Path program, Path base) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                program.toString(),
-                "--no-defaults",
-                "--user=" + System.getProperty("user.name"),
-                "--datadir=" + Files.createDirectory(base.resolve("data")),
-                "--innodb-flush-log-at-trx-commit=0",
-                "--innodb-doublewrite=0",
-                "--performance-schema=OFF",
-                "--skip-log-bin"));
+    command.addAll(
+        List.of(
+            program.toString(),
+            "--no-defaults",
+            "--user=" + System.getProperty("user.name"),
+            "--datadir=" + Files.createDirectory(base.resolve("data")),
+            "--innodb-flush-log-at-trx-commit=2",
+            "--innodb-doublewrite=0",
+            "--performance-schema=OFF",
+            "--default-time-zone=+09:30",
+            "--skip-log-bin"));
     List<String> initialize = new ArrayList<>(command);
-    if (kind == Kind.MYSQL) {
+    if (kind != Kind.MARIADB) {
       initialize.add("--initialize-insecure");
       command.add("--mysqlx=OFF");
     } else {
@@ -102,13 +109,19 @@ public final class TestMysql {
     command.addAll(
         List.of(
             "--bind-address=127.0.0.1", "--port=" + port, "--socket=" + base.resolve("socket")));
-    LoggedProcess server = LoggedProcess.start(kind.vendor(), new ProcessBuilder(command));
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(() -> {
-              server.destroyTree();
+              close();
               FileSystemUtils.deleteRecursively(base.toFile());
             }));
+    start();
+  }
+
+  /** Starts it again after {@link #close}, on the same port with its data. */
+  public void start() {
+    LoggedProcess server = LoggedProcess.start(kind.vendor(), new ProcessBuilder(command));
+    process = server;
     Deadline.await(
         kind + " answers on port " + port,
         Deadline.BROKER_START,
@@ -122,12 +135,24 @@ public final class TestMysql {
         });
   }
 
-  /** Makes an empty database; its JDBC URL. */
+  /** Ends it as a crash does. Its data stay until the JVM ends. */
+  @Override
+  public void close() {
+    Optional.ofNullable(process).ifPresent(LoggedProcess::destroyTree);
+  }
+
+  /**
+   * Makes an empty database, the only place where {@link TestPostgres#USER} has rights; its URL.
+   */
   public String newDatabase() {
     String name = TestBroker.uniqueName("db").replace('-', '_');
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("create database " + name);
+      statement.execute(
+          "create user if not exists %s identified by '%s'"
+              .formatted(TestPostgres.USER, TestPostgres.PASSWORD));
+      statement.execute("grant all on %s.* to %s".formatted(name, TestPostgres.USER));
     } catch (SQLException e) {
       throw new IllegalStateException("database " + name + " could not be made", e);
     }
@@ -135,8 +160,12 @@ public final class TestMysql {
   }
 
   private String url(String database) {
-    return "jdbc:%s://127.0.0.1:%d/%s?sslMode=%s"
-        .formatted(kind.vendor(), port, database, kind == Kind.MYSQL ? "DISABLED" : "disable");
+    return "jdbc:%s://127.0.0.1:%d/%s?sslMode=%s&allowPublicKeyRetrieval=true"
+        .formatted(
+            kind == Kind.MYSQL ? "mysql" : "mariadb",
+            port,
+            database,
+            kind == Kind.MYSQL ? "DISABLED" : "disable");
   }
 
   private Connection connect() throws SQLException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
+import dev.warren.it.kit.TestMysql;
 import dev.warren.it.kit.TestPostgres;
 import dev.warren.it.kit.Turn;
 import java.io.IOException;
@@ -66,6 +67,18 @@ class ModelTest {
   @Tag(Ci.SLOW)
   void noProgramBreaksARuleOnThreeInstancesWithoutRabbitMq(@TempDir Path blobs) throws IOException {
     check(TestPostgres.shared()::newDatabase, blobs, false);
+  }
+
+  @Test
+  @Tag(Ci.SLOW)
+  void noProgramBreaksARuleOnThreeInstancesOnMysql(@TempDir Path blobs) throws IOException {
+    check(TestMysql.shared(TestMysql.Kind.MYSQL)::newDatabase, blobs, false);
+  }
+
+  @Test
+  @Tag(Ci.SLOW)
+  void noProgramBreaksARuleOnMariaDb(@TempDir Path blobs) throws IOException {
+    check(TestMysql.shared(TestMysql.Kind.MARIADB)::newDatabase, blobs, true);
   }
 
   private void check(Supplier<String> newDatabase, Path blobs, boolean hasRabbitMq)

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -33,7 +35,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -62,6 +63,7 @@ final class Site implements AutoCloseable {
   final ModelTasks worker;
   final Bank bank = new Bank();
   final TransactionTemplate transaction;
+  private final HikariDataSource storePool;
   private final JdbcTemplate store;
   private final Path blobs;
   private final EmbeddedProducer engine;
@@ -87,9 +89,10 @@ final class Site implements AutoCloseable {
     settings.forEach(producer::set);
     engine = producer.startEmbedded();
     rest = engine.rest();
-    store =
-        new JdbcTemplate(
-            new DriverManagerDataSource(url, TestPostgres.USER, TestPostgres.PASSWORD));
+    storePool = StoreFixture.pool(url, TestPostgres.USER, TestPostgres.PASSWORD);
+    storePool.setMinimumIdle(0);
+    storePool.setConnectionTimeout(Deadline.TASK.toMillis());
+    store = new JdbcTemplate(storePool);
 
     pool.setJdbcUrl(newDatabase.get());
     pool.setUsername(TestPostgres.USER);
@@ -110,7 +113,7 @@ final class Site implements AutoCloseable {
       settings.put("warren.engine.datasource.url", url);
       settings.put("warren.engine.datasource.username", TestPostgres.USER);
       settings.put("warren.engine.datasource.password", TestPostgres.PASSWORD);
-      settings.put("warren.engine.schema", "public");
+      settings.put("warren.engine.schema", Dialect.of(url) == Dialect.MYSQL ? "warren" : "public");
       settings.put("warren.worker.concurrency", SLOTS / INSTANCES);
       for (int i = 0; i < INSTANCES; i++) {
         start(settings, Application.class, Engine.class);
@@ -174,6 +177,7 @@ final class Site implements AutoCloseable {
   public void close() {
     instances.forEach(AnnotationConfigApplicationContext::close);
     pool.close();
+    storePool.close();
     engine.close();
   }
 }

@@ -9,8 +9,8 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPgBouncer;
 import dev.warren.it.kit.TestPostgres;
-import java.io.IOException;
 import java.sql.DriverManager;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,12 +93,19 @@ class PostgresRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "ignore_startup_parameters = search_path"})
-  void aPoolerThatRefusesOrDropsTheSchemaStopsTheStart(String setting) throws IOException {
+  void behindPgBouncerTasksRunAndTheApplicationsTablesStayAsTheyAre(String setting)
+      throws Exception {
+    String url = TestPostgres.shared().newDatabase();
+    jdbc(url).execute("create table task (own int); insert into task values (7)");
     try (TestPgBouncer bouncer = new TestPgBouncer(TestPostgres.shared(), setting);
-        Instance one = new Instance(bouncer.to(TestPostgres.shared().newDatabase()))) {
-      assertThatThrownBy(one::start)
-          .hasStackTraceContaining("PgBouncer")
-          .hasStackTraceContaining("warren.engine.datasource.url");
+        Instance one = new Instance(bouncer.to(url)).start()) {
+      assertThat(one.result(one.tasks().enqueue(Chores.JOURNEY.with("tag", 1)))).isEqualTo("tag");
     }
+    assertThat(jdbc(url).queryForList("select * from task")).containsExactly(Map.of("own", 7));
+    assertThat(
+            jdbc(url)
+                .queryForList(
+                    "select tablename from pg_tables where schemaname = 'public'", String.class))
+        .containsExactlyInAnyOrder("task", "effect", "warren_outbox", "warren_once");
   }
 }

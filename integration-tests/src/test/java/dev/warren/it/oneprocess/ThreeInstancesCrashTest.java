@@ -67,6 +67,9 @@ class ThreeInstancesCrashTest {
   /** A fault of one process, or of the database. */
   private record Failure(Fault fault, long pid, long begin, long end) {}
 
+  /** A database server that the test may kill. */
+  record OwnServer(String url, Runnable kill, Runnable start, AutoCloseable all) {}
+
   private enum Kind {
     PLAIN("plain", 300, Map.of()),
     LONG("plain", 3_000, Map.of()),
@@ -93,7 +96,7 @@ class ThreeInstancesCrashTest {
   }
 
   private final long seed = Turn.seed("warren.instances.seed");
-  private final TestPostgres database = TestPostgres.own();
+  private final OwnServer database = startDatabase();
   private final ExecutorService caller = Executors.newSingleThreadExecutor();
   private final List<ShopProcess> started = new ArrayList<>();
   private final List<ShopProcess> serving = new CopyOnWriteArrayList<>();
@@ -104,10 +107,10 @@ class ThreeInstancesCrashTest {
   @TempDir private Path folder;
 
   @AfterEach
-  void stopAll() {
+  void stopAll() throws Exception {
     caller.shutdownNow();
     started.forEach(ShopProcess::close);
-    database.close();
+    database.all.close();
   }
 
   @Test
@@ -129,6 +132,11 @@ class ThreeInstancesCrashTest {
     load.get();
 
     judge();
+  }
+
+  OwnServer startDatabase() {
+    TestPostgres server = TestPostgres.own();
+    return new OwnServer(server.url(), server::kill9, server::start, server);
   }
 
   Map<String, String> brokerSettings() {
@@ -230,9 +238,9 @@ class ThreeInstancesCrashTest {
         serving.add(victim);
       }
       case SHORT_OUTAGE, LONG_OUTAGE -> {
-        database.kill9();
+        database.kill.run();
         Thread.sleep(Duration.ofSeconds(fault == Fault.SHORT_OUTAGE ? 4 : 14).toMillis());
-        database.start();
+        database.start.run();
         note(fault, 0, begin);
       }
       case DEPLOYMENT -> {

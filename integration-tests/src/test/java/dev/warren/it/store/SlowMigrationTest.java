@@ -67,7 +67,7 @@ class SlowMigrationTest {
       pool.setPassword(TestPostgres.PASSWORD);
 
       CompletableFuture<Void> migrated =
-          CompletableFuture.runAsync(() -> OwnDatabase.open(pool, "public").close());
+          CompletableFuture.runAsync(() -> OwnDatabase.open(pool, "public", 0).close());
       Deadline.await(
           "the migration waits",
           Deadline.TASK,

@@ -1,0 +1,96 @@
+package dev.warren.engine.db;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+
+/** Connections to MySQL or MariaDB, with either's driver, that take the store's SQL. */
+final class MySqlConnections extends LocalLoginTimeout {
+  /** Options of the two drivers that the store depends on. Each ignores those of the other. */
+  static final Map<String, String> OPTIONS =
+      Map.ofEntries(
+          Map.entry("characterEncoding", "UTF-8"),
+          Map.entry("characterSetResults", "UTF-8"),
+          Map.entry("connectionCollation", "utf8mb4_bin"),
+          // An update counts the rows that it has found, also in a batch.
+          Map.entry("useAffectedRows", "false"),
+          Map.entry("useBulkStmts", "false"),
+          // Most texts are sent once; see MySqlTemplate.
+          Map.entry("useServerPrepStmts", "false"),
+          Map.entry("useCursorFetch", "false"),
+          Map.entry("rewriteBatchedStatements", "true"),
+          Map.entry("continueBatchOnError", "false"),
+          Map.entry("useLocalSessionState", "true"),
+          // A session that the driver opens in silence would lack its settings and its locks.
+          Map.entry("autoReconnect", "false"),
+          Map.entry("transactionReplay", "false"),
+          Map.entry("queriesBeforeRetrySource", "0"),
+          Map.entry("secondsBeforeRetrySource", "0"));
+
+  /** A name has 64 characters, and that of a foreign key begins with its table's. */
+  private static final int MAX_PREFIX = 40;
+
+  private final String schema;
+  private final Map<String, MySqlTranslator> translators = new ConcurrentHashMap<>();
+
+  /**
+   * @param schema the prefix of the tables' names
+   */
+  MySqlConnections(DataSource driver, String schema) {
+    super(driver);
+    this.schema = schema;
+  }
+
+  @Override
+  public Connection getConnection() throws SQLException {
+    try {
+      return prepared(super.getConnection());
+    } catch (SQLException e) {
+      throw MySqlSession.withStandardState(e);
+    }
+  }
+
+  @Override
+  public Connection getConnection(String user, String password) throws SQLException {
+    try {
+      return prepared(super.getConnection(user, password));
+    } catch (SQLException e) {
+      throw MySqlSession.withStandardState(e);
+    }
+  }
+
+  private Connection prepared(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      MySqlServer server = MySqlServer.read(statement);
+      requireFit(server, connection);
+      statement.execute(server.sessionSettings());
+      // The default, REPEATABLE READ, also locks gaps, and hides what a lock has waited for.
+      statement.execute("set session transaction isolation level read committed");
+      MySqlTranslator translator =
+          translators.computeIfAbsent(server.collation(), its -> new MySqlTranslator(schema, its));
+      return JdbcProxies.of(
+          Connection.class, new MySqlSession(connection, translator, server.idleSeconds()));
+    } catch (SQLException | RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private void requireFit(MySqlServer server, Connection connection) throws SQLException {
+    String refusal = server.refusal();
+    if (Objects.toString(connection.getCatalog(), "").isEmpty()) {
+      refusal = "The URL names no database. Add one, as in jdbc:mysql://host:3306/name.";
+    } else if (schema.length() > MAX_PREFIX) {
+      refusal =
+          "The names of the store's tables begin with '%s', which is too long for MySQL. Give warren.engine.schema at most %d characters."
+              .formatted(schema, MAX_PREFIX);
+    }
+    if (refusal != null) {
+      throw new SQLException(refusal, DatabaseSettings.UNFIT);
+    }
+  }
+}
