@@ -147,7 +147,7 @@ final class PostgresConnections extends LocalLoginTimeout {
         driver.setPropertyValue("prepareThreshold", 0); // no statement is kept, and so no plan
         if (!isPooled.getAndSet(true) && !isForFlyway) {
           log.info(
-              "The store is behind a pooler or proxy, so it keeps no prepared statements, and polls also while idle. The server's own address is faster");
+              "The store is behind a pooler or proxy, so the server plans each statement anew, and the engine polls also while idle. The server's own address is faster");
         }
       }
       if (isForFlyway) {

@@ -8,6 +8,7 @@ import dev.warren.engine.accept.TaskInserts.EarlierGroup;
 import dev.warren.engine.console.ProducerInstance;
 import dev.warren.engine.console.ProducerInstances;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.dispatch.OutboxClaims.Silent;
 import dev.warren.engine.history.ErrorGroup;
 import dev.warren.engine.history.ErrorGroup.Failures;
@@ -1171,8 +1172,10 @@ public abstract class TaskStoreContract {
     add(LEASE_END);
     add(LEASE_END);
 
+    // MySQL's estimate of the rest is always fresh.
+    int max = store.database.dialect() == Dialect.MYSQL ? Integer.MAX_VALUE : 2;
     assertThat(store.counts(2))
-        .containsEntry(TaskState.QUEUED, 2)
+        .hasEntrySatisfying(TaskState.QUEUED, count -> assertThat(count).isBetween(2, max))
         .containsEntry(TaskState.FAILED, 0);
   }
 

@@ -1,6 +1,7 @@
 package dev.warren.it.kit;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.util.ClassUtils;
 
 /** The example shop, with those of its libraries that a test chooses. */
 public final class ShopProcess extends AppProcess {
@@ -42,6 +44,20 @@ public final class ShopProcess extends AppProcess {
         "integration-tests/target/test-classes", main.getName(), leftOut, settings, jvmOptions);
   }
 
+  /** The shop has no driver for MySQL. */
+  private static Stream<Path> driverFor(Map<String, String> settings) {
+    return settings.getOrDefault("spring.datasource.url", "").startsWith("jdbc:mysql:")
+        ? Stream.of(
+            Path.of(
+                URI.create(
+                    ClassUtils.resolveClassName("com.mysql.cj.jdbc.Driver", null)
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toString())))
+        : Stream.empty();
+  }
+
   private static ShopProcess start(
       String classes,
       String main,
@@ -53,7 +69,7 @@ public final class ShopProcess extends AppProcess {
     try (Stream<Path> libraries =
         Files.list(AppCode.of(AppJar.EXAMPLE_SHOP).jar().resolveSibling("lib"))) {
       jars =
-          libraries
+          Stream.concat(libraries, driverFor(settings))
               .filter(jar -> !leftOut.matcher(jar.getFileName().toString()).matches())
               .map(Path::toString)
               .sorted()

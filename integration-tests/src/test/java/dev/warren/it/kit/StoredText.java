@@ -45,7 +45,7 @@ public final class StoredText {
                     : String.valueOf(value))
             .anyMatch(
                 value -> value.contains(text) || value.toLowerCase(Locale.ROOT).contains(hex))) {
-          places.add(table.toLowerCase(Locale.ROOT));
+          places.add(table.toLowerCase(Locale.ROOT).replaceFirst("^warren_(?!once|outbox)", ""));
         }
       }
     }
