@@ -98,7 +98,7 @@ class PostgresRulesTest {
     String url = TestPostgres.shared().newDatabase();
     jdbc(url).execute("create table task (own int); insert into task values (7)");
     try (TestPgBouncer bouncer = new TestPgBouncer(TestPostgres.shared(), setting);
-        Instance one = new Instance(bouncer.to(url)).start()) {
+        Instance one = new Instance(bouncer.to(url) + "?prepareThreshold=0").start()) {
       assertThat(one.result(one.tasks().enqueue(Chores.JOURNEY.with("tag", 1)))).isEqualTo("tag");
     }
     assertThat(jdbc(url).queryForList("select * from task")).containsExactly(Map.of("own", 7));

@@ -16,7 +16,7 @@ class ThreeInstancesBehindPgBouncerTest extends ThreeInstancesCrashTest {
     TestPostgres server = TestPostgres.own();
     TestPgBouncer bouncer = new TestPgBouncer(server, SETTINGS);
     return new OwnServer(
-        bouncer.to(server.url()),
+        bouncer.to(server.url()) + "?prepareThreshold=0", // for the application's own pool
         server::kill9,
         server::start,
         () -> {
