@@ -11,7 +11,6 @@ import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WorkerPool;
 import dev.warren.it.journal.Journal;
 import dev.warren.it.journal.JournalWorker;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.TestBroker;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +37,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES) // for the long run
 @Execution(ExecutionMode.CONCURRENT)
-@Tag(Ci.MAIN_JOB)
 class BoundTest {
 
   private static final Duration TIME =

@@ -14,6 +14,7 @@ import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
+import dev.warren.it.kit.ShortWaits;
 import dev.warren.it.kit.TaskApi;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
@@ -24,10 +25,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
 /** Whatever happens to a reply queue, no task is pending for ever and no result ever changes. */
 @Tag(Ci.MAIN_JOB)
+@ExtendWith(ShortWaits.class)
 class RepliesTest {
 
   private static final String QUEUE = TestBroker.uniqueName("replies");

@@ -7,6 +7,7 @@ import dev.warren.wire.codec.Causes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -443,6 +444,17 @@ public final class Database {
     StoreTemplate(DataSource source) {
       super(source);
       setQueryTimeout(STATEMENT_SECONDS);
+    }
+
+    /**
+     * H2 keeps the timeout for the whole session. Setting it again would empty the statement caches
+     * of all sessions, so that each statement is parsed twice.
+     */
+    @Override
+    protected void applyStatementSettings(Statement statement) throws SQLException {
+      if (statement.getQueryTimeout() != getQueryTimeout()) {
+        super.applyStatementSettings(statement);
+      }
     }
 
     /** Outside a transaction, a statement is one of its own. */

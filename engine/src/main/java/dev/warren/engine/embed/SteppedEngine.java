@@ -25,7 +25,6 @@ import dev.warren.engine.schema.ScratchDatabase;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.worker.WorkerRegistry;
-import dev.warren.transport.OwnEngine;
 import dev.warren.transport.Transport;
 import dev.warren.wire.Precondition;
 import dev.warren.wire.WireFormat;
@@ -52,6 +51,12 @@ public final class SteppedEngine implements AutoCloseable {
       "select next_at from schedule where next_at > :now order by next_at limit 1";
   private static final String HAS_TURNS =
       "select exists (select 1 from turn) or exists (select 1 from turn_request)";
+
+  // H2 parses the locking statements of the loops at each use, and these only once.
+  private static final String HAS_SCHEDULES = "select 1 from schedule limit 1";
+  private static final String HAS_RECIPIENTS = "select 1 from task_recipient limit 1";
+  private static final String HAS_DUE_PLANS = "select 1 from task where due_rank = -1 limit 1";
+  private static final String HAS_DUE_TASKS = "select 1 from task where publish_at <= ? limit 1";
 
   private final HikariDataSource pool;
   private final GenericApplicationContext context;
@@ -95,7 +100,7 @@ public final class SteppedEngine implements AutoCloseable {
       context.refresh();
       SteppedEngine engine = new SteppedEngine(pool, context, broker.clock());
       engine.stopLoops();
-      broker.ownEngine().started(engine.bean(OwnEngine.Door.class));
+
       return engine;
     } catch (RuntimeException | Error e) {
       ScratchDatabase.drop(pool);
@@ -137,15 +142,23 @@ public final class SteppedEngine implements AutoCloseable {
    */
   public boolean step(int window) throws InterruptedException {
     marker.flush();
-    schedules.fireDue();
+    if (exists(HAS_SCHEDULES)) {
+      schedules.fireDue();
+    }
     boolean hasAdmitted = admission.step(window);
-    boolean hasPublished = relay.step();
-    return forwarder.step() || hasAdmitted || hasPublished;
+    boolean hasPublished = exists(HAS_DUE_PLANS) && relay.step();
+    return (exists(HAS_RECIPIENTS) && forwarder.step()) || hasAdmitted || hasPublished;
+  }
+
+  private boolean exists(String query, Object... parameters) {
+    return database.read(() -> database.exists(query, parameters));
   }
 
   /** Claims due tasks for the room that the workers have. */
   public void claim() {
-    bean(ClaimLoop.class).step();
+    if (exists(HAS_DUE_TASKS, SqlValues.time(clock.instant()))) {
+      bean(ClaimLoop.class).step();
+    }
   }
 
   /** Lets the next step admit again what a limit has held back. */

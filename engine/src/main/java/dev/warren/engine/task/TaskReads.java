@@ -143,9 +143,11 @@ public final class TaskReads {
     return locking(ids, "", UnaryOperator.identity());
   }
 
-  /** As {@link #lock}, but fails after a second. */
+  /** As {@link #lock}, but fails after a second. H2 has only its own timeout for locks. */
   public List<Locked> lockSoon(Collection<UUID> ids) {
-    return locking(ids, "", statement -> statement.withQueryTimeout(1));
+    return database.isOfThisProcess()
+        ? lock(ids)
+        : locking(ids, "", statement -> statement.withQueryTimeout(1));
   }
 
   /** Locks those tasks that no other transaction has locked. */

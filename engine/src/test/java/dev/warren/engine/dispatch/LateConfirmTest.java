@@ -72,6 +72,7 @@ class LateConfirmTest {
             })
         .when(marker)
         .sent(any());
+    relay.readsRepliesFirst(() -> false);
     StoredTask task = StoredTask.submitted(id, "t", "q", TaskOptions.NONE, clock.instant(), null);
     store.add(List.of(NewRow.due(task, "[]", "{}")));
     relay.step();
