@@ -117,7 +117,7 @@ public final class EmbeddedWarren extends WarrenClient {
     if (markClosed()) {
       queues.close();
       stored.close();
-      endCalls("it may still run");
+      endCalls(transport.isInChild() ? "it may still run" : "it is dropped");
       events.close();
       Optional.ofNullable(port).ifPresent(TaskPort::close);
     }

@@ -17,6 +17,9 @@ public interface ItemPort {
    */
   End open(String name, QueueSettings settings);
 
+  /** Throws if the queues are out of reach now. Only a test causes that. */
+  default void requireReachable() {}
+
   /**
    * An item that has left its queue, and returns to it unless its end calls {@link End#done}.
    *

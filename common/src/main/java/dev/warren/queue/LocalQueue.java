@@ -46,6 +46,7 @@ final class LocalQueue<T> implements JoinableQueue<T> {
       Consumer<? super BoundedQueue<?>> whenClosed) {
     this.queue = queue;
     this.port = port;
+    port.requireReachable();
     this.end = port.open(queue.name(), queue.settings());
     this.wire = wire;
     this.isJoinable = isJoinable;
@@ -59,13 +60,13 @@ final class LocalQueue<T> implements JoinableQueue<T> {
 
   @Override
   public void put(@Nullable T item) throws InterruptedException {
-    requireNoInterrupt();
+    requireReady();
     end.put(pack(item), Long.MAX_VALUE);
   }
 
   @Override
   public void put(@Nullable T item, Duration timeout) throws InterruptedException {
-    requireNoInterrupt();
+    requireReady();
     if (!end.put(pack(item), nanos(timeout))) {
       throw new QueueFullException(queue.name());
     }
@@ -93,13 +94,13 @@ final class LocalQueue<T> implements JoinableQueue<T> {
 
   @Override
   public @Nullable T take() throws InterruptedException {
-    requireNoInterrupt();
+    requireReady();
     return item(Objects.requireNonNull(end.take(Long.MAX_VALUE)));
   }
 
   @Override
   public @Nullable T take(Duration timeout) throws InterruptedException, TimeoutException {
-    requireNoInterrupt();
+    requireReady();
     ItemPort.Taken taken = end.take(nanos(timeout));
     if (taken == null) {
       throw new TimeoutException("queue '%s' was empty for %s".formatted(queue.name(), timeout));
@@ -114,7 +115,7 @@ final class LocalQueue<T> implements JoinableQueue<T> {
 
   @Override
   public @Nullable T poll(Duration timeout) throws InterruptedException {
-    requireNoInterrupt();
+    requireReady();
     ItemPort.Taken taken = end.take(nanos(timeout));
     return taken == null ? null : item(taken);
   }
@@ -140,6 +141,7 @@ final class LocalQueue<T> implements JoinableQueue<T> {
   }
 
   private Optional<ItemPort.Taken> takeNow() {
+    requireOpen();
     return Waits.uninterruptibly(() -> Optional.ofNullable(end.take(0)));
   }
 
@@ -196,11 +198,13 @@ final class LocalQueue<T> implements JoinableQueue<T> {
 
   @Override
   public void join() throws InterruptedException {
+    requireOpen();
     end.join(Long.MAX_VALUE);
   }
 
   @Override
   public boolean join(Duration timeout) throws InterruptedException {
+    requireOpen();
     return end.join(nanos(timeout));
   }
 
@@ -234,12 +238,14 @@ final class LocalQueue<T> implements JoinableQueue<T> {
     if (isClosed) {
       throw new QueueClosedException(queue.name());
     }
+    port.requireReachable();
   }
 
-  private static void requireNoInterrupt() throws InterruptedException {
+  private void requireReady() throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
+    requireOpen();
   }
 
   private static long nanos(Duration timeout) {

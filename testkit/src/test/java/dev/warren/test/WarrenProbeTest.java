@@ -3,6 +3,7 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.BoundedQueue;
 import dev.warren.Calls;
 import dev.warren.StoredTasks;
 import dev.warren.TaskApi;
@@ -127,6 +128,19 @@ class WarrenProbeTest {
     assertThat(sent).isEmpty();
     probe.heal().drain();
     assertThat(sent).containsExactly("before@1");
+  }
+
+  @Test
+  void whileTheBrokerIsAwayAQueueOfItemsNeitherTakesNorGives() throws Exception {
+    BoundedQueue<String> items = probe.warren().queue("items", 5, String.class);
+    items.put("before");
+    probe.stopBroker();
+
+    assertThatThrownBy(() -> items.put("a")).isInstanceOf(BrokerUnavailableException.class);
+    assertThatThrownBy(items::take).isInstanceOf(BrokerUnavailableException.class);
+    assertThatThrownBy(items::poll).isInstanceOf(BrokerUnavailableException.class);
+    probe.heal();
+    assertThat(items.take()).isEqualTo("before");
   }
 
   @Test

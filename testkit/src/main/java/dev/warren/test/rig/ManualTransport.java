@@ -1,11 +1,13 @@
 package dev.warren.test.rig;
 
+import dev.warren.QueueSettings;
 import dev.warren.QueueStatus;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.QueueFullException;
 import dev.warren.WarrenSettings;
 import dev.warren.memory.LocalTransport;
 import dev.warren.process.TaskPort;
+import dev.warren.queue.ItemPort;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
@@ -100,6 +102,22 @@ final class ManualTransport extends LocalTransport {
     if (isStopped) {
       throw new BrokerUnavailableException("the test has stopped the broker", false);
     }
+  }
+
+  @Override
+  public ItemPort items() {
+    ItemPort items = super.items();
+    return new ItemPort() {
+      @Override
+      public End open(String name, QueueSettings settings) {
+        return items.open(name, settings);
+      }
+
+      @Override
+      public void requireReachable() {
+        requireUp();
+      }
+    };
   }
 
   @Override
