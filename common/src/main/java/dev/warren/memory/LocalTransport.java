@@ -130,8 +130,7 @@ public class LocalTransport implements Transport, LocalWorkers.Host {
 
   @Override
   public @Nullable LocalEngine engine() {
-    OwnEngine.Door door = ownEngine.door();
-    return door == null ? null : door.forClients();
+    return ownEngine.forClients();
   }
 
   @Override

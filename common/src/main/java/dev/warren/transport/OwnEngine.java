@@ -159,6 +159,12 @@ public final class OwnEngine {
     return givesWay ? null : door;
   }
 
+  /** Returns what serves the application's client; null unless there is a {@link #workingDoor}. */
+  public @Nullable LocalEngine forClients() {
+    Door open = workingDoor();
+    return open == null ? null : open.forClients();
+  }
+
   /** Notes that the engine has not done such work, perhaps because it alone lacks the database. */
   public void failed() {
     rests = Deadline.in(REST);

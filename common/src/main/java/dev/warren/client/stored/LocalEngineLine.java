@@ -54,8 +54,7 @@ final class LocalEngineLine extends EngineLine {
 
   @Override
   @Nullable LocalEngine onlyEngine() {
-    OwnEngine.Door door = isClosed() ? null : own.door();
-    return door == null ? null : door.forClients();
+    return isClosed() ? null : own.forClients();
   }
 
   @Override

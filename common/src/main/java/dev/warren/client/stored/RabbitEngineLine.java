@@ -149,8 +149,7 @@ final class RabbitEngineLine extends EngineLine
 
   /** Returns the application's engine for new tasks; null if they have to take the broker. */
   @Nullable LocalEngine ownEngine() {
-    OwnEngine.Door door = broker.ownEngine().workingDoor();
-    return door == null ? null : door.forClients();
+    return broker.ownEngine().forClients();
   }
 
   /** Whether that engine has not lately failed. */

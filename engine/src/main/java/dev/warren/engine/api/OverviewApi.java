@@ -171,7 +171,7 @@ public final class OverviewApi implements AutoCloseable {
         tiles(report.situation(), failed),
         report.problems().stream().map(OverviewView.ProblemView::of).toList(),
         turns(report.situation().store().census()),
-        lease.way() == EngineLease.Way.CLAIMS);
+        lease.terms().isEmbedded);
   }
 
   @Override

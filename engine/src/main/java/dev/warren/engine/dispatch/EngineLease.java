@@ -9,6 +9,7 @@ import dev.warren.wire.step.Claimers;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,11 +32,6 @@ import org.slf4j.LoggerFactory;
  * </ol>
  */
 public final class EngineLease implements AutoCloseable {
-  /** How the store's tasks reach their workers. */
-  public enum Way {
-    RABBITMQ,
-    CLAIMS
-  }
 
   /** What this engine may do. */
   public enum Role {
@@ -47,14 +43,8 @@ public final class EngineLease implements AutoCloseable {
 
   private static final Duration EVERY = Duration.ofSeconds(1);
 
-  /** Skips every other turn. */
-  private static final Duration WHILE_IDLE = Duration.ofMillis(1500);
-
   private static final Duration LENGTH = Duration.ofSeconds(15);
-  private static final Duration WHILE_BUSY = Duration.ofSeconds(3);
-
-  /** Each instance learns of cancels from the rows that it owns. */
-  private static final Duration WITHOUT_BROKER = Duration.ofSeconds(6);
+  static final Duration WHILE_BUSY = Duration.ofSeconds(3);
 
   private static final Logger log = LoggerFactory.getLogger(EngineLease.class);
 
@@ -62,7 +52,7 @@ public final class EngineLease implements AutoCloseable {
   private final Database database;
   private final HandedOutTasks tasks;
   private final AfterCommit after;
-  private final Way way;
+  private final LeaseTerms terms;
 
   private final SerialScheduler job = new SerialScheduler("warren-engine-lease");
   private final AtomicBoolean hasCancelled = new AtomicBoolean();
@@ -81,18 +71,18 @@ public final class EngineLease implements AutoCloseable {
    */
   public EngineLease(
       Database database,
-      Way way,
+      LeaseTerms terms,
       @Nullable Claimers withoutWorker,
       HandedOutTasks tasks,
       AfterCommit after) {
 
     this.database = database;
-    this.way = way;
+    this.terms = terms;
     this.withoutWorker = withoutWorker;
-    this.row = new LeaseRow(database, way == Way.RABBITMQ, LENGTH);
+    this.row = new LeaseRow(database, terms, LENGTH);
     this.tasks = tasks;
     this.after = after;
-    this.serves = way == Way.CLAIMS ? Deadline.in(Duration.ZERO) : Deadline.NEVER;
+    this.serves = terms.servesUntil(Duration.ZERO);
   }
 
   /** Tries for the lease now, and then every second. */
@@ -105,8 +95,8 @@ public final class EngineLease implements AutoCloseable {
     job.every(EVERY, this::keep);
   }
 
-  public Way way() {
-    return way;
+  public LeaseTerms terms() {
+    return terms;
   }
 
   /** Ends the renewals. A test's store has no other engine, and a debugger may hold the test. */
@@ -160,15 +150,14 @@ public final class EngineLease implements AutoCloseable {
     }
     int takenBack = 0;
     while (true) {
-      Deadline end = way == Way.CLAIMS ? Deadline.in(LENGTH.minus(EVERY)) : Deadline.NEVER;
-      if (serves() && database.isPostgres() && renew()) {
-        serves = end;
-        renewal =
-            Deadline.in(
-                way == Way.CLAIMS
-                    ? WITHOUT_BROKER
-                    : database.idle().isIdle() ? WHILE_IDLE : WHILE_BUSY);
-        return;
+      Deadline end = terms.servesUntil(LENGTH.minus(EVERY));
+      if (serves() && database.isPostgres()) {
+        Optional<Duration> next = terms.renew(row, cancels, database.idle());
+        if (next.isPresent()) {
+          serves = end;
+          renewal = Deadline.in(next.get());
+          return;
+        }
       }
       boolean isHeld = row.hold();
       LeaseRow.Holder holder = row.read();
@@ -183,16 +172,6 @@ public final class EngineLease implements AutoCloseable {
       serves = Deadline.in(Duration.ZERO);
       takenBack += row.clear(tasks::takeBack);
     }
-  }
-
-  /** Without a broker, the instance's own lease asks whether the store is idle. */
-  private boolean renew() {
-    return way == Way.CLAIMS
-        ? row.renew(cancels, "0").isPresent()
-        : database
-            .idle()
-            .probeAlone(idle -> row.renew(cancels, idle), answer -> answer.orElse(0))
-            .isPresent();
   }
 
   private boolean lacksWorker() {
@@ -223,17 +202,12 @@ public final class EngineLease implements AutoCloseable {
   }
 
   private void standBy(LeaseRow.Holder holder) {
-    awaitsOtherRelease = holder.isOnRabbitMq() == (way == Way.RABBITMQ);
-    if (awaitsOtherRelease) {
-      standBy(
-          "engines of another release of Warren run the tasks of this store; this instance stores new tasks, and runs tasks about 15 s after the last of those engines has stopped");
-      return;
-    }
+    LeaseTerms its = LeaseTerms.of(holder.name());
+    awaitsOtherRelease = its == terms;
     standBy(
-        holder.isOnRabbitMq()
-            ? "engines on RabbitMQ run the tasks of this store; this instance has warren.embedded=true, and takes over when they have all stopped"
-            : "instances with warren.embedded=true run the tasks of this store, such as one on %s; this one takes over when they have all stopped"
-                .formatted(holder.host()));
+        awaitsOtherRelease
+            ? "engines of another release of Warren run the tasks of this store; this instance stores new tasks, and runs tasks about 15 s after the last of those engines has stopped"
+            : its.whyOthersStandBy(String.valueOf(holder.host())));
   }
 
   private void standBy(String why) {
@@ -248,7 +222,7 @@ public final class EngineLease implements AutoCloseable {
   public Map<String, String> details() {
     String why = whyStandingBy;
     Map<String, String> details = new LinkedHashMap<>();
-    details.put("broker", way == Way.CLAIMS ? "in this process" : "RabbitMQ");
+    details.put("broker", terms.broker);
     details.put(
         "role", why != null ? "stands by" : serves() ? "runs tasks" : "waits for the database");
     if (why != null) {
@@ -257,16 +231,13 @@ public final class EngineLease implements AutoCloseable {
     return details;
   }
 
-  /** The last instance without a broker lets others take over at once. */
   @Override
   public synchronized void close() {
     isClosed = true;
     job.close();
     serves = Deadline.in(Duration.ZERO);
     try {
-      if (way == Way.CLAIMS) {
-        row.release();
-      }
+      terms.release(row);
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; the lease ends by itself", e);
     }

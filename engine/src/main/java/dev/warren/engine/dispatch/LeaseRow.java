@@ -13,14 +13,9 @@ import org.jspecify.annotations.Nullable;
  * blocks.
  */
 final class LeaseRow {
-  /** Begins the name of the holder that all engines on RabbitMQ are together. */
-  private static final String RABBITMQ = "rabbitmq";
 
   /** Raise it in a release whose engines must not run tasks beside those of the last one. */
   private static final int PROTOCOL = 3;
-
-  /** As above, for all instances without a broker. */
-  private static final String STORE = "store";
 
   /** One statement, so that an engine which freezes holds no lock. */
   private static final String HOLD =
@@ -50,16 +45,12 @@ final class LeaseRow {
   /**
    * @param leftBehind null if no task remains that an earlier holder had handed out
    */
-  record Holder(String name, @Nullable String host, @Nullable String leftBehind, long cancels) {
-    boolean isOnRabbitMq() {
-      return name.startsWith(RABBITMQ);
-    }
-  }
+  record Holder(String name, @Nullable String host, @Nullable String leftBehind, long cancels) {}
 
-  LeaseRow(Database database, boolean isOnRabbitMq, Duration length) {
+  LeaseRow(Database database, LeaseTerms terms, Duration length) {
     this.database = database;
-    this.me = (isOnRabbitMq ? RABBITMQ : STORE) + "/" + PROTOCOL;
-    this.peers = isOnRabbitMq ? RABBITMQ + "%" : me;
+    this.me = terms.holder + "/" + PROTOCOL;
+    this.peers = terms.peers(me);
     this.renew = RENEW.formatted(length.toSeconds());
     // A holder in another process has ended if only one at a time can open the database.
     this.hold = HOLD.formatted(length.toSeconds(), database.isFileOfThisProcess());

@@ -12,7 +12,6 @@ import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.memory.LocalTransport;
 import dev.warren.telemetry.WarrenTelemetry;
-import dev.warren.transport.OwnEngine;
 import dev.warren.transport.Transport;
 import dev.warren.wire.ConsumedQueues;
 import dev.warren.wire.WireFormat;
@@ -111,7 +110,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
         throw new ConfigurationException(foreign, null);
       }
       running = new Running(database, context);
-      broker.ownEngine().started(context.getBean(OwnEngine.Door.class));
+
       if (broker instanceof LocalTransport
           && database.pool().getJdbcUrl().startsWith("jdbc:h2:mem:")) {
         log.warn(
@@ -186,7 +185,6 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
       Transport broker = was.context().getBean(Transport.class);
       boolean ranAllTasks =
           broker instanceof LocalTransport && was.context().getBean(EngineLease.class).serves();
-      broker.ownEngine().stopped();
       was.context().close();
       if (ranAllTasks) {
         reportWaiting(was.database().pool());

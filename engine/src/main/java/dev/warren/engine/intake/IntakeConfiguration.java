@@ -14,7 +14,6 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.CeleryCommandListener;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.publish.PublishOutcome;
-import dev.warren.transport.OwnEngine;
 import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
 import java.util.Optional;
@@ -95,17 +94,6 @@ public class IntakeConfiguration {
     return transport instanceof Broker broker
         ? new IntakeConsumers(broker, wire, properties, results, barrier, rows, writer, requests)
         : null;
-  }
-
-  /** Lets a producer without a broker serve the worker in its process. */
-  @Bean(destroyMethod = "close")
-  @Nullable AutoCloseable doorOfAProducer(Transport transport, OwnDoor door) {
-    OwnEngine own = transport.ownEngine();
-    if (transport instanceof Broker || own.exists()) { // an embedded engine opens its door itself
-      return null;
-    }
-    own.started(door);
-    return own::stopped;
   }
 
   /** A read-only producer leaves this to others. */

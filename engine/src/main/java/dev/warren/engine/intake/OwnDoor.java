@@ -5,6 +5,7 @@ import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.transport.LocalEngine;
 import dev.warren.transport.OwnEngine;
+import dev.warren.transport.Transport;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
@@ -21,24 +22,31 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
 
 /**
  * Takes the steps and replies of the engine's own application, without the broker. They go to the
- * same code as those from the broker. Thread-safe; never blocks.
+ * same code as those from the broker. It is open while its engine runs. Thread-safe; never blocks.
  */
 @NullMarked
-final class OwnDoor implements OwnEngine.Door, AutoCloseable {
+final class OwnDoor implements OwnEngine.Door, SmartLifecycle, AutoCloseable {
 
   private static final int MOST_STEPS = 200;
   private static final int MAX_REPLY_MESSAGES = 8;
 
+  private final OwnEngine own;
   private final LocalCalls clients;
 
   private final GroupCommit<StepRequests.Call, Boolean> steps;
   private final Optional<ResultConsumer> results;
   private final GroupCommit<WireMessage, Boolean> replies;
 
-  OwnDoor(LocalCalls clients, ClientRequests requests, Optional<ResultConsumer> results) {
+  OwnDoor(
+      Transport transport,
+      LocalCalls clients,
+      ClientRequests requests,
+      Optional<ResultConsumer> results) {
+    this.own = transport.ownEngine();
     this.clients = clients;
     this.results = results;
     this.steps =
@@ -96,6 +104,27 @@ final class OwnDoor implements OwnEngine.Door, AutoCloseable {
   @Override
   public @Nullable CompletableFuture<?> reply(String queue, WireMessage message) {
     return results.filter(it -> it.consumes(queue)).isPresent() ? replies.add(message) : null;
+  }
+
+  @Override
+  public void start() {
+    own.started(this);
+  }
+
+  @Override
+  public void stop() {
+    own.stopped();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return equals(own.door());
+  }
+
+  /** Opens before a worker in the engine's own context starts, and closes after it has stopped. */
+  @Override
+  public int getPhase() {
+    return Integer.MIN_VALUE;
   }
 
   @Override

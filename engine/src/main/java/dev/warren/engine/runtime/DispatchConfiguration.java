@@ -12,6 +12,7 @@ import dev.warren.engine.claim.ClaimLoop;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.dispatch.HandedOutTasks;
+import dev.warren.engine.dispatch.LeaseTerms;
 import dev.warren.engine.dispatch.OutboxClaims;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.PublishedMarker;
@@ -147,11 +148,11 @@ final class DispatchConfiguration {
     return broker == null
         ? new EngineLease(
             database,
-            EngineLease.Way.CLAIMS,
+            LeaseTerms.CLAIMS,
             transport.ownEngine().lacksWorker() ? claimers : null,
             tasks,
             after)
-        : new EngineLease(database, EngineLease.Way.RABBITMQ, null, tasks, after);
+        : new EngineLease(database, LeaseTerms.RABBITMQ, null, tasks, after);
   }
 
   /** Declares the configured queues. A queue that exists with other arguments stops the start. */
