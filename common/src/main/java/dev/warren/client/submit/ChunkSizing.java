@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Z1: A chunk runs for about the target time. A map begins with chunks of one.
  *   <li>Z2: The window grows while chunks find a slot at once, or none comes back. So it follows
  *       the number of slots, also of workers that come late, without asking for it.
- *   <li>Z3: No chunk has more than its share of the remaining items, so the slots end together.
+ *   <li>Z3: No chunk has more than its share of the remaining items, so the slots end together. But
+ *       none is cut to less than an eighth of the target time: its way would cost more than its
+ *       run.
  * </ul>
  */
 final class ChunkSizing {
@@ -60,7 +62,8 @@ final class ChunkSizing {
 
   /** Returns the size of the next chunk, when so many items are known to remain. */
   int size(long remaining) {
-    long share = isGiven ? remaining : (remaining + window - 1) / window;
+    long share = isGiven ? remaining : Math.ceilDiv(remaining, window);
+    share = Math.max(share, Math.min(remaining, byTime / MAX_GROWTH));
     int size = Math.min(Math.min(maxItems, byTime), Math.min(byArguments, byResults));
     return (int) Math.max(1, Math.min(size, share));
   }
