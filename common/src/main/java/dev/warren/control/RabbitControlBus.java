@@ -6,8 +6,8 @@ import dev.warren.rabbit.CommandLog;
 import dev.warren.rabbit.ControlConsumer;
 import dev.warren.rabbit.ControlPublisher;
 import dev.warren.rabbit.EventPublisher;
+import dev.warren.rabbit.Subscription;
 import dev.warren.rabbit.TaskEventListener;
-import dev.warren.rabbit.WorkerEventListener;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.connection.WorkerTopology;
@@ -154,9 +154,13 @@ public final class RabbitControlBus implements ControlBus {
 
   @Override
   public AutoCloseable listenToWorkers(Runnable listening, Consumer<byte[]> events) {
-    WorkerEventListener listener = new WorkerEventListener(broker, listening, events);
-    listener.start();
-    return listener;
+    return new Subscription(
+            broker,
+            "the events of workers",
+            WorkerTopology::declareWorkerEvents,
+            message -> events.accept(message.body()))
+        .whenListening(queue -> listening.run())
+        .start();
   }
 
   @Override

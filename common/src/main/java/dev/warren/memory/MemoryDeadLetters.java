@@ -122,11 +122,6 @@ final class MemoryDeadLetters implements DeadLetters {
   }
 
   @Override
-  public boolean drop(String queue, String key) {
-    return dropAll(queue, 1, withKey(key)).messages() > 0;
-  }
-
-  @Override
   public Moved requeueAll(
       String queue, int limit, Predicate<DeadLetter> filter, Predicate<DeadLetter> needsCopy) {
     return remove(

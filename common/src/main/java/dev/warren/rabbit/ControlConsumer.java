@@ -1,24 +1,17 @@
 package dev.warren.rabbit;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
-import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Connection;
-import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
-import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.Topology;
-import dev.warren.rabbit.consume.ConsumerLifecycle;
 import dev.warren.time.Deadline;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.OneLine;
-import java.io.IOException;
+import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -38,7 +31,7 @@ public final class ControlConsumer {
   /** Celery's clients wait for a second, and the clocks of two machines may differ. */
   private static final Duration CLOCKS_DIFFER = Duration.ofSeconds(5);
 
-  private final ConsumerLifecycle lifecycle;
+  private final Subscription subscription;
   private final BrokerLink link;
   private final WireFormat wire;
   private final String worker;
@@ -52,14 +45,15 @@ public final class ControlConsumer {
       Broker broker, WireFormat wire, String worker, Consumer<ControlRequest> commands) {
     this.clock = broker.clock();
     this.link = broker.consuming();
-    this.lifecycle = new ConsumerLifecycle(broker.consuming(), "the control queue", this::open);
+    this.subscription =
+        new Subscription(broker, "the control queue", Topology::declareControlQueue, this::handle);
     this.wire = wire;
     this.worker = worker;
     this.commands = commands;
   }
 
   public void start() {
-    lifecycle.start();
+    subscription.start();
   }
 
   /** Lets the first connection receive commands for a time, before anything else opens on it. */
@@ -75,30 +69,20 @@ public final class ControlConsumer {
 
   /** Stops consuming. Blocks for a call to the broker, and for as long as a socket is stuck. */
   public void stop() {
-    lifecycle.close();
+    subscription.close();
   }
 
-  private Channel open(Connection connection) throws IOException, TimeoutException {
-    return Channels.open(
-        connection,
-        fresh -> lifecycle.listen(fresh, Topology.declareControlQueue(fresh), this::handle));
-  }
-
-  private void handle(BasicProperties properties, byte[] body) {
-    try {
-      Decoded<ControlRequest> decoded = wire.readControl(AmqpMessages.read(properties, body));
-      ControlRequest command = decoded.value();
-      if (command == null) {
-        log.debug("Failed to read a command; ignored: {}", decoded.detail());
-      } else if (isTooLate(command)) {
-        log.debug("Command {} has expired; ignored", OneLine.of(command.method()));
-      } else if (command.isFor(worker)) {
-        commands.accept(command);
-      } else {
-        log.debug("command {} is for other workers", OneLine.of(command.method()));
-      }
-    } catch (Throwable e) {
-      log.error("a command failed", e);
+  private void handle(WireMessage message) {
+    Decoded<ControlRequest> decoded = wire.readControl(message);
+    ControlRequest command = decoded.value();
+    if (command == null) {
+      log.debug("Failed to read a command; ignored: {}", decoded.detail());
+    } else if (isTooLate(command)) {
+      log.debug("Command {} has expired; ignored", OneLine.of(command.method()));
+    } else if (command.isFor(worker)) {
+      commands.accept(command);
+    } else {
+      log.debug("command {} is for other workers", OneLine.of(command.method()));
     }
   }
 

@@ -1,29 +1,21 @@
 package dev.warren.rabbit;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
-import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Connection;
-import dev.warren.rabbit.connection.ChannelErrors;
-import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.WorkerTopology;
-import dev.warren.rabbit.consume.ConsumerLifecycle;
 import dev.warren.time.Deadline;
+import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells the other engines of a store which tasks have ended, so that their callers need not wait
@@ -36,11 +28,10 @@ import org.slf4j.LoggerFactory;
 public final class EngineNews implements AutoCloseable {
   private static final Duration ASK_EVERY = Duration.ofSeconds(10);
   private static final Duration TELL_FOR = ASK_EVERY.multipliedBy(3);
-  private static final Logger log = LoggerFactory.getLogger(EngineNews.class);
 
-  private final String exchange;
   private final Consumer<List<UUID>> ends;
-  private final ConsumerLifecycle lifecycle;
+  private final String exchange;
+  private final Subscription subscription;
   private final ControlPublisher toAll;
   private final TaskSender toOne;
   private final Map<String, Deadline> listeners = new ConcurrentHashMap<>(); // by their queues
@@ -58,8 +49,19 @@ public final class EngineNews implements AutoCloseable {
     this.ends = ends;
     this.toAll = new ControlPublisher(broker);
     this.toOne = new TaskSender(broker, wire);
-    this.lifecycle = new ConsumerLifecycle(broker.consuming(), "the ends of tasks", this::open);
-    var _ = lifecycle.start();
+    this.subscription =
+        new Subscription(
+                broker,
+                "the ends of tasks",
+                channel -> WorkerTopology.declareEndsOfTasks(channel, exchange),
+                this::heard)
+            .whenListening(own -> {
+              asked = Deadline.in(Duration.ZERO);
+              queue = own;
+            })
+            .optional(
+                "Results that another engine records arrive up to 0.5 s late: this user may not use the names that begin with 'warren.workers.'")
+            .start();
   }
 
   /** Notes that callers of this engine wait for tasks. */
@@ -89,49 +91,28 @@ public final class EngineNews implements AutoCloseable {
         "text/plain", null, null, replyTo, Map.of(), lines.getBytes(StandardCharsets.UTF_8));
   }
 
-  private void heard(@Nullable String asking, byte[] body) {
+  /** Stops listening. Blocks for a call to the broker. */
+  @Override
+  public void close() {
+    subscription.close();
+    toAll.close();
+  }
+
+  private void heard(WireMessage message) {
+    String asking = message.replyTo();
     if (asking == null) {
-      ends.accept(new String(body, StandardCharsets.UTF_8).lines().map(UUID::fromString).toList());
+      // Any user of the broker may send something else.
+      List<UUID> ids =
+          new String(message.body(), StandardCharsets.UTF_8)
+              .lines()
+              .flatMap(line -> Stream.ofNullable(TaskIds.parse(line)))
+              .toList();
+      ends.accept(ids);
     } else if (!asking.equals(queue) && asking.startsWith(WorkerTopology.ENDS_OF_TASKS)) {
       Deadline before = listeners.put(asking, Deadline.in(TELL_FOR));
       if (before == null || before.hasPassed()) {
         tell(asking, List.of()); // its task may have ended a moment ago
       }
-    }
-  }
-
-  private @Nullable Channel open(Connection connection) throws IOException, TimeoutException {
-    try {
-      return Channels.open(
-          connection,
-          fresh -> {
-            String own = WorkerTopology.declareEndsOfTasks(fresh, exchange);
-            lifecycle.listen(fresh, own, this::handle);
-            asked = Deadline.in(Duration.ZERO);
-            queue = own;
-          });
-    } catch (IOException e) {
-      if (!ChannelErrors.isRefused(e)) {
-        throw e;
-      }
-      log.warn(
-          "Results that another engine records arrive up to 0.5 s late: this user may not use the names that begin with 'warren.workers.'. Grant that, and restart");
-      return null;
-    }
-  }
-
-  /** Stops listening. Blocks for a call to the broker. */
-  @Override
-  public void close() {
-    lifecycle.close();
-    toAll.close();
-  }
-
-  private void handle(BasicProperties properties, byte[] body) {
-    try {
-      heard(properties.getReplyTo(), body);
-    } catch (RuntimeException e) {
-      log.debug("Dropped a message that is not of an engine", e);
     }
   }
 }

@@ -64,7 +64,9 @@ public interface DeadLetters {
    *
    * @return whether the message was there
    */
-  boolean drop(String queue, String key);
+  default boolean drop(String queue, String key) {
+    return dropAll(queue, 1, letter -> letter.key().equals(key)).messages() > 0;
+  }
 
   /**
    * Requeues the oldest messages that match, as {@link #requeue}. It considers only messages that

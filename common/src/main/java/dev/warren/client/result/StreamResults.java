@@ -34,6 +34,7 @@ public final class StreamResults<R> implements ItemResults {
   private final boolean isOrdered;
   private final int step;
   private final Runnable whenRoom;
+  private final Runnable whenArrived;
 
   // guarded by this
   private final Map<Long, @Nullable Object[]> arrived = new HashMap<>(); // by their first place
@@ -60,8 +61,11 @@ public final class StreamResults<R> implements ItemResults {
   /**
    * @param capacity in items
    * @param whenRoom runs under this lock when {@link #hasRoomFor} may have changed
+   * @param whenArrived runs outside this lock, after items have ended
    */
-  public StreamResults(String queue, boolean isOrdered, long capacity, Runnable whenRoom) {
+  public StreamResults(
+      String queue, boolean isOrdered, long capacity, Runnable whenRoom, Runnable whenArrived) {
+    this.whenArrived = whenArrived;
     this.whenRoom = whenRoom;
     this.queue = queue;
     this.isOrdered = isOrdered;
@@ -171,12 +175,20 @@ public final class StreamResults<R> implements ItemResults {
   // --- the outcomes ------------------------------------------------------------------------------
 
   @Override
-  public synchronized void succeeded(long index, List<@Nullable Object> values) {
-    if (!isAborted) {
-      arrived.put(isOrdered ? index : arrivals, values.toArray());
-      arrivals += values.size();
-      notifyAll();
+  public void succeeded(long index, List<@Nullable Object> values) {
+    synchronized (this) {
+      if (!isAborted) {
+        arrived.put(isOrdered ? index : arrivals, values.toArray());
+        arrivals += values.size();
+        notifyAll();
+      }
     }
+    whenArrived.run();
+  }
+
+  @Override
+  public boolean isStream() {
+    return true;
   }
 
   @Override

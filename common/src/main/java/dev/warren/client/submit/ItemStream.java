@@ -6,7 +6,6 @@ import dev.warren.TaskRef;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenException.TaskRevokedException;
-import dev.warren.client.result.ItemResults;
 import dev.warren.client.result.StreamResults;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * One {@code imap}. A feeder reads the input into a {@link ChunkSender}; the reader takes the
  * results from {@link StreamResults}.
  */
-public final class ItemStream<R> implements ResultStream<R>, ItemResults {
+public final class ItemStream<R> implements ResultStream<R> {
   /** So many items of a collection pass to the sender together. */
   private static final int MAX_READ_AT_ONCE = 1_024;
 
@@ -47,8 +46,12 @@ public final class ItemStream<R> implements ResultStream<R>, ItemResults {
     this.chunkSize = options.chunkSize();
     this.results =
         new StreamResults<>(
-            tasks.queueName(), isOrdered, (long) chunkSize * options.bufferSize(), this::sendMore);
-    this.sender = ChunkSender.ofStream(tasks, task, chunkSize, this);
+            tasks.queueName(),
+            isOrdered,
+            (long) chunkSize * options.bufferSize(),
+            this::sendMore,
+            this::completeIfOver);
+    this.sender = ChunkSender.ofStream(tasks, task, chunkSize, results);
   }
 
   /** Returns a future that completes when all items have ended, or the stream was aborted. */
@@ -137,40 +140,8 @@ public final class ItemStream<R> implements ResultStream<R>, ItemResults {
 
   // --- from other threads ------------------------------------------------------------------------
 
-  @Override
-  public void succeeded(long index, List<@Nullable Object> values) {
-    results.succeeded(index, values);
-    completeIfOver();
-  }
-
-  @Override
-  public boolean isStream() {
-    return true;
-  }
-
-  @Override
-  public void weighArgument(long bytes) {
-    results.weighArgument(bytes);
-  }
-
-  @Override
-  public void weighResult(long bytes) {
-    results.weighResult(bytes);
-  }
-
-  @Override
-  public boolean hasRoomFor(long index) {
-    return results.hasRoomFor(index);
-  }
-
   private void sendMore() {
     sender.resume();
-  }
-
-  @Override
-  public void failed(long index, WarrenException failure) {
-    results.failed(index, failure);
-    completeIfOver();
   }
 
   private void completeIfOver() {

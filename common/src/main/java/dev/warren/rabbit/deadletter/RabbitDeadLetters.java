@@ -111,19 +111,6 @@ public final class RabbitDeadLetters implements DeadLetters {
   }
 
   @Override
-  public boolean drop(String queue, String key) {
-    return browse(
-        queue,
-        scan -> {
-          GetResponse found = scan.find(key);
-          if (found != null) {
-            scan.ack(found);
-          }
-          return found != null;
-        });
-  }
-
-  @Override
   public Moved requeueAll(
       String queue, int limit, Predicate<DeadLetter> filter, Predicate<DeadLetter> needsCopy) {
     return browse(queue, scan -> requeueAll(queue, limit, filter, needsCopy, scan));

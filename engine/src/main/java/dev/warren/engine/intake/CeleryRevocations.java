@@ -5,7 +5,9 @@ import dev.warren.engine.api.TasksApi;
 import dev.warren.engine.task.TaskState;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
+import dev.warren.wire.codec.WireMessage;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,8 +21,15 @@ record CeleryRevocations(
     QueriesApi queries, TasksApi tasks, RequestAudit audit, ExecutorService blockingExecutor) {
   private static final Logger log = LoggerFactory.getLogger(CeleryRevocations.class);
 
+  /** Takes a command to workers. Celery counts its logical clock from 1, and Warren sends 0. */
+  void overheard(WireMessage message, WireFormat wire) {
+    if (message.headers().get("clock") instanceof Number clock && clock.longValue() > 0) {
+      Optional.ofNullable(wire.readControl(message).value()).ifPresent(this::heard);
+    }
+  }
+
   /** Never blocks. The revoked task may still be in the intake. */
-  void heard(ControlRequest command) {
+  private void heard(ControlRequest command) {
     boolean isTerminate = command.method().equals("terminate");
     boolean isForAll = command.destination().isEmpty() && command.pattern() == null;
     if (isForAll && (isTerminate || command.method().equals("revoke"))) {

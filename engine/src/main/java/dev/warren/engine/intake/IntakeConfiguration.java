@@ -11,8 +11,10 @@ import dev.warren.engine.result.ResultQueue;
 import dev.warren.engine.submit.ArrivalRows;
 import dev.warren.memory.LocalTransport;
 import dev.warren.rabbit.Broker;
-import dev.warren.rabbit.CeleryCommandListener;
+import dev.warren.rabbit.Subscription;
 import dev.warren.rabbit.TaskSender;
+import dev.warren.rabbit.connection.Topology;
+import dev.warren.rabbit.connection.WorkerTopology;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
@@ -97,14 +99,22 @@ public class IntakeConfiguration {
   }
 
   /** A read-only producer leaves this to others. */
-  @Bean(initMethod = "start", destroyMethod = "close")
-  @Nullable CeleryCommandListener celeryCommands(
+  @Bean(destroyMethod = "close")
+  @Nullable Subscription celeryCommands(
       Transport transport,
       WireFormat wire,
       CeleryRevocations revocations,
       @Value("${warren.producer.read-only:false}") boolean isReadOnly) {
     return transport instanceof Broker broker && !isReadOnly
-        ? new CeleryCommandListener(broker, wire, revocations::heard)
+        ? new Subscription(
+                broker,
+                "the commands of Celery",
+                WorkerTopology::declareOverheardCommands,
+                message -> revocations.overheard(message, wire))
+            .optional(
+                "Celery's revoke() does not cancel stored tasks that wait: this user may not read "
+                    + Topology.CONTROL_EXCHANGE)
+            .start()
         : null;
   }
 
