@@ -280,7 +280,10 @@ public final class WarrenProbe implements AutoCloseable {
     return this;
   }
 
-  /** From now on the broker is away: nothing runs, and only an outbox takes tasks. */
+  /**
+   * From now on the broker is away: nothing runs, queues of items throw, and only an outbox takes
+   * tasks.
+   */
   public WarrenProbe stopBroker() {
     faulty().stopBroker();
     return this;

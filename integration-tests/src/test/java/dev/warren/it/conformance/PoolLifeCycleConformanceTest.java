@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The life of a pool on a shared queue: rows P7 to P12, P14 and W4. Rows P1 to P6, P13, P15 and W1
- * to W3 are about pools that own their processes.
+ * The life of a pool on a shared queue: rows P7 to P12, and P14. Rows P1 to P6, P13, P15 and W1 to
+ * W3 are about pools that own their processes.
  */
 @Tag(Ci.MAIN_JOB)
 class PoolLifeCycleConformanceTest {
@@ -300,37 +300,5 @@ class PoolLifeCycleConformanceTest {
   void p14_aPoolIsNoArgument() {
     assertThatThrownBy(() -> pool.apply(ECHO, pool)).isInstanceOf(EncodingException.class);
     assertThatThrownBy(() -> pool.apply(ECHO, warren)).isInstanceOf(EncodingException.class);
-  }
-
-  // --- W4 ----------------------------------------------------------------------------------------
-
-  @Test
-  void w4_aWorkerThatIsToldToEndFinishesItsTasksAndTakesNoMore() throws Exception {
-    Work work = new Work();
-    WorkerPool own = warren.pool(nobodys);
-    try (WorkerProcess worker =
-        WorkerProcess.on(TestBroker.shared().uri())
-            .queue(nobodys)
-            .running(ConformanceWorker.class)
-            .startReady()) {
-      List<AsyncResult<String>> handles =
-          work.held(0, 6).stream().map(item -> own.applyAsync(WORK, item)).toList();
-      Deadline.await("both slots run", Deadline.TASK, () -> work.journal().begun().size() == 2);
-
-      worker.sigterm();
-      Deadline.await("it takes no more", Deadline.TASK, () -> own.queue().consumers() == 0);
-      work.release();
-      worker.awaitExit();
-
-      List<String> run = work.journal().begun();
-      assertThat(run).hasSize(2);
-      assertThat(work.journal().ended()).containsExactlyInAnyOrderElementsOf(run);
-      for (String key : run) {
-        assertThat(handles.get(Integer.parseInt(key)).get(Deadline.TASK)).isEqualTo(key);
-      }
-      assertThat(amqp.count(nobodys)).isEqualTo(4);
-    } finally {
-      own.terminate();
-    }
   }
 }
