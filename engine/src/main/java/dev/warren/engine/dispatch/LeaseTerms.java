@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 public enum LeaseTerms {
   /** Tasks are published. The engine serves until it sees another holder. */
   RABBITMQ("rabbitmq", "RabbitMQ", false) {
-    /** Skips every other turn. */
+    // Skips every other turn.
     private static final Duration WHILE_IDLE = Duration.ofMillis(1500);
 
     @Override
@@ -38,7 +38,7 @@ public enum LeaseTerms {
 
   /** Tasks are claimed from the store. The engine serves only for as long as it has leased. */
   CLAIMS("store", "in this process", true) {
-    /** Each instance learns of cancels from the rows that it owns, so renewals can be rare. */
+    // Each instance learns of cancels from the rows that it owns, so renewals can be rare.
     private static final Duration RENEWAL = Duration.ofSeconds(6);
 
     @Override
@@ -51,7 +51,7 @@ public enum LeaseTerms {
       return me;
     }
 
-    /** The instance's own lease asks whether the store is idle. */
+    // The instance's own lease asks whether the store is idle.
     @Override
     Optional<Duration> renew(LeaseRow row, long cancels, IdleState idle) {
       return row.renew(cancels, "0").map(renewed -> RENEWAL);
@@ -63,7 +63,7 @@ public enum LeaseTerms {
           .formatted(host);
     }
 
-    /** The last instance lets others take over at once. */
+    // The last instance lets others take over at once.
     @Override
     void release(LeaseRow row) {
       row.release();
