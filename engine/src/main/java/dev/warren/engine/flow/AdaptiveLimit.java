@@ -23,17 +23,26 @@ import org.jspecify.annotations.Nullable;
  */
 public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level earlier) {
 
-  /** The share of the refused level at which a climb begins. */
+  /** The lowest share of the refused level at which a climb begins. */
   private static final double CUT = 0.95;
+
+  /** The less a closing costs, the shorter is the plateau, and the less margin is worth keeping. */
+  private static final double CUT_PER_PLATEAU_SECOND = 0.001;
 
   /** A load above this share of the last one counts as no lower. */
   private static final double SAME_LOAD = 0.95;
+
+  /** Refusals at loads that differ by at most this share confirm a hidden number at a time. */
+  private static final double CONFIRMING_LOAD = 0.01;
 
   /** Under a quota, the pace should bind and the permits should not. */
   private static final double SPARE_PERMITS = 1.3;
 
   /** Under a hidden number at a time, it is the other way round. */
-  private static final double SPARE_RATE = 3;
+  private static final double SPARE_RATE = 1.5;
+
+  /** Once that number is confirmed, a pace only delays the refill after each closing. */
+  private static final double CONFIRMED_SPARE_RATE = 10;
 
   /** A few starts say little about a rate, so one refusal leaves at least this share of it. */
   private static final double MAX_RATE_CUT = 0.6;
@@ -49,7 +58,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
   private static final double GROWTH = 3;
 
   /** A busy engine hears of a refusal late, and a limit must not run far ahead meanwhile. */
-  private static final double MIN_DOUBLING_TIME = 2;
+  private static final double MIN_DOUBLING_TIME = 1.5;
 
   /** The progress at which the level has grown 65,000-fold. */
   private static final double RECOVERED = 1 + 4 / GROWTH;
@@ -112,6 +121,10 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
     boolean isOfProbe() {
       return since < at;
     }
+
+    boolean isOfOutage() {
+      return at - since > MIN_OUTAGE;
+    }
   }
 
   /**
@@ -150,11 +163,12 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
           Level.UNKNOWN, new Refusal(now, load, lag, wait, now, true), Climb.NONE, Level.UNKNOWN);
     }
     Refusal last = before.refusal;
+    boolean isProbe = before.isProbe(admittedAt);
     if (before.isOfLastRound(admittedAt)) { // I1
-      return before.withOneLess();
+      return isProbe ? before.withOneLess().withRefusedProbe() : before.withOneLess();
     }
     double idle = Math.max(0, before.climb.since - last.at - last.pause);
-    double since = before.climb.starts == 1 ? last.since + idle : now; // I3
+    double since = isProbe ? last.since + idle : now; // I3
     double backOff = Math.sqrt(Math.max(0, now - since)) * PAUSE_PER_ROOT_OF_OUTAGE;
     double pause = Math.max(wait, Math.min(MAX_PROBE_PAUSE, backOff));
     double lag = Math.max(now - admittedAt, (now - admittedAt + last.lag) / 2);
@@ -163,6 +177,22 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
         new Refusal(now, load, lag, pause, since, true),
         before.climb,
         before.earlier);
+  }
+
+  /**
+   * Returns whether a task was the first since the reopening. Others may have followed it, if its
+   * refusal took unusually long.
+   */
+  boolean isProbe(double admittedAt) {
+    return admittedAt == climb.since;
+  }
+
+  /** Notes that the pending refusal has only overtaken that of the probe (I3). */
+  private AdaptiveLimit withRefusedProbe() {
+    double since = refusal.isOfProbe() ? refusal.since : climb.since - climb.closedFor;
+    Refusal ofProbe =
+        new Refusal(refusal.at, refusal.load, refusal.lag, refusal.pause, since, true);
+    return new AdaptiveLimit(level, ofProbe, climb, earlier);
   }
 
   /** Returns whether a task was admitted before the last refusal was known. */
@@ -216,11 +246,12 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
     double loss = refusal.isOfProbe() ? 0 : refusal.pause * drained;
     double plateau =
         Math.clamp(Math.max(PLATEAU_PER_LOSS * loss, 8 * refusal.lag), MIN_PLATEAU, MAX_PLATEAU);
+    double progress = refusal.isOfOutage() ? 1 : 0; // an outage outdates the level
     Level before = refusal.isOfProbe() ? earlier : level;
     return new AdaptiveLimit(
         learned(),
         refusal.with(refusal.load, false),
-        new Climb(now, now - refusal.since, plateau, 0, 0, 0, now, now),
+        new Climb(now, now - refusal.since, plateau, 0, 0, progress, now, now),
         before);
   }
 
@@ -230,9 +261,7 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
    */
   private Level learned() {
     if (refusal.isOfProbe()) {
-      return refusal.at - refusal.since > MIN_OUTAGE
-          ? level.atLeast(earlier.times(MAX_RATE_CUT))
-          : level; // I3
+      return refusal.isOfOutage() ? level.atLeast(earlier.times(MAX_RATE_CUT)) : level; // I3
     }
     Level reached = level.times(factor(Math.max(1, climb.progress)));
     int load = refusal.load;
@@ -241,6 +270,9 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
     }
     double open = Math.max(PACE_SLACK, refusal.at - climb.since);
     double seen = climb.cost / open * factor(Math.max(1, climb.progress));
+    if (load > 1 && Math.abs(load - level.load) <= CONFIRMING_LOAD * level.load) {
+      return new Level(load, Math.min(2 * reached.rate, CONFIRMED_SPARE_RATE * seen), load);
+    }
     if (load > 1 && load > SAME_LOAD * level.load) {
       // Even this pace keeps permits that are freed together from starting together.
       return new Level(load, Math.min(reached.rate, SPARE_RATE * seen), load);
@@ -252,9 +284,10 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
     return new Level(permits, Math.min(reached.rate * CUT, rate), load);
   }
 
-  private static double factor(double progress) {
+  private double factor(double progress) {
+    double margin = Math.min(1 - CUT, CUT_PER_PLATEAU_SECOND * climb.plateau);
     return progress < 1
-        ? 1 - (1 - CUT) * Math.pow(1 - progress, 3)
+        ? 1 - margin * Math.pow(1 - progress, 3)
         : Math.pow(2, Math.pow(GROWTH * (progress - 1), 2));
   }
 

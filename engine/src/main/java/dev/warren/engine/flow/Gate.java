@@ -264,7 +264,9 @@ public final class Gate {
    */
   void close(Duration wait, Instant admittedAt, boolean isOftenRefused) {
     openAt = latest(openAt, now.plus(wait));
-    if (!isOftenRefused || (adaptive != null && adaptive.climb().starts() <= 1)) {
+    if (!isOftenRefused
+        || (adaptive != null
+            && (adaptive.climb().starts() <= 1 || adaptive.isProbe(seconds(admittedAt))))) {
       adaptive =
           AdaptiveLimit.refused(
               adaptive, seconds(now), seconds(admittedAt), admitted + ended, wait.toMillis() / 1e3);

@@ -63,6 +63,7 @@ class AdaptiveLimitTest {
     private final PriorityQueue<Double> running = new PriorityQueue<>();
     private Gate.Bucket bucket = Gate.Bucket.FULL;
     private double time;
+    private double delay; // of the next refusal
     private double tokens;
     private int accepted;
     private int refused;
@@ -112,7 +113,9 @@ class AdaptiveLimitTest {
       }
       if (tokens < 1 || running.size() >= partner.capacity.applyAsDouble(time)) {
         refused++;
-        return new Call(time, time + partner.lag * (0.5 + random.nextDouble()), true);
+        double lag = delay + partner.lag * (0.5 + random.nextDouble());
+        delay = 0;
+        return new Call(time, time + lag, true);
       }
       tokens--;
       accepted++;
@@ -180,6 +183,19 @@ class AdaptiveLimitTest {
 
     assertThat(run.until(300).refused).isLessThan(90);
     assertThat(run.until(420).used()).isGreaterThan(partner.lag > 1 ? 0.3 : 0.55);
+  }
+
+  @Test
+  void probesWhoseRefusalsComeLateDoNotLowerTheLimit() {
+    Partner partner = Partner.atATime("", 10, time -> time > 60 && time < 180 ? 0 : 100);
+    Simulation run = new Simulation(partner, 5).until(100);
+    for (int second = 100; second < 180; second += 10) {
+      run.delay = 1;
+      run.until(second + 10);
+    }
+    run.delay = 0;
+
+    assertThat(run.until(200).used()).isGreaterThan(0.8);
   }
 
   @Test
