@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,8 @@ class ValuesOnEveryWayTest {
   }
 
   static final class Reduced extends Price {}
+
+  record Box<T>(List<T> items) {}
 
   @TaskApi
   interface Billing {
@@ -98,6 +101,11 @@ class ValuesOnEveryWayTest {
     @Task("describe")
     public String describe(Object value) {
       return value.getClass().getSimpleName();
+    }
+
+    @Task("unbox")
+    public int unbox(Box<Box<Price>> box) {
+      return box.items().size();
     }
 
     @Task("total")
@@ -179,6 +187,17 @@ class ValuesOnEveryWayTest {
     assertThat(pool.apply(total.with(List.of(new Price(), new Price() {})))).isEqualTo(2);
     assertThatThrownBy(() -> pool.apply(total.with(List.of(new Price(), new Reduced()))))
         .hasMessageContainingAll("would arrive as a plain Price", "declare its own class");
+  }
+
+  @Test
+  void aSubclassInsideAGenericBeanIsRefusedToo() throws InterruptedException {
+    Function<Price, TaskCall<Integer>> unbox =
+        price ->
+            TaskRef.of("unbox", Integer.class).with(new Box<>(List.of(new Box<>(List.of(price)))));
+
+    assertThat(pool.apply(unbox.apply(new Price()))).isOne();
+    assertThatThrownBy(() -> pool.apply(unbox.apply(new Reduced())))
+        .hasMessageContaining("would arrive as a plain Price");
   }
 
   @Test

@@ -82,7 +82,7 @@ public final class ValueReader {
           ? nested
           : new MisfitException(describe(e));
     }
-    Superclasses.requireNone(value, hints);
+    Superclasses.requireNone(value, hints, reader.getConfig());
     return value;
   }
 
