@@ -74,6 +74,13 @@ public record TurnRule(
         : 0;
   }
 
+  /** Returns whether an argument is a number below 0, which no cost is. */
+  public static boolean isNegative(@Nullable JsonNode value) {
+    return value != null
+        && HintedJson.plain(value).isNumber()
+        && HintedJson.plain(value).numberValue().doubleValue() < 0;
+  }
+
   private static @Nullable JsonNode argument(
       String parameter,
       int position,

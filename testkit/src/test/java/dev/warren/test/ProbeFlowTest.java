@@ -105,6 +105,7 @@ class ProbeFlowTest {
     TaskRef<Object> scan = TaskRef.of("scan", Object.class);
     assertThatThrownBy(() -> tasks.enqueue(scan.with("a", 61)))
         .hasMessageContaining("never allows more than 60");
+    assertThatThrownBy(() -> tasks.enqueue(scan.with("a", -1))).hasMessageContaining("negative");
     tasks.map(scan.with("a"), List.of(30, 20, 10));
     tasks.map(scan.with("b"), List.of(5));
 

@@ -75,8 +75,13 @@ record FlowOptions(FieldErrors errors) {
     String key =
         rule.of(call.args(), call.kwargs(), opensKey ? cipher::open : value -> value).key();
     JsonNode amount = rule.costArgument(call.args(), call.kwargs());
-    int cost = amount == null ? 0 : TurnRule.cost(cipher.open(amount));
-    if (cost == 0 && !rule.cost().isEmpty() && flow.cost() == null) {
+    JsonNode opened = amount == null ? null : cipher.open(amount);
+    int cost = opened == null ? 0 : TurnRule.cost(opened);
+    if (TurnRule.isNegative(opened)) {
+      errors.add(
+          AT + "cost",
+          "must not be negative, but the task's cost '%s' is".formatted(OneLine.of(rule.cost())));
+    } else if (cost == 0 && !rule.cost().isEmpty() && flow.cost() == null) {
       errors.add(
           AT + "cost",
           "is required, because the task's cost '%s' is missing, encoded or no number"

@@ -148,6 +148,9 @@ final class Reasons {
     }
     if (task.state() == TaskState.SCHEDULED) {
       add("scheduled", "the task is not due yet").with("dueAt", task.dueAt());
+    } else if (task.isSnoozing()) {
+      add("retry-wait", "the task snoozes, which uses no retry. A resume with --now ends the wait")
+          .with("dueAt", task.dueAt());
     } else {
       add(
               "retry-wait",

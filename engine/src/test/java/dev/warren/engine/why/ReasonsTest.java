@@ -84,6 +84,16 @@ class ReasonsTest {
     return Arguments.of(codes, facts);
   }
 
+  @Test
+  void aSnoozeIsNoFailure() {
+    TaskBuilder task = new TaskBuilder(task(TaskState.RETRYING, LATER));
+    task.error = new TaskError(TaskError.SNOOZE, "", null);
+
+    assertThat(Reasons.of(facts(task.done(), IN_OUTBOX, EMPTY, IDLE)).getFirst().detail())
+        .contains("snoozes")
+        .doesNotContain("failed");
+  }
+
   static Stream<Arguments> rows() {
     StoredTask queued = task(TaskState.QUEUED, null);
     TaskPlace silent = new TaskPlace(true, NOW.minusSeconds(60), 0, 0);

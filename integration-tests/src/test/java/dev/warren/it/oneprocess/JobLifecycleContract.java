@@ -18,9 +18,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.AsyncResult;
+import dev.warren.Limit;
 import dev.warren.Progress;
+import dev.warren.StoredTasks;
 import dev.warren.TaskCall;
+import dev.warren.TaskId;
 import dev.warren.TaskRef;
+import dev.warren.TaskStatus;
 import dev.warren.WarrenException.TaskFailedException;
 import dev.warren.WarrenException.TaskRevokedException;
 import dev.warren.it.kit.Deadline;
@@ -178,6 +182,22 @@ abstract class JobLifecycleContract {
   @Test
   void aTaskKeepsTheLimitsThatItDeclares() throws Exception {
     assertOneAtATime(LIMITED);
+  }
+
+  @Test
+  void aDurableTaskThatHasItsPermitDoesNotBeginAfterAClosing() throws Exception {
+    StoredTasks stored = application.tasks();
+    stored.limits().put(tag, Limit.concurrent(1));
+    long reopens = System.currentTimeMillis() + 1000;
+    TaskCall<Object> closing = TaskRef.of("life.closing", Object.class).with(tag, 1000);
+    application.awaitState(
+        stored.enqueue(closing.limits(tag).maxRetries(0)), TaskStatus.State.FAILED);
+    stored.limits().put(tag, Limit.rate("100/s")); // the engine forgets the closing
+
+    TaskId<Long> id = stored.enqueue(TaskRef.of("life.durable", Long.class).with().limits(tag));
+
+    assertThat(application.result(id)).isGreaterThanOrEqualTo(reopens);
+    assertThat(stored.find(id).orElseThrow().attempts()).isOne();
   }
 
   @Test

@@ -2,6 +2,8 @@ package dev.warren.it.oneprocess;
 
 import dev.warren.TaskRef;
 import dev.warren.worker.Batch;
+import dev.warren.worker.Durable;
+import dev.warren.worker.RetryLater;
 import dev.warren.worker.Snooze;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -128,6 +130,17 @@ public class LifecycleTasks {
   @Task(value = "life.limited", limits = "single")
   public String limited(String tag, TaskContext context) throws InterruptedException {
     return hold(tag, context);
+  }
+
+  @Task("life.closing")
+  @SuppressWarnings("DoNotCallSuggester") // a worker calls it
+  public void closing(String limit, long millis) {
+    throw RetryLater.after(Duration.ofMillis(millis)).closing(limit);
+  }
+
+  @Durable("life.durable")
+  public long durable(TaskContext context) {
+    return context.step("now", Long.class, System::currentTimeMillis);
   }
 
   @Task("life.replace")

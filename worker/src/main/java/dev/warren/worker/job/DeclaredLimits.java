@@ -18,8 +18,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The limits that a task's code declares, and what an engine and a caller are told of them. */
-record DeclaredLimits(TaskMessage task, TurnRule rule, Payloads payloads) {
+/**
+ * The limits that a task's code declares, and what an engine and a caller are told of them.
+ *
+ * @param needed the turn that the task's decoded arguments give
+ */
+record DeclaredLimits(TaskMessage task, TurnRule rule, Turn needed) {
+
+  DeclaredLimits(TaskMessage task, TurnRule rule, Payloads payloads) {
+    this(task, rule, rule.of(task.args(), task.kwargs(), value -> opened(value, payloads)));
+  }
 
   /**
    * Returns why an engine could not continue the task; null if it can.
@@ -27,6 +35,9 @@ record DeclaredLimits(TaskMessage task, TurnRule rule, Payloads payloads) {
    * @param arrived the task as it came; for a chord's callback, the chord
    */
   @Nullable String obstacle(TaskMessage arrived) {
+    if (TurnRule.isNegative(rule.costArgument(task.args(), task.kwargs()))) {
+      return "its cost '%s' is negative; pass 0 or more".formatted(rule.cost());
+    }
     if (ChunkMessage.is(task.task())) {
       return "a chunk of a map cannot wait for them item by item; enqueue the items as stored tasks";
     }
@@ -50,12 +61,11 @@ record DeclaredLimits(TaskMessage task, TurnRule rule, Payloads payloads) {
   }
 
   private String reason(String why) {
-    return "the task declares the limits %s, but %s".formatted(needed().limits(), why);
+    return "the task declares the limits %s, but %s".formatted(needed.limits(), why);
   }
 
   /** Returns the headers with which the intake stores a direct task. */
   Map<String, Object> headers(String queue) {
-    Turn needed = needed();
     ObjectNode options = JsonMapper.shared().createObjectNode();
     needed.limits().forEach(options.putArray("limits")::add);
     if (!needed.key().isEmpty()) {
@@ -66,16 +76,12 @@ record DeclaredLimits(TaskMessage task, TurnRule rule, Payloads payloads) {
 
   TaskReport waits() {
     TaskError why =
-        new TaskError(Turn.NEEDED, "it waits in the store for " + needed().limits(), null);
+        new TaskError(Turn.NEEDED, "it waits in the store for " + needed.limits(), null);
     return new TaskReport(TaskStatus.RETRY, null, why, null);
   }
 
-  private Turn needed() {
-    return rule.of(task.args(), task.kwargs(), this::opened);
-  }
-
   /** The engine may have no codec, so it cannot take the key from an encoded argument. */
-  private JsonNode opened(JsonNode argument) {
+  private static JsonNode opened(JsonNode argument, Payloads payloads) {
     try {
       return payloads.unwrap(argument);
     } catch (EncodingException e) { // the engine refuses the call

@@ -300,8 +300,7 @@ public final class JobLifecycle {
 
   private void run(Job job, TaskMessage call, @Nullable StepRun steps) {
     Duration closedFor = closedLimits.remaining(job);
-    if (closedFor != null
-        && !hasSteps(call)) { // only now, because a burst of tasks waits for its claims together
+    if (closedFor != null) { // only now, because a burst of tasks waits for its claims together
       defer(job, call, closedFor);
       return;
     }
