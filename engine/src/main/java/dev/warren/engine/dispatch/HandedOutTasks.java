@@ -140,7 +140,9 @@ public final class HandedOutTasks {
 
   /** The dispatch rises, so that neither an earlier run nor its message counts any more. */
   private static StoredTask due(StoredTask task, GiveBack why, Instant now) {
-    boolean hasBegun = task.state() == TaskState.STARTED;
+    boolean hasBegun =
+        task.state() == TaskState.STARTED
+            || (why.reason() == GiveBack.Reason.LOST && SilentWorkers.hasMarked(task));
     boolean isUnbegun = why.reason() == GiveBack.Reason.UNBEGUN;
     TaskBuilder draft = new TaskBuilder(task);
     if (hasBegun && isUnbegun) {

@@ -5,6 +5,7 @@ import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.time.Deadline;
@@ -59,6 +60,12 @@ public final class SilentWorkers {
     this.nanoTime = nanoTime;
     this.nextCheck = Deadline.in(Duration.ZERO, nanoTime);
     this.grace = nextCheck;
+  }
+
+  /** Returns whether a task only shows as waiting because its worker is silent. */
+  static boolean hasMarked(StoredTask task) {
+    TaskError error = task.error();
+    return task.state() == TaskState.QUEUED && error != null && error.message().equals(REASON);
   }
 
   public void check() {

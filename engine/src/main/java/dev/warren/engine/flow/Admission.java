@@ -2,6 +2,8 @@ package dev.warren.engine.flow;
 
 import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.FailPoint;
+import dev.warren.engine.ObserveProperties;
+import dev.warren.engine.ObserveProperties.Observe;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.dispatch.OutboxRelay;
 import dev.warren.engine.dispatch.StoreKeeps;
@@ -14,11 +16,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,7 @@ public final class Admission implements AutoCloseable {
   private final OutboxRelay relay;
   private final StoreKeeps keeps;
   private final WorkerRegistry workers;
+  private final StoppedQueues stopped;
   private final Clock clock;
   private final Semaphore wake = new Semaphore(0);
   private final BackgroundLoop loop = new BackgroundLoop("warren-admission", this::round);
@@ -64,6 +67,7 @@ public final class Admission implements AutoCloseable {
       OutboxRelay relay,
       StoreKeeps keeps,
       WorkerRegistry workers,
+      ObserveProperties observe,
       AfterCommit after,
       Clock clock) {
     this.rounds = rounds;
@@ -71,6 +75,7 @@ public final class Admission implements AutoCloseable {
     this.relay = relay;
     this.keeps = keeps;
     this.workers = workers;
+    this.stopped = new StoppedQueues(keeps, observe.observe() != Observe.OFF);
     this.clock = clock;
     after.onTurns(this::wake);
   }
@@ -100,7 +105,10 @@ public final class Admission implements AutoCloseable {
         next = rounds.next(clock.instant());
       }
       if (!loop.isStopping() && (isWoken || !next.isAfter(clock.instant()))) {
-        admit(this::window);
+        lookAtWorkers();
+        admit(
+            new AdmissionRound.Queues(
+                this::window, relay::leaseFor, stopped::contains, stopped::canRecall));
       }
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; tasks wait for their turns", e);
@@ -118,7 +126,12 @@ public final class Admission implements AutoCloseable {
     if (wake.drainPermits() == 0 && next.isAfter(clock.instant())) {
       return false;
     }
-    admit(queue -> keeps.isOpen(queue) ? window : 0);
+    admit(
+        new AdmissionRound.Queues(
+            queue -> keeps.isOpen(queue) ? window : 0,
+            relay::leaseFor,
+            keeps.paused()::isPaused,
+            _ -> false));
     return true;
   }
 
@@ -127,9 +140,7 @@ public final class Admission implements AutoCloseable {
     return next;
   }
 
-  private void admit(ToIntFunction<String> window) throws InterruptedException {
-    AdmissionRound.Queues queues =
-        new AdmissionRound.Queues(window, relay::leaseFor, keeps.paused()::isPaused);
+  private void admit(AdmissionRound.Queues queues) throws InterruptedException {
     AdmissionRound.Admitted admitted = rounds.run(clock, queues);
     if (!admitted.claims().isEmpty()) {
       FailPoint.ADMISSION_COMMITTED.hit();
@@ -146,15 +157,20 @@ public final class Admission implements AutoCloseable {
     admitted.freed().forEach((queue, tasks) -> recent.merge(queue, (double) tasks, Double::sum));
   }
 
-  private int window(String queue) {
+  private void lookAtWorkers() {
     if (slotsKnown.hasPassed()) {
-      slotsKnown = Deadline.in(LOOK_EVERY);
+      List<KnownWorker> live = workers.live();
+      stopped.refresh(live);
       slots.clear();
-      for (KnownWorker worker : workers.live()) {
+      for (KnownWorker worker : live) {
         int its = Objects.requireNonNullElse(worker.event().slots(), FEWEST_SLOTS);
         worker.event().queues().keySet().forEach(name -> slots.merge(name, its, Integer::sum));
       }
+      slotsKnown = Deadline.in(LOOK_EVERY);
     }
+  }
+
+  private int window(String queue) {
     return keeps.isOpen(queue)
         ? 2 * Math.max(FEWEST_SLOTS, slots.getOrDefault(queue, 0))
             + recent.getOrDefault(queue, 0.0).intValue()

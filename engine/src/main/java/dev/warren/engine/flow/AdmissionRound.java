@@ -82,11 +82,14 @@ public final class AdmissionRound {
    * @param window how many admitted tasks of a queue may wait for a slot
    * @param lease the end of a lease for a task that the caller publishes; null leaves it to the
    *     relay
+   * @param isStopped whether no task of a queue can start, so that none may hold a permit
+   * @param canRecall whether a queue's workers leave a message alone that the store has made void
    */
   public record Queues(
       ToIntFunction<String> window,
       Function<String, @Nullable Instant> lease,
-      Predicate<String> isPaused) {}
+      Predicate<String> isStopped,
+      Predicate<String> canRecall) {}
 
   /**
    * What a round has done.
@@ -166,19 +169,20 @@ public final class AdmissionRound {
       Gates gates = limits.gates(now);
       LaneRows lanes = new LaneRows(database);
       TurnChanges changes = new TurnChanges(database, lanes, gates, now);
-      changes.countPermits(true, queues.isPaused);
+      changes.countPermits(true, queues.isStopped);
       // After the permits, because a task that has just ended may close its limit.
       Timers timers = timers(now);
       if (!changes.freed().isEmpty() && !timers.request.isAfter(TurnRequests.FIRST)) {
         requests = TurnRequests.withClosings(database, requests, MOST_REQUESTS);
       }
       changes.take(requests);
-      changes.holdWithdrawn(queues.isPaused);
+      changes.holdWithdrawn(queues.isStopped);
       if (!timers.lane.isAfter(now)) {
         lanes.wake(now);
       }
       boolean hasDue = changes.write();
       TurnRequests.delete(database, requests);
+      changes.recallStranded(queues.canRecall, after);
 
       Choice choice =
           new Choice(
@@ -186,7 +190,11 @@ public final class AdmissionRound {
               new HeadCosts(turns),
               lanes::ready,
               queue -> queues.window.applyAsInt(queue) - changes.unstarted(queue));
-      List<UUID> admitted = heads(choice.of(lanes.sets(), MOST_ADMITTED));
+      List<LaneSet> startable =
+          lanes.sets().stream()
+              .filter(set -> set.limits.isEmpty() || !queues.isStopped.test(set.queue))
+              .toList();
+      List<UUID> admitted = heads(choice.of(startable, MOST_ADMITTED));
       turns.admit(admitted, now);
       lanes.write();
       lanes.writeSets();

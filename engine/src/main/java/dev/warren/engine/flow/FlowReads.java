@@ -11,9 +11,11 @@ import dev.warren.wire.Turn;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -28,6 +30,9 @@ public final class FlowReads {
 
   /** How many tasks are counted, where each costs a row. */
   private static final int MOST_COUNTED = 10_000;
+
+  /** How many limits and keys below their ceilings are looked at. */
+  private static final int MOST_LOWERED = 2 * LimitRows.MOST;
 
   /** Of a lane. Any ordered lane keeps its failed holder until the next round. */
   private static final String STOPPED_AT =
@@ -80,6 +85,9 @@ public final class FlowReads {
    * @param key null if the limit is 0 for all keys
    */
   public record Paused(String limit, @Nullable String key, long waiting) {}
+
+  /** A limit or a key that has let no task through since a refusal. */
+  public record Closed(Gate.Id gate, long waiting, Instant since) {}
 
   public FlowReads(Database database) {
     this.database = database;
@@ -162,19 +170,55 @@ public final class FlowReads {
     });
   }
 
-  /** Returns the limits that are closed or probe, and have let no task through since a time. */
-  public SortedMap<String, Use> closedSince(Instant since, Instant now) {
-    if (!database.read(
-        () -> database.exists("select 1 from gate where gate_key = '' and adaptive is not null"))) {
-      return new TreeMap<>();
-    }
-    SortedMap<String, Use> uses = uses(now);
-    uses.values()
-        .removeIf(use ->
-            use.value.closedSince() == null
-                || use.value.closedSince().isAfter(since)
-                || (use.waiting == 0 && use.closedUntil == null));
-    return uses;
+  /** Returns the limits and keys that are closed or probe, and have let no task through since. */
+  public List<Closed> closedSince(Instant since, Instant now) {
+    return database.read(() -> {
+      List<Gate.Id> lowered = limits.lowered(MOST_LOWERED);
+      if (lowered.isEmpty()) {
+        return List.of();
+      }
+      Map<Gate.Id, Gate> closed = new LinkedHashMap<>();
+      for (Gate gate : gates(now).of(lowered)) {
+        Instant began = gate.value().closedSince();
+        if (began != null && !began.isAfter(since)) {
+          closed.put(gate.id(), gate);
+        }
+      }
+      Map<Gate.Id, Long> waiting = closed.isEmpty() ? Map.of() : waitingAt(closed.keySet());
+      return closed.values().stream()
+          .filter(gate -> waiting.containsKey(gate.id()) || gate.openAt().isAfter(now))
+          .map(gate ->
+              new Closed(
+                  gate.id(),
+                  waiting.getOrDefault(gate.id(), 0L),
+                  Objects.requireNonNull(gate.value().closedSince())))
+          .toList();
+    });
+  }
+
+  /** Counts the tasks behind those of some gates that have any. Reads all lanes. */
+  private Map<Gate.Id, Long> waitingAt(Set<Gate.Id> gates) {
+    Map<Gate.Id, Long> waiting = new HashMap<>();
+    List<String> keys = gates.stream().map(id -> Objects.toString(id.key(), "")).toList();
+    database
+        .sql(
+            """
+            select limits, named, sum(waiting) as tasks from (
+              select limits, waiting, case when lane_key in (:keys) then lane_key end as named
+              from lane where waiting > 0) l
+            group by limits, named
+            """)
+        .param("keys", keys)
+        .query(row -> {
+          String key = row.getString("named");
+          for (String limit : Turn.names(TaskRows.text(row, "limits"))) {
+            waiting.merge(new Gate.Id(limit, null), row.getLong("tasks"), Long::sum);
+            if (key != null) {
+              waiting.merge(new Gate.Id(limit, key), row.getLong("tasks"), Long::sum);
+            }
+          }
+        });
+    return waiting;
   }
 
   /** Returns the values that a limit has had in the last hour, the oldest first. */

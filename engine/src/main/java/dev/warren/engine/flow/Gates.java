@@ -109,6 +109,15 @@ public final class Gates {
         });
   }
 
+  /** Returns the gates with these ids, without those of deleted limits. */
+  List<Gate> of(List<Gate.Id> ids) {
+    read(
+        ids.stream()
+            .filter(id -> limits.containsKey(id.limit()))
+            .collect(Collectors.toCollection(HashSet::new)));
+    return ids.stream().map(gates::get).filter(Objects::nonNull).toList();
+  }
+
   /** Whether one of these limits restricts the tasks of a key. */
   boolean restrictKeys(List<String> names) {
     return names.stream().anyMatch(own.limits::contains)

@@ -6,6 +6,8 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.Precondition;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -167,11 +169,9 @@ public final class LimitRows implements OldRows {
         .sql("select * from gate where gate_key = any(:keys)")
         .param("keys", SqlValues.texts(ids.stream().map(LimitRows::key).distinct().toList()))
         .query(row -> {
-          String key = TaskRows.text(row, "gate_key");
           String adaptive = row.getString("adaptive");
           buckets.put(
-              new Gate.Id(
-                  TaskRows.text(row, "limit_name"), key.equals(TOTAL) ? null : key.substring(1)),
+              id(row),
               new Gate.Bucket(
                   TaskRows.instant(row, "open_at"),
                   row.getInt("unstarted"),
@@ -180,6 +180,22 @@ public final class LimitRows implements OldRows {
                       : JsonMapper.shared().readValue(adaptive, AdaptiveLimit.class)));
         });
     return buckets;
+  }
+
+  /** Returns gates that are below their ceilings: the totals, and the keys that open last. */
+  List<Gate.Id> lowered(int most) {
+    return database
+        .sql(
+            "select limit_name, gate_key from gate where adaptive is not null order by case when gate_key = '' then 0 else 1 end, open_at desc limit :most")
+        .param("most", most)
+        .query((row, index) -> id(row))
+        .list();
+  }
+
+  private static Gate.Id id(ResultSet row) throws SQLException {
+    String key = TaskRows.text(row, "gate_key");
+    return new Gate.Id(
+        TaskRows.text(row, "limit_name"), key.equals(TOTAL) ? null : key.substring(1));
   }
 
   static String key(Gate.Id id) {

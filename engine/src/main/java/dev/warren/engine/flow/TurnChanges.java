@@ -2,12 +2,14 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
+import dev.warren.engine.dispatch.HandedOutTasks;
 import dev.warren.engine.flow.KeyTakeovers.Takeover;
 import dev.warren.engine.flow.TurnRequests.Kind;
 import dev.warren.engine.flow.TurnRequests.Request;
 import dev.warren.engine.flow.TurnRows.Place;
 import dev.warren.engine.flow.TurnRows.Stage;
 import dev.warren.engine.flow.TurnRows.TurnOf;
+import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.StoredTask;
@@ -17,6 +19,7 @@ import dev.warren.engine.task.TaskState;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnNote;
+import dev.warren.wire.step.GiveBack;
 import dev.warren.wire.step.PlanFormat;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -70,6 +73,11 @@ final class TurnChanges {
 
   private static final Duration RETRY_AFTER_UNDO = Duration.ofSeconds(1);
 
+  /** The delay lets the next round park the task before the relay sees it. */
+  private static final GiveBack RECALLED =
+      new GiveBack(
+          GiveBack.Reason.LOST, Duration.ofSeconds(1), HandedOutTasks.PROCESS_LOST.error());
+
   private final Database database;
   private final TurnRows rows;
   private final LaneRows lanes;
@@ -86,6 +94,10 @@ final class TurnChanges {
   private final List<Request> later = new ArrayList<>();
   private final List<UUID> withdrawn = new ArrayList<>();
   private final List<UUID> expired = new ArrayList<>();
+  private final List<Stranded> stranded = new ArrayList<>();
+
+  /** A task with permits that is handed out to a stopped queue, and does not run. */
+  private record Stranded(UUID task, String queue, Instant heardAt) {}
 
   /** Where a task is. */
   private record Whereabouts(TaskState state, boolean isParked, boolean isDeferred) {
@@ -110,9 +122,9 @@ final class TurnChanges {
    * Counts the permits in the gates, and frees the others.
    *
    * @param parks false for a reader, which must not write
-   * @param isPaused the queues whose tasks need no permits until they resume
+   * @param isStopped the queues whose tasks cannot start, and so need no permits
    */
-  void countPermits(boolean parks, Predicate<String> isPaused) {
+  void countPermits(boolean parks, Predicate<String> isStopped) {
     List<Request> givenBack = new ArrayList<>();
     List<TurnOf> admitted = new ArrayList<>();
     Map<UUID, Whereabouts> tasks = new HashMap<>();
@@ -125,13 +137,19 @@ final class TurnChanges {
         tasks.put(turn.task(), whereabouts(row));
       }
       Instant dueAt = TaskRows.timestamp(row, "publish_at");
-      if (!turn.turn().limits().isEmpty() && dueAt != null) {
-        boolean isDue = !dueAt.isAfter(now);
-        if (isDue
-            ? isPaused.test(turn.queue())
-            : dueAt.equals(TaskRows.timestamp(row, "heard_at"))) {
+      Whereabouts task = tasks.getOrDefault(turn.task(), Whereabouts.DELETED);
+      if (turn.turn().limits().isEmpty() || !task.isOut()) {
+        return;
+      }
+      Instant heardAt = TaskRows.timestamp(row, "heard_at");
+      if (dueAt != null) {
+        if (dueAt.isAfter(now) ? dueAt.equals(heardAt) : isStopped.test(turn.queue())) {
           givenBack.add(Request.of(turn.task(), Kind.TURN, dueAt));
         }
+      } else if (heardAt != null
+          && task.state != TaskState.STARTED
+          && isStopped.test(turn.queue())) {
+        stranded.add(new Stranded(turn.task(), turn.queue(), heardAt));
       }
     });
     if (parks) {
@@ -157,7 +175,9 @@ final class TurnChanges {
     ended.forEach(turn -> review(turn, tasks.getOrDefault(turn.task(), Whereabouts.DELETED)));
   }
 
-  /** A task that is given back until a later time, or whose queue is paused, needs a new permit. */
+  /**
+   * A task that is given back until a later time, or whose queue is stopped, needs a new permit.
+   */
   private void park(List<Request> givenBack, Map<UUID, Whereabouts> tasks) {
     for (Request one :
         database.changed(
@@ -171,12 +191,34 @@ final class TurnChanges {
     }
   }
 
-  /** A task that has not begun because of a closing or a pause keeps its place. */
-  void holdWithdrawn(Predicate<String> isPaused) {
+  /**
+   * Gives the tasks back whose messages wait in a stopped queue, which makes those messages void.
+   * Only a task whose worker has vanished during its run is charged a loss.
+   */
+  void recallStranded(Predicate<String> canRecall, AfterCommit after) {
+    List<UUID> locked =
+        database
+            .changed(
+                "update task set heard_at = null where id = ? and heard_at = ? and publish_at is null and finished_at is null and state <> 'STARTED'",
+                stranded.stream()
+                    .filter(one -> canRecall.test(one.queue))
+                    .sorted(Comparator.comparing(Stranded::task))
+                    .toList(),
+                (to, one) -> to.id(one.task).timestamp(one.heardAt))
+            .stream()
+            .map(Stranded::task)
+            .toList();
+    if (!locked.isEmpty()) {
+      HandedOutTasks.makeDue(database, after, locked, _ -> RECALLED, now);
+    }
+  }
+
+  /** A task that has not begun because of a closing or a stopped queue keeps its place. */
+  void holdWithdrawn(Predicate<String> isStopped) {
     for (UUID id : withdrawn) {
       TurnOf turn = Objects.requireNonNull(stored.get(id));
       if (gates.withdraw(turn.turn(), admittedAt.getOrDefault(id, now))
-          || isPaused.test(turn.queue())) {
+          || isStopped.test(turn.queue())) {
         turns.putIfAbsent(id, turn.at(Stage.HOLDING));
       }
     }

@@ -21,6 +21,8 @@
  *   <li>A permit has no counter and no timer. It is a row that counts while its task is on its way
  *       or runs. So a task may run for days, and no crash or repeated reply leaks or doubles a
  *       permit.
+ *   <li>A queue that is paused or has no worker gets no permits, and gives back those of its tasks
+ *       that do not run ({@code StoppedQueues}).
  *   <li>The broker's queue knows no fairness, so it gets only twice as many tasks as it has slots,
  *       plus one for each task that has just finished.
  *   <li>An admitted task keeps its place in the burst until it starts. So workers that return do

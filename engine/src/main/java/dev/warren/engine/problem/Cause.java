@@ -33,6 +33,7 @@ public enum Cause {
   LIMIT_PAUSED(Level.FAIL, "limit", "Resume or raise it", "limit resume %s"),
   LIMIT_CLOSED(Level.FAIL, "limit", "Check the service that its tasks call", "limit get %s"),
   KEY_PAUSED(Level.FAIL, "key", "Raise or delete the key's own limit", "limit key %l %s"),
+  KEY_CLOSED(Level.FAIL, "key", "Check why the service refuses its tasks", "limit get %l"),
   KEY_STOPPED(Level.FAIL, "key", "Retry or skip that task", "limit keys --stopped"),
   TASKS_HELD(
       Level.FAIL,

@@ -70,7 +70,7 @@ record StoredProblems(
     List<FlowReads.KeyBacklog> stopped = flow.longest(null, true, ProblemList.MOST_OF_A_CAUSE);
     stopped.forEach(key -> found.add(stopped(key)));
     flow.paused(now, ProblemList.MOST_OF_A_CAUSE).forEach(limit -> found.add(paused(limit, now)));
-    addClosed(found, now);
+    flow.closedSince(now.minus(LONG_CLOSED), now).forEach(one -> found.add(closed(one)));
     repairs
         .snoozing(now.minus(LONG_SNOOZING), MIN_SNOOZES)
         .forEach(some -> found.add(snoozing(some, now)));
@@ -108,15 +108,16 @@ record StoredProblems(
         .toList();
   }
 
-  private void addClosed(List<FoundProblem> found, Instant now) {
-    flow.closedSince(now.minus(LONG_CLOSED), now)
-        .forEach((name, use) -> {
-          String detail =
-              "No task has got through since its partner refused one, and %s behind it"
-                  .formatted(waiting(use.waiting()));
-          Instant since = Objects.requireNonNull(use.value().closedSince());
-          found.add(new FoundProblem(Cause.LIMIT_CLOSED, name, use.waiting(), detail, since));
-        });
+  private static FoundProblem closed(FlowReads.Closed closed) {
+    String limit = closed.gate().limit();
+    String key = closed.gate().key();
+    long tasks = closed.waiting();
+    String detail =
+        "No task has got through%s since its partner refused one, and %s behind it"
+            .formatted(key == null ? "" : " limit " + limit, waiting(tasks));
+    return key == null
+        ? new FoundProblem(Cause.LIMIT_CLOSED, limit, tasks, detail, closed.since())
+        : new FoundProblem(Cause.KEY_CLOSED, key, tasks, detail, closed.since(), limit);
   }
 
   private static FoundProblem snoozing(Repairs.Retrying some, Instant now) {

@@ -507,29 +507,57 @@ public abstract class AdmissionContract extends FlowFixture {
   void tasksThatAPauseKeepsInTheStoreGiveUpTheirPermitsAndKeepTheirPlaces() {
     limit("crm", "{'concurrent':2}");
     List<UUID> paused = submit(4, "'limits':'crm'");
-    rounds.run(clock, new AdmissionRound.Queues(_ -> window, _ -> null, _ -> false));
+    rounds.run(clock, new AdmissionRound.Queues(_ -> window, _ -> null, _ -> false, _ -> false));
     assertThat(reads.uses(clock.instant()).get("crm").admitted()).isEqualTo(2);
 
-    rounds.run(clock, new AdmissionRound.Queues(_ -> 0, _ -> null, _ -> true));
+    rounds.run(clock, new AdmissionRound.Queues(_ -> 0, _ -> null, _ -> true, _ -> false));
 
     assertThat(reads.uses(clock.instant()).get("crm").admitted()).isZero();
     assertThat(admit()).isEqualTo(paused.subList(0, 2));
   }
 
   @Test
-  void aTaskThatIsAlwaysRefusedDoesNotStopItsLimitForGood() {
+  void aStoppedQueueGetsNoPermitsAndGivesBackThoseOfTasksThatDoNotRun() {
+    limit("crm", "{'concurrent':3}");
+    List<UUID> all = submit(5, "'limits':'crm'");
+    start(admit().subList(0, 1));
+    isStopped = true;
+    admit();
+    assertThat(admitted()).as("a Celery worker would run the messages").isEqualTo(3);
+
+    canRecall = true;
+    admit();
+    assertThat(admit()).isEmpty();
+    assertThat(admitted()).isOne();
+    assertThat(task(all.get(1)).steps().current()).as("its message is void").isOne();
+    assertThat(task(all.get(1)).steps().run().losses()).isZero();
+
+    clock.tick(MINUTE);
+    admit();
+    isStopped = false;
+    assertThat(admit()).isEqualTo(all.subList(1, 3));
+  }
+
+  private int admitted() {
+    return reads.uses(clock.instant()).get("crm").admitted();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTaskThatIsAlwaysRefusedDoesNotStopItsLimitForGood(boolean keyOnly) {
     limit("crm", "{'concurrent':1}");
-    List<UUID> both = submit(2, "'limits':'crm'");
+    List<UUID> both = submit(2, "'key':'a','limits':'crm'");
 
     for (int i = 0; i < 11; i++) {
       assertThat(admit()).containsExactly(both.get(0));
-      refuse(both.subList(0, 1), false);
+      refuse(both.subList(0, 1), keyOnly);
       admit();
       clock.tick(MINUTE);
     }
 
     assertThat(reads.closedSince(clock.instant().minusSeconds(300), clock.instant()))
-        .containsKey("crm");
+        .extracting(FlowReads.Closed::gate)
+        .containsExactly(new Gate.Id("crm", keyOnly ? "a" : null));
     assertThat(admit()).containsExactly(both.get(1));
   }
 

@@ -46,6 +46,8 @@ public abstract class FlowFixture {
   protected AdmissionRound rounds;
   protected FlowReads reads;
   protected int window = 1000;
+  boolean isStopped;
+  boolean canRecall;
 
   /** An empty database with the store's tables. */
   protected abstract DataSource emptyDatabase();
@@ -105,7 +107,10 @@ public abstract class FlowFixture {
   List<Claim> claim() {
     AdmissionRound.Queues queues =
         new AdmissionRound.Queues(
-            queue -> window, queue -> clock.instant().plusSeconds(4), _ -> false);
+            queue -> window,
+            queue -> clock.instant().plusSeconds(4),
+            _ -> isStopped,
+            _ -> canRecall);
     List<Claim> claims = new ArrayList<>();
     for (int round = 0; round < 100; round++) {
       AdmissionRound.Admitted admitted = rounds.run(clock, queues);

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -84,6 +85,7 @@ class FlowControlTest {
     EmbeddedProducer engine =
         ProducerProcess.on(uri)
             .queue("tasks", 20)
+            .queue("spare", 20)
             .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
             .set("warren.limits.crm.concurrent", 3)
             .set("warren.limits.declared.per-key.concurrent", 1)
@@ -548,6 +550,43 @@ class FlowControlTest {
     } finally {
       unknown.forEach(tasks::cancel);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aQueueThatIsPausedOrHasNoWorkerHoldsNoPermits(boolean isPaused) throws Exception {
+    limit("{'concurrent':2}");
+    String blocker = "blocks" + tag;
+    List<TaskId<Integer>> stopped = new ArrayList<>();
+    WorkerProcess.Spec spare =
+        WorkerProcess.on(uri).queue("spare", 20).concurrency(1).running(FlowWork.class);
+    if (isPaused) {
+      try (var _ = spare.startEmbedded()) {
+        stopped.add(tasks.enqueue(NOTE.with(blocker, 0).onQueue("spare")));
+        Deadline.await("it is busy", Deadline.TASK, () -> FlowWork.of(blocker).running.get() == 1);
+        stopped.addAll(notes(2, call -> call.limits(tag).onQueue("spare")));
+        Deadline.await(
+            "they have the permits",
+            Deadline.TASK,
+            () -> rest.get("/api/v1/limits/" + tag).json().path("admitted").asInt() == 2);
+        rest.post("/api/v1/queues/spare/pause", Map.of());
+
+        finish(notes(3, call -> call.limits(tag)));
+
+        FlowWork.of(blocker).gate.countDown();
+        rest.post("/api/v1/queues/spare/resume", Map.of());
+        finish(stopped);
+      }
+    } else {
+      stopped.addAll(notes(2, call -> call.limits(tag).onQueue("spare")));
+
+      finish(notes(3, call -> call.limits(tag)));
+
+      try (var _ = spare.startEmbedded()) {
+        finish(stopped);
+      }
+    }
+    assertThat(journal.order).containsExactlyInAnyOrder(0, 1, 2, 0, 1);
   }
 
   @Test
