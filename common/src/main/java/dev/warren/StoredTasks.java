@@ -47,8 +47,9 @@ public interface StoredTasks {
    * @throws WarrenException.StoreFullException if too many tasks are unfinished
    * @throws WarrenException.BrokerUnavailableException if the broker is away for the publish
    *     timeout
-   * @throws WarrenException.OutcomeUnknownException if the broker's answer was lost. Only after
-   *     this exception may the task run. Enqueue the call again {@link TaskCall#withId with its id}
+   * @throws WarrenException.OutcomeUnknownException if the broker's answer was lost, or no engine
+   *     answers to a call with an id. Only after this exception may the task run. Enqueue the call
+   *     again {@link TaskCall#withId with its id}
    * @throws WarrenException.EncodingException if the arguments are not JSON, or too large
    * @throws IllegalArgumentException if the call has callbacks, which would die with this process
    */
@@ -98,7 +99,7 @@ public interface StoredTasks {
    *
    * @param call each item follows its arguments. Its retries and time limits count for each item
    * @param chunkSize items in a message: 1 to 1,000. They share one stored task, which suits very
-   *     many small items.
+   *     many small items. Under a limit or in order it must be 1
    * @throws IllegalArgumentException if the call has keyword arguments or an id
    * @throws WarrenException.TaskRefusedException if an option is wrong, the store is full, or the
    *     key is that of a map with other items, arguments, headers or another key

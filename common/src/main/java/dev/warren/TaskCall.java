@@ -325,10 +325,11 @@ public final class TaskCall<R> implements Callable<R> {
 
   /**
    * Returns this call with its id, in place of an {@link #idempotencyKey(String)}. A repeat with
-   * the same id changes nothing, and another call is refused. A transaction reserves the id in its
-   * database and asks an engine, so it throws while none answers. Where callers outside of that
-   * database's transactions may choose the same id, use an idempotency key, as {@link
-   * StoredTasks#afterCommit} requires. Only for {@link StoredTasks}.
+   * the same id changes nothing, and another call is refused. Only an engine can tell which it is,
+   * so {@code enqueue} throws while none answers. Only for {@link StoredTasks}.
+   *
+   * <p>A transaction reserves the id in the store, and a rollback by Spring frees it. After any
+   * other rollback, only an equal call can have the id for a week.
    *
    * @throws IllegalArgumentException if the id is no UUID
    */

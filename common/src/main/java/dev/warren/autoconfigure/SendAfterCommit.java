@@ -25,10 +25,12 @@ final class SendAfterCommit implements TransactionSynchronization {
 
   private final Intake intake;
   private final Predicate<Intake.Entry> latecomers;
+  private final Runnable releaseIds;
   private final List<Intake.Entry> entries = new ArrayList<>();
   private final Set<Object> laterSavepoints = new HashSet<>();
 
-  private SendAfterCommit(Intake intake, Predicate<Intake.Entry> latecomers) {
+  private SendAfterCommit(Intake intake, Predicate<Intake.Entry> latecomers, Runnable releaseIds) {
+    this.releaseIds = releaseIds;
     this.latecomers = latecomers;
     this.intake = intake;
   }
@@ -36,16 +38,16 @@ final class SendAfterCommit implements TransactionSynchronization {
   /** Checks the calls now, and sends them after this thread's transaction has committed. */
   static <R> List<TaskId<R>> register(
       Intake intake, Predicate<Intake.Entry> latecomers, Iterable<? extends TaskCall<R>> calls) {
-    SendAfterCommit waiting = new SendAfterCommit(intake, latecomers);
+    List<Intake.Entry> written = new ArrayList<>();
     List<TaskId<R>> ids = new ArrayList<>();
     for (TaskCall<R> call : calls) {
-      if (call.id() != null) {
-        throw new IllegalStateException(
-            "afterCommit() cannot keep another call from taking the id of withId before the commit; use idempotencyKey, or enqueue through the outbox");
-      }
       Intake.Entry entry = intake.write(call);
-      waiting.entries.add(entry);
+      written.add(entry);
       ids.add(TaskId.of(entry.id().toString(), call.task()));
+    }
+    SendAfterCommit waiting = new SendAfterCommit(intake, latecomers, intake.reserveIds(written));
+    for (Intake.Entry entry : written) { // a reserved id needs no second answer
+      waiting.entries.add(new Intake.Entry(entry.id(), entry.bytes(), entry.parsed(), false));
     }
     TransactionSynchronizationManager.registerSynchronization(waiting);
     return ids;
@@ -65,6 +67,9 @@ final class SendAfterCommit implements TransactionSynchronization {
 
   @Override
   public void afterCompletion(int status) {
+    if (status != STATUS_COMMITTED || entries.isEmpty()) {
+      releaseIds.run();
+    }
     if (status == STATUS_UNKNOWN) {
       entries.forEach(entry ->
           log.error("Task {} is not sent: the outcome of its commit is unknown", entry.id()));

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class IntakeFormat {
 
-  /** The member of an entry that has the id of its idempotency key. */
+  /** The member of an entry that has the id of its idempotency key, or the id that it was given. */
   public static final String KEY_ID = "keyId";
 
   /** The content type of a message of entries. */
@@ -109,8 +109,18 @@ public final class IntakeFormat {
      * A request about the stored map {@code id}, which its {@code verb} names; see {@link MapVerb}.
      */
     MAP,
-    /** Refuses the first of some {@code entries} whose id is that of another call. Stores none. */
-    CHECK_IDS,
+    /**
+     * Keeps the ids of some {@code entries} for these calls, under a {@code token}. Refuses all if
+     * one id is that of another call.
+     */
+    RESERVE_IDS,
+    /** Frees the ids that only the token {@code id} keeps. */
+    RELEASE_IDS,
+    /**
+     * Stores {@code entries} that have no order, beside their copies in the intake. Answers with
+     * the {@code refusals}, by their places.
+     */
+    STORE,
     /** Takes an {@code entry} as the intake does, but only from the engine's own application. */
     TAKE,
     /** The tasks of {@code ids} whose blobs the store does not need: {@code unneeded}. */

@@ -15,6 +15,9 @@ interface CallersTransaction {
    */
   void write(Inserts inserts) throws SQLException;
 
+  /** Runs an action after the transaction has rolled back, if Warren hears of that. */
+  default void onRollback(Runnable action) {}
+
   /** Whether a rollback may follow, unless tasks in front of the outbox have asked that already. */
   boolean isOpen() throws SQLException;
 

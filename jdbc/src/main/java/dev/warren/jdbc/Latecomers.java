@@ -1,6 +1,7 @@
 package dev.warren.jdbc;
 
 import dev.warren.client.stored.Intake;
+import dev.warren.jdbc.OutboxRows.RowKey;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -41,15 +42,7 @@ final class Latecomers implements Predicate<Intake.Entry> {
         return false;
       }
       if (!series.isEmpty() && (order.isKeyless() || hasRows(series))) {
-        long dueAt = System.currentTimeMillis() + transaction.lease().toMillis();
-        outbox
-            .sender()
-            .announce(
-                SqlWork.apart(
-                    outbox.source(),
-                    connection ->
-                        OutboxRows.insert(
-                            connection, List.of(entry), Set.of(), outbox.series(), dueAt)));
+        outbox.sender().announce(insert(entry));
         return true;
       }
       if (isChosen) {
@@ -59,6 +52,16 @@ final class Latecomers implements Predicate<Intake.Entry> {
     } catch (SQLException e) {
       throw Outbox.unreadable(e);
     }
+  }
+
+  private List<RowKey> insert(Intake.Entry entry) throws SQLException {
+    List<Intake.Entry> entries = List.of(entry);
+    // A failed insert may have committed, so the id stays reserved.
+    var _ = Intake.of(outbox.direct()).reserveIds(entries);
+    long dueAt = System.currentTimeMillis() + transaction.lease().toMillis();
+    return SqlWork.apart(
+        outbox.source(),
+        connection -> OutboxRows.insert(connection, entries, outbox.series(), dueAt));
   }
 
   private boolean isEmpty() throws SQLException {

@@ -113,12 +113,11 @@ public final class Outbox implements AutoCloseable {
   }
 
   /** Refuses a transaction whose database in memory would lose its tasks. */
-  Connection requireKeepsTasks(Connection connection) throws SQLException {
+  void requireKeepsTasks(Connection connection) throws SQLException {
     MemoryDatabase guard = memory;
     if (guard != null) {
       guard.requireKeepsTasks(String.valueOf(connection.getMetaData().getURL()));
     }
-    return connection;
   }
 
   /** Returns whether committed rows wait. */

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
@@ -33,9 +32,6 @@ final class OutboxRows {
 
   private static final String INSERT =
       "insert into warren_outbox (task_id, nonce, due_at, message, order_key) values (?, ?, ?, ?, ?)";
-
-  /** The other transaction may be one that the same thread has suspended. */
-  private static final int RESERVATION_TIMEOUT_SECONDS = 10;
 
   private static final String SELECT_KEYS =
       "select task_id, nonce, octet_length(message), order_key from warren_outbox ";
@@ -61,69 +57,17 @@ final class OutboxRows {
 
   private OutboxRows() {}
 
-  /**
-   * Reserves an id until the transaction ends, by the primary key of the id's first row. The key of
-   * a row that is inserted and deleted again stays locked.
-   *
-   * @return false if that row exists. Blocks while another transaction has reserved the id
-   */
-  static boolean reserve(Connection connection, UUID id) throws SQLException {
-    RowKey key = new RowKey(TaskIds.stem(id), firstNonce(id), 0, null);
-    boolean isPostgres = isPostgres(connection); // where a violation would end the transaction
-    try (PreparedStatement insert =
-        connection.prepareStatement(INSERT + (isPostgres ? " on conflict do nothing" : ""))) {
-      if (isPostgres) { // the others have a timeout for locks by default
-        insert.setQueryTimeout(RESERVATION_TIMEOUT_SECONDS);
-      }
-      bind(insert, 1, key);
-      insert.setLong(3, Long.MAX_VALUE);
-      insert.setBytes(4, new byte[1]);
-      insert.setString(5, null);
-      if (insert.executeUpdate() == 0) {
-        return false;
-      }
-    } catch (SQLException e) {
-      if (String.valueOf(e.getSQLState()).startsWith("23")) { // the key is taken
-        return false;
-      }
-      SQLException explained = // without a cause, because a report quotes only the innermost
-          new SQLException(
-              "its id %s cannot be reserved, which another transaction may have: %s"
-                  .formatted(id, e.getMessage()),
-              e.getSQLState());
-      explained.addSuppressed(e);
-      throw explained;
-    }
-    var _ = delete(connection, List.of(key));
-    return true;
-  }
-
-  private static long firstNonce(UUID id) {
-    return id.getLeastSignificantBits();
-  }
-
-  /**
-   * Inserts a row for each entry.
-   *
-   * @param reserved the ids for which {@link #reserve} has returned true
-   */
+  /** Inserts a row for each entry. */
   static List<RowKey> insert(
-      Connection connection,
-      List<Intake.Entry> entries,
-      Set<UUID> reserved,
-      Series series,
-      long dueAt)
+      Connection connection, List<Intake.Entry> entries, Series series, long dueAt)
       throws SQLException {
-    Set<UUID> firsts = new HashSet<>(reserved);
     List<RowKey> keys = new ArrayList<>(entries.size());
     try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
       for (Intake.Entry entry : entries) {
         RowKey key =
             new RowKey(
                 TaskIds.stem(entry.id()),
-                firsts.remove(entry.id())
-                    ? firstNonce(entry.id())
-                    : ThreadLocalRandom.current().nextLong(),
+                ThreadLocalRandom.current().nextLong(),
                 entry.bytes().length,
                 series.of(entry));
         keys.add(key);
@@ -146,17 +90,6 @@ final class OutboxRows {
       select.setString(2, task.toString()); // a row that an earlier release has written
       return keys(select, Long.MAX_VALUE);
     }
-  }
-
-  /** Returns the message of the first call with an id; empty if there is none. */
-  static byte[] firstCall(Connection connection, UUID id) throws SQLException {
-    for (RowKey row : of(connection, id)) {
-      byte[] message = message(connection, row);
-      if (id.equals(IntakeFormat.id(message))) {
-        return message;
-      }
-    }
-    return new byte[0];
   }
 
   /** The earliest row of each series that has one. */

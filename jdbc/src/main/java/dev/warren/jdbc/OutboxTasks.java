@@ -82,28 +82,24 @@ final class OutboxTasks extends ForwardingTasks {
   public <R> List<TaskId<R>> enqueueAll(Iterable<? extends TaskCall<R>> calls) {
     Intake intake = Intake.of(others());
     List<Intake.Entry> entries = new ArrayList<>();
-    List<Intake.Entry> chosen = new ArrayList<>();
     List<TaskId<R>> ids = new ArrayList<>();
     for (TaskCall<R> call : calls) {
       Intake.Entry entry = intake.write(call);
       entries.add(entry);
       ids.add(TaskId.of(entry.id().toString(), call.task()));
-      if (call.id() != null) {
-        chosen.add(entry);
-      }
     }
     try {
       transaction.write(dueIn ->
-          connection ->
-              outbox
-                  .recent()
-                  .add(
-                      OutboxRows.insert(
-                          outbox.requireKeepsTasks(connection),
-                          entries,
-                          ChosenIds.reserve(outbox, connection, chosen),
-                          outbox.series(),
-                          System.currentTimeMillis() + dueIn.toMillis())));
+          connection -> {
+            outbox.requireKeepsTasks(connection);
+            if (entries.stream().anyMatch(Intake.Entry::hasGivenId)) {
+              transaction.onRollback(intake.reserveIds(entries));
+            }
+            long dueAt = System.currentTimeMillis() + dueIn.toMillis();
+            return outbox
+                .recent()
+                .add(OutboxRows.insert(connection, entries, outbox.series(), dueAt));
+          });
     } catch (SQLException e) {
       throw new WarrenException(
           "the task cannot be written to warren_outbox: %s; roll the transaction back"

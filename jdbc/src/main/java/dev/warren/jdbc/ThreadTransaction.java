@@ -47,6 +47,19 @@ record ThreadTransaction(SpringTransactions transactions, Outbox outbox, Duratio
   }
 
   @Override
+  public void onRollback(Runnable action) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCompletion(int status) {
+            if (status == STATUS_ROLLED_BACK) {
+              action.run();
+            }
+          }
+        });
+  }
+
+  @Override
   public boolean isOpen() {
     return false;
   }

@@ -42,11 +42,9 @@
  *   <li>An ordered call that leaves its key to {@code @Task(key = …)} keeps its place among all
  *       ordered calls of its queue. Such rows leave one at a time, so name the key where speed
  *       matters.
- *   <li>A frozen instance delays only ordered and debounced calls, if this one has an engine.
- *   <li>A call with {@code withId} waits for another open transaction that has its id: for 10 s on
- *       PostgreSQL, and elsewhere for the database's lock timeout. Then it throws.
- *   <li>Of two calls with one id or idempotency key, the first wins. If their ordered keys differ,
- *       the second may wait in the outbox for {@code take-over-after}.
+ *   <li>Only ordered and debounced calls wait for a frozen engine.
+ *   <li>Of two calls with one idempotency key, the first wins. If their ordered keys differ, the
+ *       second may wait in the outbox for {@code take-over-after}.
  *   <li>{@code cancel}, {@code signal} and {@code retry} wait for the task's row to leave the
  *       outbox: up to 5 s, or {@code warren.publish-timeout} while the broker is away.
  *   <li>While your own database is away, calls that read the outbox wait for your pool's connection

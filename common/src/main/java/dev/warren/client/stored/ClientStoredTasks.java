@@ -78,7 +78,6 @@ public final class ClientStoredTasks implements StoredTasks, Intake, AutoCloseab
   private final EngineLine.Sender sender;
   private final AwaitedResults results;
   private final Management management;
-  private final IdCheck idCheck;
   private final AtomicLong ends = new AtomicLong(); // of all followers
 
   /** Touches the broker only when it is first used. */
@@ -93,7 +92,6 @@ public final class ClientStoredTasks implements StoredTasks, Intake, AutoCloseab
             ReplyListener.OF_CLIENTS,
             warren.settings().intake());
     this.sender = line.sender(warren.settings());
-    this.idCheck = new IdCheck(line);
     this.results = new AwaitedResults(warren, line);
     this.management = new Management(line, warren.wire(), this);
   }
@@ -105,17 +103,18 @@ public final class ClientStoredTasks implements StoredTasks, Intake, AutoCloseab
     Entry entry = entries.write(sent, warren.telemetry().traceParent());
     CallCheck.require(entry.id(), sent, warren.wire().clock().now());
     JsonNode parsed = CallCheck.requireReadable(entry, sent);
-    if (sent.idempotencyKey() == null) {
-      return new Entry(entry.id(), entry.bytes(), parsed);
+    if (sent.idempotencyKey() == null && sent.id() == null) {
+      return new Entry(entry.id(), entry.bytes(), parsed, false);
     }
-    UUID id = CallIds.ofCall(entry.id(), parsed);
+    boolean isGiven = sent.id() != null;
+    UUID id = isGiven ? entry.id() : CallIds.ofCall(entry.id(), parsed);
     ((ObjectNode) parsed).put("id", id.toString()).put(IntakeFormat.KEY_ID, entry.id().toString());
-    return new Entry(id, IntakeFormat.withOwnId(entry.bytes(), id), parsed);
+    return new Entry(id, IntakeFormat.withOwnId(entry.bytes(), id), parsed, isGiven);
   }
 
   @Override
-  public void requireOwnIds(List<Entry> chosen) {
-    idCheck.require(chosen);
+  public Runnable reserveIds(List<Entry> all) {
+    return ReservedIds.of(line, all.stream().filter(Entry::hasGivenId).toList())::release;
   }
 
   @Override

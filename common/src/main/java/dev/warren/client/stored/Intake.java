@@ -30,14 +30,16 @@ public interface Intake {
    *
    * @param bytes a line of JSON, see {@link IntakeFormat}; not copied
    * @param parsed the same as a tree, if it was read already
+   * @param hasGivenId whether its id is that of {@link TaskCall#withId}, which only the store can
+   *     grant: by its answer, or by {@link #reserveIds}
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Entry(UUID id, byte[] bytes, @Nullable JsonNode parsed) {
+  record Entry(UUID id, byte[] bytes, @Nullable JsonNode parsed, boolean hasGivenId) {
     private static final List<String> ORDERING =
         List.of("\"inOrder\"", "\"debounce\"", "\"unique\"");
 
     public Entry(UUID id, byte[] bytes) {
-      this(id, bytes, null);
+      this(id, bytes, null, false);
     }
 
     LocalEngine.Call call() {
@@ -46,7 +48,7 @@ public interface Intake {
 
     /** Whether the caller has chosen the id, so that another call may have it too. */
     public boolean hasChosenId() {
-      return id.version() != 7;
+      return hasGivenId || id.version() != 7;
     }
 
     /** Whether this is no task, but the change of a schedule. */
@@ -135,13 +137,14 @@ public interface Intake {
   Entry write(TaskCall<?> call);
 
   /**
-   * Refuses calls whose ids, which their caller has given them, belong to other calls in the store.
-   * For a caller that will not hear of a later refusal. Blocks for an engine.
+   * Lets the store keep the {@linkplain Entry#hasGivenId given ids} of entries for these calls. For
+   * a caller that will not hear of a later refusal. Blocks for an engine, if there are such ids.
    *
-   * @throws WarrenException.TaskRefusedException for the first such call
-   * @throws WarrenException.EngineUnavailableException if none answers
+   * @return frees the ids again, if the entries will never be sent; blocks, and never throws
+   * @throws WarrenException.TaskRefusedException if one is that of another call
+   * @throws WarrenException.EngineUnavailableException if no engine answers
    */
-  default void requireOwnIds(List<Entry> chosen) {}
+  Runnable reserveIds(List<Entry> entries);
 
   /**
    * Sends an entry. Never blocks. A call that the engine refuses becomes a failed task.

@@ -54,10 +54,11 @@ import tools.jackson.databind.node.ObjectNode;
  *   <li><b>I4</b> A message with ordered entries is not sent while another one is open, which may
  *       have to be sent again.
  *   <li><b>I5</b> For an entry from an outbox only an engine's answer counts, because the broker
- *       may lose its data.
+ *       may lose its data. So it is for a given id, which may be that of another call.
  *   <li><b>I6</b> Entries without an order go to the application's own engine, and not through the
  *       intake, where a frozen instance may hold them. If that engine has lately been slow or has
- *       failed, they take both ways at once, and the first answer counts.
+ *       failed, they take both ways at once, and the first answer counts. Without an own engine,
+ *       they also take the {@link IntakeBypass} while the intake is silent.
  *   <li><b>I7</b> Such entries have a {@link Lane} of their own, so they never wait for a message
  *       that needs the broker. I2 holds for each lane.
  * </ol>
@@ -102,6 +103,7 @@ final class IntakeSender implements EngineLine.Sender {
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final AtomicLong left = new AtomicLong(); // with the broker, since the last answer
+  private final IntakeBypass bypass;
   private final Lane common = new Lane();
   private final Lane overtaking = new Lane();
   private volatile long room = Long.MAX_VALUE; // written under the lock, which guards the next two
@@ -114,7 +116,7 @@ final class IntakeSender implements EngineLine.Sender {
   IntakeSender(RabbitEngineLine line, WarrenSettings settings) {
     this.line = line;
     this.settings = settings;
-
+    this.bypass = new IntakeBypass(line, () -> isSilent);
     line.onLateAnswer(this::heardLate);
   }
 
@@ -197,7 +199,7 @@ final class IntakeSender implements EngineLine.Sender {
         new Waiting(
             entry,
             !mayOvertake && !entry.order().series().isEmpty(),
-            origin == Origin.OUTBOX,
+            origin == Origin.OUTBOX || entry.hasGivenId(),
             Deadline.in(settings.publishTimeout()),
             new CompletableFuture<>());
     Lane lane = mayOvertake ? overtaking : common;
@@ -283,6 +285,9 @@ final class IntakeSender implements EngineLine.Sender {
             ended(lane, batch);
             if (failure == null && value.isMissingNode()) {
               left.addAndGet(batch.stream().filter(one -> !one.needsCommit).count());
+              batch.stream()
+                  .filter(one -> !line.hasOwnEngine() && !one.entry.hasOrder())
+                  .forEach(one -> bypass.add(one.entry, one.sent));
             }
             settle(batch, false, value, failure);
             if (failure != null) {
@@ -290,7 +295,7 @@ final class IntakeSender implements EngineLine.Sender {
             } else if (!value.isMissingNode() || batch.stream().noneMatch(Waiting::needsCommit)) {
               commit.complete(value);
             } else {
-              line.after(LONGEST_COMMIT, commit, () -> commit.completeExceptionally(line.silent()));
+              line.after(LONGEST_COMMIT, commit, () -> giveUp(batch, commit));
             }
             sendWaiting(lane);
           });
@@ -299,6 +304,17 @@ final class IntakeSender implements EngineLine.Sender {
       ended(lane, batch);
       batch.forEach(one -> one.sent.completeExceptionally(e));
     }
+  }
+
+  /** The broker has the entries, so for a caller the silence of engines leaves the outcome open. */
+  private void giveUp(List<Waiting> batch, CompletableFuture<JsonNode> commit) {
+    for (Waiting one : batch) {
+      if (one.entry.hasGivenId()) {
+        one.sent.completeExceptionally(
+            new OutcomeUnknownException(one.entry.id().toString(), line.silent()));
+      }
+    }
+    commit.completeExceptionally(line.silent());
   }
 
   /** Hands a message to the own engine. Returns false if it has to take the broker now (I6). */

@@ -86,7 +86,8 @@ final class RabbitEngineLine extends EngineLine
       return;
     }
     WireMessage message = wire.intake().request(operation, members, id, replies().queue());
-    if (operation == Operation.WATCH) { // its future has no answer, for which others would wait
+    // Others would wait for these: a WATCH has no answer, and a STORE may go to a frozen engine.
+    if (operation == Operation.WATCH || operation == Operation.STORE) {
       request(message, until);
     } else {
       requests.send(message, until);

@@ -318,10 +318,10 @@ public final class TaskInserts {
     to.text(key.key()).text(key.fingerprint()).text(key.context()).id(task);
   }
 
-  /** Inserts keys with the task that each leads to, within a transaction. */
+  /** Inserts keys with the task that each leads to, within a transaction. Fails if one exists. */
   public void insertKeys(Map<Idempotency, UUID> keys) {
     database.batchAtOnce(
-        INSERT_KEY,
+        "insert into idempotency (request_key, fingerprint, context, task_id) values (?, ?, ?, ?)",
         List.copyOf(keys.entrySet()),
         (to, one) -> bindKey(to, one.getKey(), one.getValue()));
   }

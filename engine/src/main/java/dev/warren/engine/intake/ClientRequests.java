@@ -25,6 +25,7 @@ import dev.warren.wire.step.Unfinished;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,12 @@ record ClientRequests(
 
   static final String UNAVAILABLE = "Unavailable";
 
-  private static final Set<String> SLOW = Set.of(Operation.MANAGE.name(), Operation.MAP.name());
+  private static final Set<String> SLOW =
+      Set.of(
+          Operation.MANAGE.name(),
+          Operation.MAP.name(),
+          Operation.RESERVE_IDS.name(),
+          Operation.STORE.name());
   private static final Logger log = LoggerFactory.getLogger(ClientRequests.class);
 
   ClientRequests {
@@ -181,7 +187,10 @@ record ClientRequests(
 
           case MANAGE -> helpers.actions.answer(to, request.body);
           case MAP -> helpers.maps.answer(to, request.body);
-          case CHECK_IDS -> Optional.of(checkIds(to, request.body));
+          case RESERVE_IDS ->
+              Optional.of(Map.of("token", helpers.writer.reserveIds(offers(request))));
+          case RELEASE_IDS -> Optional.of(releaseIds(request.body));
+          case STORE -> Optional.of(store(offers(request)));
           case TAKE -> Optional.of(take(to, request.body));
           case BLOBS -> isBehindIntake ? Optional.of(unneeded(request.body)) : Optional.empty();
         };
@@ -224,20 +233,32 @@ record ClientRequests(
     return Map.of();
   }
 
-  private Object checkIds(Recipient from, JsonNode request) {
-    helpers
-        .writer
-        .otherCall(
-            request
-                .path("entries")
-                .valueStream()
-                .map(entry ->
-                    OfferReader.entry(entry.asString("").getBytes(StandardCharsets.UTF_8), from))
-                .toList())
-        .ifPresent(why -> {
-          throw new IllegalArgumentException(why);
-        });
+  private static List<Offer> offers(Request request) {
+    return request
+        .body
+        .path("entries")
+        .valueStream()
+        .map(entry -> entry.asString("").getBytes(StandardCharsets.UTF_8))
+        .map(entry -> OfferReader.entry(entry, request.from))
+        .toList();
+  }
+
+  private Object releaseIds(JsonNode request) {
+    helpers.writer.reservations().release(id(request.path("id")));
     return Map.of();
+  }
+
+  private Object store(List<Offer> offers) {
+    if (offers.stream().anyMatch(Offer::changesSchedule)) {
+      throw new IllegalArgumentException("send the changes of schedules to the intake");
+    }
+    List<Optional<String>> refused = helpers.writer.store(offers);
+    Map<String, String> refusals = new HashMap<>();
+    for (int i = 0; i < refused.size(); i++) {
+      String place = String.valueOf(i);
+      refused.get(i).ifPresent(why -> refusals.put(place, why));
+    }
+    return Map.of("refusals", refusals);
   }
 
   /** An answer with a cursor is not final. */

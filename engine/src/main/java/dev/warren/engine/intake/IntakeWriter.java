@@ -6,6 +6,7 @@ import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.submit.Acceptor;
 import dev.warren.engine.submit.Arrival;
+import dev.warren.engine.submit.IdReservations;
 import dev.warren.engine.submit.Verdict;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.engine.task.TaskCapacity;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -37,6 +39,7 @@ import tools.jackson.databind.JsonNode;
 record IntakeWriter(
     OfferRules rules,
     Acceptor acceptor,
+    IdReservations reservations,
     TaskCapacity capacity,
     Answers answers,
     ScheduleActions schedules,
@@ -82,12 +85,12 @@ record IntakeWriter(
     return Optional.of(refusal);
   }
 
-  /** Returns why one of some entries would be refused for its id. Stores nothing. */
-  Optional<String> otherCall(List<Offer> offers) {
+  /** As {@link IdReservations#reserve}. */
+  UUID reserveIds(List<Offer> offers) {
     Instant now = DatabaseTime.micros(clock.instant());
     Set<String> absent = new HashSet<>();
-    return acceptor.otherCall(
-        offers.stream().map(offer -> rules.judge(offer, now, absent)).toList());
+    return reservations.reserve(
+        offers.stream().map(offer -> rules.judge(offer, now, absent)).toList(), now);
   }
 
   /** Takes the calls of messages, and answers. Throws if they have to come again. */

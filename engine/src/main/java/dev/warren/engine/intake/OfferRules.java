@@ -11,6 +11,7 @@ import dev.warren.engine.accept.TaskReader;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.StepMachine;
 import dev.warren.engine.submit.Arrival;
+import dev.warren.engine.task.CallerContext;
 import dev.warren.engine.task.Content;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoreIds;
@@ -140,11 +141,19 @@ final class OfferRules implements StepMachine.CallRules {
               .row(offer.id(), now, json);
       requireSmall(row.content());
       UUID keyId = TaskIds.parse(body.path(IntakeFormat.KEY_ID).asString(""));
-      return new Arrival(
-          row, true, offer.recipient(), null, Objects.requireNonNullElse(keyId, offer.id()));
+      UUID key = Objects.requireNonNullElse(keyId, offer.id());
+      return noteGivenId(new Arrival(row, true, offer.recipient(), null, key, null), body);
     } catch (RefusalException e) {
-      return refused(offer, body, Objects.requireNonNullElse(offer.fault(), e.inWords()), now);
+      String why = Objects.requireNonNullElse(offer.fault(), e.inWords());
+      return noteGivenId(refused(offer, body, why, now), body);
     }
+  }
+
+  private static Arrival noteGivenId(Arrival call, @Nullable JsonNode entry) {
+    return entry != null
+            && call.id().toString().equals(entry.path(IntakeFormat.KEY_ID).asString(""))
+        ? call.withIdGivenBy(CallerContext.of(entry.path("options")))
+        : call;
   }
 
   /** A worker may have declared a queue a moment ago, or send no events. */

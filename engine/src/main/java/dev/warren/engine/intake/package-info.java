@@ -19,6 +19,9 @@
  * its claims, steps and replies to {@code OwnDoor}. The task itself still takes RabbitMQ, because a
  * redelivery reveals a dead worker.
  *
+ * <p>While the intake is silent, a client without an engine also sends its calls without an order
+ * as requests ({@code IntakeBypass}), which any engine takes.
+ *
  * <h2>Why it is built this way</h2>
  *
  * <ul>

@@ -38,6 +38,7 @@ import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.KnownValues;
 import dev.warren.engine.search.RelatedTasks;
 import dev.warren.engine.submit.ArrivalRows;
+import dev.warren.engine.submit.IdReservations;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskReads;
@@ -67,6 +68,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
   FlowReads.class,
   GroupLifecycle.class,
   ArrivalRows.class,
+  IdReservations.class,
   KeyLimits.class,
   KnownSecrets.class,
   KnownValues.class,

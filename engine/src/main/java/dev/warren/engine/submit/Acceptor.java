@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -78,11 +77,6 @@ public final class Acceptor {
       ids.addAll(arrivals.get(to++).ids());
     }
     return arrivals.subList(from, to);
-  }
-
-  /** As {@link ArrivalRows#otherCall}. */
-  public Optional<String> otherCall(List<Arrival> arrivals) {
-    return rows.otherCall(arrivals);
   }
 
   private List<Verdict> store(List<Arrival> batch) {

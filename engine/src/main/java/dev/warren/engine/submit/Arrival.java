@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param replyTo the Celery client that waits for the task's reply, or null
  * @param refusal why it must not run, or null
  * @param keyId the id of its idempotency key; without one, its own id
+ * @param givenBy the context, as it was sent, of a Java caller that has given it its id; or null
  */
 public record Arrival(
     NewRow row,
     boolean hasCallersId,
     @Nullable ReplyTo replyTo,
     @Nullable String refusal,
-    UUID keyId) {
+    UUID keyId,
+    @Nullable CallerContext givenBy) {
 
   /** The name of the task and of the queue of a refused call that has none that can be stored. */
   public static final String UNREADABLE = "unreadable";
@@ -32,7 +34,7 @@ public record Arrival(
   /** Creates a call without an idempotency key. */
   public Arrival(
       NewRow row, boolean hasCallersId, @Nullable ReplyTo replyTo, @Nullable String refusal) {
-    this(row, hasCallersId, replyTo, refusal, row.task().id());
+    this(row, hasCallersId, replyTo, refusal, row.task().id(), null);
   }
 
   /** Returns a call whose id the engine has chosen. */
@@ -45,7 +47,12 @@ public record Arrival(
   }
 
   Arrival with(NewRow changed) {
-    return new Arrival(changed, hasCallersId, replyTo, refusal, keyId);
+    return new Arrival(changed, hasCallersId, replyTo, refusal, keyId, givenBy);
+  }
+
+  /** Returns this call as one to which a Java caller has given its id. */
+  public Arrival withIdGivenBy(CallerContext caller) {
+    return new Arrival(row, hasCallersId, replyTo, refusal, keyId, caller);
   }
 
   /** Returns whether the store may know its id, although it comes for the first time. */
@@ -56,12 +63,17 @@ public record Arrival(
 
   /** Returns whether another caller may choose its id too, so that the store notes whose it is. */
   boolean hasKey() {
-    return hasCallersId && keyId.version() != 7;
+    return hasCallersId && (givenBy != null || keyId.version() != 7);
   }
 
   /** Returns its id, and that of its key if it has one. */
   List<UUID> ids() {
     return keyId.equals(id()) ? List.of(keyId) : List.of(id(), keyId);
+  }
+
+  /** As {@link #key}, without the task key that the store may learn before the call comes. */
+  Idempotency reservation() {
+    return givenBy == null ? key() : Idempotency.ofCall(keyId, ArgumentsHash.of(row), givenBy);
   }
 
   Idempotency key() {

@@ -89,26 +89,24 @@ public final class ArrivalRows {
     return verdicts;
   }
 
-  /** Returns why one of some calls would be refused for its id. Stores nothing. */
-  Optional<String> otherCall(List<Arrival> arrivals) {
-    EarlierCalls known = database.read(() -> EarlierCalls.of(database, arrivals));
-    return arrivals.stream().map(known::difference).filter(Objects::nonNull).findFirst();
-  }
-
   private List<Verdict> insert(List<Arrival> arrivals, EarlierCalls known, Instant now) {
-    List<Arrival> fresh = arrivals.stream().filter(one -> known.taskOf(one) == null).toList();
+    List<Arrival> fresh =
+        arrivals.stream()
+            .filter(one -> known.taskOf(one) == null && known.difference(one) == null)
+            .toList();
     List<Verdict> verdicts = new ArrayList<>(arrivals.size());
     Map<UUID, UUID> aliases = new HashMap<>();
     Map<UUID, Arrival> refused = new LinkedHashMap<>();
     Map<UUID, Arrival> others = new LinkedHashMap<>();
     try {
+      known.removeKeys(database, fresh.stream().filter(one -> one.refusal() == null).toList());
       Iterator<Verdict> ofFresh = insertNew(fresh, aliases, refused).iterator();
       for (Arrival one : arrivals) {
         UUID task = known.taskOf(one);
         String why = known.difference(one);
         verdicts.add(
-            task == null ? ofFresh.next() : why == null ? Verdict.REPEATED : Verdict.refused(why));
-        if (why != null && known.has(one.id())) {
+            why != null ? Verdict.refused(why) : task == null ? ofFresh.next() : Verdict.REPEATED);
+        if (why != null && (known.has(one.id()) || known.isReserved(one))) {
           Arrival other = refusedAs(newId(one), one, searchable(one.row().task().options()), why);
           others.put(other.id(), other);
         } else if (why != null) {

@@ -16,9 +16,11 @@ import dev.warren.wire.codec.Envelope;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,16 @@ record EarlierCalls(
   }
 
   /** What the store has noted of the first call with an id; see {@link Idempotency#ofCall}. */
-  record Key(String arguments, @Nullable String context) {}
+  record Key(String arguments, @Nullable String context, UUID holder) {
+
+    /** Returns why a call is not the one that has reserved this key; null if it may be. */
+    @Nullable String refusal(Arrival call) {
+      if (hasOtherArguments(call, this)) {
+        return otherCall(call);
+      }
+      return call.reservation().hasOtherContext(context) ? CallerContext.refusal("id") : null;
+    }
+  }
 
   /** Reads within a transaction. */
   static EarlierCalls of(Database database, List<Arrival> all) {
@@ -91,14 +102,17 @@ record EarlierCalls(
         ? Map.of()
         : database
             .sql(
-                "select request_key, fingerprint, context from idempotency where request_key = any(:keys)")
+                "select request_key, fingerprint, context, task_id from idempotency where request_key = any(:keys)")
             .param("keys", SqlValues.texts(names))
             .query(
                 TaskRows.mapBy(
                     "request_key",
                     String.class,
                     (row, index) ->
-                        new Key(TaskRows.text(row, "fingerprint"), row.getString("context"))));
+                        new Key(
+                            TaskRows.text(row, "fingerprint"),
+                            row.getString("context"),
+                            TaskRows.uuid(row, "task_id"))));
   }
 
   private void add(ResultSet row) throws SQLException {
@@ -142,14 +156,13 @@ record EarlierCalls(
   @Nullable String difference(Arrival call) {
     UUID task = taskOf(call);
     if (task == null) {
-      return null;
+      return isReserved(call) ? Objects.requireNonNull(keyOf(call)).refusal(call) : null;
     }
+    Key first = isReserved(call) ? null : keyOf(call);
     Row row = isOfOneKey(task, call.id()) ? tasks.get(task) : null; // else it was a duplicate
-    Key first = keys.get(Idempotency.nameOfCall(call.keyId()));
     if ((row != null && !row.mayBe(call.row()))
         || ((row == null || row.content == null) && hasOtherArguments(call, first))) {
-      return "its id, or its idempotency key, is that of another call, with another task or other arguments: "
-          + call.id();
+      return otherCall(call);
     }
     boolean agrees =
         first != null
@@ -158,6 +171,33 @@ record EarlierCalls(
                 || CallerContext.of(call.row().task().options().headers(), "")
                     .agreesWith(CallerContext.of(row.headers, ""));
     return agrees ? null : CallerContext.refusal("id, or its idempotency key,");
+  }
+
+  private static String otherCall(Arrival call) {
+    return "its id, or its idempotency key, is that of another call, with another task or other arguments: "
+        + call.id();
+  }
+
+  private @Nullable Key keyOf(Arrival call) {
+    return keys.get(Idempotency.nameOfCall(call.keyId()));
+  }
+
+  /**
+   * Returns whether the id of a call is kept for one that has not come; see {@link IdReservations}.
+   */
+  boolean isReserved(Arrival call) {
+    Key key = keyOf(call);
+    return key != null && IdReservations.isToken(key.holder);
+  }
+
+  /** Deletes the keys that were read for calls which have no task yet, within a transaction. */
+  void removeKeys(Database database, Collection<Arrival> calls) {
+    database.batch(
+        "delete from idempotency where request_key = ? and task_id = ?",
+        calls.stream().filter(call -> keyOf(call) != null).toList(),
+        (to, call) ->
+            to.text(Idempotency.nameOfCall(call.keyId()))
+                .id(Objects.requireNonNull(keyOf(call)).holder));
   }
 
   private static boolean hasOtherArguments(Arrival call, @Nullable Key first) {

@@ -1,6 +1,7 @@
 package dev.warren.engine.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.StoreUnavailableException;
@@ -9,6 +10,7 @@ import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.search.RelatedTasks;
 import dev.warren.engine.submit.Arrival;
 import dev.warren.engine.submit.ArrivalRows;
+import dev.warren.engine.submit.IdReservations;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
@@ -145,10 +147,28 @@ public abstract class UniquenessContract extends FlowFixture {
     assertThat(task(other).state()).isEqualTo(TaskState.FAILED);
   }
 
+  @Test
+  void anIdThatTwoEqualCallsHaveReservedStaysUntilItIsOld() {
+    IdReservations ids = new IdReservations(store.database, store.inserts);
+    UUID id = UUID.randomUUID();
+    List<Arrival> other = List.of(keyed(id, id, "[2]"));
+    UUID first = ids.reserve(List.of(keyed(id, id, "[1]")), clock.instant());
+    UUID second = ids.reserve(List.of(keyed(id, id, "[1]")), clock.instant());
+
+    ids.release(first);
+    ids.release(second);
+    ids.prune(clock.instant().plus(Duration.ofDays(6)));
+    assertThatThrownBy(() -> ids.reserve(other, clock.instant()))
+        .hasMessageContaining("another call");
+
+    ids.prune(clock.instant().plus(Duration.ofDays(8)));
+    assertThat(rows("idempotency")).isZero();
+  }
+
   private Arrival keyed(UUID id, UUID key, String args) {
     StoredTask task =
         StoredTask.submitted(id, "t", "tasks", TaskOptions.NONE, clock.instant(), null);
-    return new Arrival(NewRow.due(task, args, "{}"), true, null, null, key);
+    return new Arrival(NewRow.due(task, args, "{}"), true, null, null, key, null);
   }
 
   /** On a busy machine, so many transactions on one row may time out, which callers are told. */

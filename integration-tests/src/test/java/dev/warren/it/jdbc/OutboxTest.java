@@ -48,7 +48,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -170,46 +169,6 @@ class OutboxTest {
 
       Deadline.await("all are sent", Deadline.TASK, () -> sent.containsAll(written));
       assertThat(sent.stream().distinct()).containsExactlyElementsOf(written);
-    }
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void anIdThatAnOpenTransactionHasIsRefusedUnlessThatOneRollsBack(UserDatabase database)
-      throws Exception {
-    StoredTasks intake =
-        new StandInIntake(site.on(database).tasks(), _ -> new CompletableFuture<>());
-    try (HikariDataSource pool = database.newPool();
-        Outbox outbox = Outbox.start(intake, pool, JdbcSettings.defaults().withCreateTables(true));
-        Connection first = pool.getConnection();
-        Connection second = pool.getConnection()) {
-      first.setAutoCommit(false);
-      second.setAutoCommit(false);
-      for (boolean commits : List.of(false, true)) {
-        String id = UUID.randomUUID().toString();
-        TaskCall<String> call = Ledger.NOTE.with(entry).withId(id);
-        outbox.on(first).enqueue(call);
-        try (var select = second.prepareStatement("select count(*) from warren_outbox")) {
-          select.execute(); // MySQL takes its snapshot now
-        }
-        var other =
-            CompletableFuture.supplyAsync(
-                () -> outbox.on(second).enqueue(Ledger.NOTE.with(-entry).withId(id)));
-        assertThatThrownBy(() -> other.get(200, TimeUnit.MILLISECONDS))
-            .isInstanceOf(TimeoutException.class);
-
-        if (commits) {
-          first.commit();
-          assertThatThrownBy(other::join) // MariaDB refuses a row that is newer than the snapshot
-              .hasMessageContaining(database == UserDatabase.MARIADB ? id : "another call");
-          second.rollback();
-          assertThat(outbox.on(second).enqueueAll(List.of(call, call))).hasSize(2);
-        } else {
-          first.rollback();
-          assertThat(other.join()).hasToString(id);
-        }
-        second.commit();
-      }
     }
   }
 

@@ -50,6 +50,11 @@ final class StandInIntake extends ForwardingTasks implements Intake {
   }
 
   @Override
+  public Runnable reserveIds(List<Entry> entries) {
+    return Intake.of(others()).reserveIds(entries);
+  }
+
+  @Override
   public CompletableFuture<Void> send(Entry entry) {
     return send.apply(entry);
   }

@@ -113,10 +113,6 @@ class OwnWorkTest {
               later.idempotencyKey(key),
               later.unique(key),
               REPORT.with("all", 1).debounce(key, Duration.ofDays(1), Duration.ofDays(1)))) {
-        if (call.id() != null && doors.indexOf(door) == 2) {
-          assertThatThrownBy(() -> door.apply(call)).hasMessageContaining("use idempotencyKey");
-          continue;
-        }
         TaskCall<String> acme = call.header("tenant", "acme");
         TaskId<String> first = tasks.enqueue(acme.header("request", "1"));
         TaskId<String> repeat = door.apply(acme.header("request", "2"));
@@ -177,15 +173,33 @@ class OwnWorkTest {
   }
 
   @Test
-  void anIdThatATransactionHasGivenToAnotherCallIsRefusedAtOnce() {
+  void aTransactionKeepsItsIdFromEveryOtherCallUntilItRollsBack() throws Exception {
     StoredTasks tasks = one.start(Reports.class).tasks();
-    String id = UUID.randomUUID().toString();
+    for (StoredTasks door : List.of(tasks, tasks.afterCommit())) {
+      for (String id : List.of(UUID.randomUUID().toString(), TaskIds.next())) {
+        TaskCall<String> ada = REPORT.with("ada", 1).withId(id);
+        TaskCall<String> zoe = REPORT.with("zoe", 1).withId(id);
+        one.transaction.executeWithoutResult(open -> {
+          assertThatThrownBy(() -> door.enqueueAll(List.of(ada, zoe)))
+              .isInstanceOf(TaskRefusedException.class);
+          door.enqueue(zoe);
+          open.setRollbackOnly();
+        });
 
-    one.transaction.executeWithoutResult(open -> {
-      tasks.enqueue(REPORT.with("ada", 1).withId(id));
-      assertThatThrownBy(() -> tasks.enqueue(REPORT.with("zoe", 1).withId(id)))
-          .isInstanceOf(TaskRefusedException.class);
-    });
+        TaskId<String> own =
+            one.transaction.execute(_ -> {
+              TaskId<String> first = door.enqueue(ada);
+              for (StoredTasks other : List.of(door, tasks.atOnce())) {
+                assertThatThrownBy(() -> other.enqueue(zoe))
+                    .isInstanceOf(TaskRefusedException.class);
+              }
+              return first;
+            });
+
+        assertThat(own).hasToString(id);
+        assertThat(one.result(own)).isEqualTo("ada 1");
+      }
+    }
   }
 
   @Test

@@ -25,6 +25,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.Workflows;
 import dev.warren.client.stored.Intake;
 import dev.warren.it.kit.AmqpProxy;
+import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.EmbeddedWorker;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code enqueue} does when the engine is missing, away, full, or another store's. */
@@ -263,7 +265,7 @@ class IntakeFaultsTest {
     try (PlainAmqp frozenEngine = PlainAmqp.to(uri)) {
       frozenEngine.hold("warren.intake");
       producer = engine.startEmbedded();
-      id = tasks.enqueue(COUNT.with(tag));
+      id = tasks.enqueue(COUNT.with(tag).key(tag).inOrder());
 
       assertThatThrownBy(() -> tasks.find(id)).isInstanceOf(EngineUnavailableException.class);
       assertThatThrownBy(() -> tasks.cancel(id))
@@ -277,6 +279,34 @@ class IntakeFaultsTest {
         Deadline.TASK,
         () -> producer.tasks().get(id.toString()).status() == 200);
     assertThat(tasks.find(TaskId.of(tag))).isEmpty();
+  }
+
+  @Test
+  void callsWithoutAnOrderPassAFrozenEngine() throws Exception {
+    engine.startEmbedded().stop();
+    try (PlainAmqp frozenEngine = PlainAmqp.to(uri)) {
+      frozenEngine.hold("warren.intake");
+      frozenEngine.hold("warren.intake.requests");
+      producer = engine.startEmbedded();
+      startWorker("tasks");
+      Intake intake = Intake.of(tasks);
+
+      tasks.enqueue(COUNT.with(tag));
+      intake.commit(intake.write(COUNT.with(tag).withId(tag))).get();
+
+      Deadline.await("both have run", Deadline.TASK, () -> StoredWork.runs(tag) == 2);
+      assertThatThrownBy(() -> tasks.enqueue(COUNT.with("other").withId(tag)))
+          .isInstanceOf(TaskRefusedException.class);
+    }
+  }
+
+  @Test
+  @Tag(Ci.SLOW)
+  void whileNoEngineAnswersNobodyIsToldThatAnIdIsTheirs() {
+    amqp.declare("warren.intake", Map.of());
+
+    assertThatThrownBy(() -> tasks.enqueue(COUNT.with(tag).withId(tag)))
+        .isInstanceOf(OutcomeUnknownException.class);
   }
 
   @Test

@@ -150,8 +150,8 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
   }
 
   @Override
-  public void requireOwnIds(List<Entry> chosen) {
-    intake.requireOwnIds(chosen);
+  public Runnable reserveIds(List<Entry> entries) {
+    return intake.reserveIds(entries);
   }
 
   @Override
