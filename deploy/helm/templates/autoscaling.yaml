@@ -36,7 +36,7 @@ spec:
       metricType: AverageValue
       authenticationRef: { name: {{ include "warren.name" $part }} }
       metadata:
-        url: http://{{ $producer }}.{{ $.Release.Namespace }}.svc:8080/api/v1/queues/{{ $pool.queue }}/load?target={{ int $scaling.targetSeconds }}s&max={{ min 100000 (mul (int $scaling.maxReplicas) (int $pool.concurrency)) }}
+        url: http://{{ $producer }}.{{ $.Release.Namespace }}.svc:8080/api/v1/queues/{{ $pool.queue }}/load?target={{ int $scaling.targetSeconds }}s&max={{ mul (int $scaling.maxReplicas) (int $pool.concurrency) }}
         valueLocation: wantedSlots
         targetValue: {{ int $pool.concurrency | quote }}
         authMode: bearer

@@ -76,6 +76,14 @@ public final class FailingJobs {
         job, latest, (first, next) -> new Failure(first.patience, next.forgotten, next.why));
   }
 
+  /**
+   * Records a failure that has done harm, so that the job counts as stalled at once, for a time.
+   */
+  public void report(String job, String why, Duration time) {
+    Deadline now = Deadline.in(Duration.ZERO, nanoTime);
+    failures.put(job, new Failure(now, Deadline.in(time, nanoTime), ShortText.of(why, MAX_TEXT)));
+  }
+
   /** The latest reason of each job that has not advanced for a minute since it failed. */
   public Map<String, String> stalled() {
     forgetOld();

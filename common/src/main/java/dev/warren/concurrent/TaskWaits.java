@@ -57,11 +57,19 @@ public final class TaskWaits {
   private volatile @Nullable Supplier<Set<String>> awaited; // written by the run
   private volatile boolean isSuspected; // written by the worker's upkeep
 
-  private TaskWaits() {}
+  private final Runnable onWait;
 
-  /** Follows the run that the calling thread begins. */
-  public static TaskWaits begin() {
-    TaskWaits fresh = new TaskWaits();
+  private TaskWaits(Runnable onWait) {
+    this.onWait = onWait;
+  }
+
+  /**
+   * Follows the run that the calling thread begins.
+   *
+   * @param onWait runs whenever the run begins one of Warren's own waits
+   */
+  public static TaskWaits begin(Runnable onWait) {
+    TaskWaits fresh = new TaskWaits(onWait);
     CURRENT.set(fresh);
     if (!runsTasks) {
       runsTasks = true;
@@ -86,6 +94,7 @@ public final class TaskWaits {
     }
     Supplier<Set<String>> before = run.awaited;
     run.awaited = queues;
+    run.onWait.run();
     return () -> run.awaited = before;
   }
 

@@ -66,7 +66,7 @@ class TaskWaitsTest {
     CompletableFuture<TaskWaits> run = new CompletableFuture<>();
     Thread slot =
         new Thread(() -> {
-          run.complete(TaskWaits.begin());
+          run.complete(TaskWaits.begin(() -> {}));
           try {
             work.run();
           } catch (Exception e) {

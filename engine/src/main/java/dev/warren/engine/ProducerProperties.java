@@ -36,6 +36,8 @@ import org.springframework.util.unit.DataSize;
  * @param heartbeat the interval of comments in an event stream without events. They keep proxies
  *     from closing the stream, and show after two intervals that a client is gone. At most 1m.
  *     Default: 5s
+ * @param lease without RabbitMQ, how long an instance may fail to reach the database before others
+ *     take its tasks. 5s to 60m. Default: 12s
  * @param resultQueueType the type of the result queue, whose name begins with warren.results. An
  *     existing queue must have this type. Default: that of an existing queue; a new one is quorum
  *     if one of warren.queues.* is a quorum queue, otherwise classic
@@ -50,6 +52,7 @@ public record ProducerProperties(
     Integer maxReads,
     DataSize maxInflightBytes,
     Duration heartbeat,
+    Duration lease,
     @Nullable QueueType resultQueueType) {
 
   static final Duration LONGEST_RETENTION = Duration.ofDays(366);
@@ -66,6 +69,7 @@ public record ProducerProperties(
       @Nullable Integer maxReads,
       @Nullable DataSize maxInflightBytes,
       @Nullable Duration heartbeat,
+      @Nullable Duration lease,
       @Nullable QueueType resultQueueType) {
     this.retention = retention == null ? Duration.ofDays(7) : retention;
     this.maxFinishedBytes = maxFinishedBytes == null ? DataSize.ofGigabytes(10) : maxFinishedBytes;
@@ -76,6 +80,12 @@ public record ProducerProperties(
     this.maxInflightBytes = maxInflightBytes == null ? DataSize.ofMegabytes(32) : maxInflightBytes;
     this.resultQueueType = resultQueueType;
     this.heartbeat = heartbeat == null ? Duration.ofSeconds(5) : heartbeat;
+    this.lease = lease == null ? Duration.ofSeconds(12) : lease;
+    require(
+        this.lease.toSeconds() >= 5 && this.lease.compareTo(Duration.ofHours(1)) <= 0,
+        "lease",
+        "be at least 5s and at most 60m",
+        this.lease);
     requireUpTo(this.retention, LONGEST_RETENTION, "retention");
     require(
         this.maxFinishedBytes.toBytes() > 0,
@@ -96,7 +106,7 @@ public record ProducerProperties(
 
   /** All defaults. */
   public static ProducerProperties defaults() {
-    return new ProducerProperties(null, null, null, null, null, null, null, null, null);
+    return new ProducerProperties(null, null, null, null, null, null, null, null, null, null);
   }
 
   /** The type of the queue of results, beside these task queues. */

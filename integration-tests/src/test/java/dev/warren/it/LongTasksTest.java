@@ -65,7 +65,7 @@ class LongTasksTest {
 
       assertThat(journal.begun()).hasSize(21).containsOnlyOnce("long");
       assertThat(worker.log()).contains("Renewed the delivery of long-running task");
-      assertThat(worker.log()).doesNotContain("a slot's channel was closed");
+      assertThat(worker.log()).doesNotContain("a channel of queue");
     }
     Deadline.await("nothing is left", Deadline.TASK, () -> warren.pool(queue).queue().isEmpty());
   }

@@ -23,13 +23,14 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  * <p>In code, begin with {@link #defaults()} and change single values with the {@code with…}
  * methods.
  *
- * @param concurrency the number of slots, that is, how many tasks run at once. More slots than
- *     processors help with tasks that wait. Default: the machine's processors
+ * @param concurrency the number of slots, that is, how many tasks run at once. At most 100000.
+ *     Default: the machine's processors
+ * @param virtualThreads whether tasks run in virtual threads. Default: with more than 256 slots
  * @param name the worker's name for callers and operators. Default: pid@host
  * @param queue the task queue to consume. Default: warren.default-queue
  * @param queues several task queues to consume instead of queue, each as name or name:weight. With
  *     urgent:3, bulk, three urgent tasks begin for each bulk task while both queues have waiting
- *     tasks. Each slot has a channel for each queue. Default: none
+ *     tasks. Default: none
  * @param drainTimeout how long running tasks may continue after SIGTERM before they are interrupted
  *     and requeued. Keep this timeout shorter than the platform's kill timeout. Default: 30s
  * @param unknownTaskTtl how long an unknown task is requeued, waiting for a worker that knows it,
@@ -38,10 +39,10 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  *     waits double from 1 s to 10 minutes, so 10 retries last 17 minutes, and 150 about a day. Not
  *     for durable tasks. Default: 0
  * @param maxLostAttempts at how many lost workers (killed, or cut off from the broker) a task fails
- *     as WorkerLostError. A task that kills its workers takes down this many. The last loss counts
- *     only if the task had begun, and a worker runs one last attempt at a time. At least 2, because
- *     earlier losses also count tasks that only waited. Use the same value in all workers of a
- *     queue. Default: 3
+ *     as WorkerLostError. A task that kills its workers takes down this many, and up to five more
+ *     if they have over 16 slots. The last loss counts only if the task had begun, and a worker
+ *     runs one last attempt at a time. At least 2, because earlier losses also count tasks that
+ *     only waited. Use the same value in all workers of a queue. Default: 3
  * @param renewAfter the interval at which the message of a running task is delivered anew, so that
  *     the broker's consumer_timeout does not pass. Use less than half of that timeout, which is 30
  *     min by default. At least 1s. Default: 10m
@@ -75,6 +76,7 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 @ConfigurationProperties("warren.worker")
 public record WorkerProperties(
     Integer concurrency,
+    @Nullable Boolean virtualThreads,
     String name,
     @Nullable String queue,
     List<String> queues,
@@ -98,8 +100,11 @@ public record WorkerProperties(
     ControlProperties control,
     @NestedConfigurationProperty CeleryProperties celery) {
 
-  /** Each slot has a channel; brokers allow about 2,000 per connection. */
-  private static final int MOST_SLOTS = 1_000;
+  /** The highest {@link #concurrency()}. */
+  public static final int MAX_SLOTS = 100_000;
+
+  /** Up to so many slots, tasks run in platform threads, which share the processors in turn. */
+  public static final int MAX_PLATFORM_SLOTS = 256;
 
   private static final Duration SHORTEST_RENEWAL = Duration.ofSeconds(1);
 
@@ -107,6 +112,7 @@ public record WorkerProperties(
   @ConstructorBinding
   public WorkerProperties(
       @Nullable Integer concurrency,
+      @Nullable Boolean virtualThreads,
       @Nullable String name,
       @Nullable String queue,
       @Nullable List<String> queues,
@@ -131,10 +137,11 @@ public record WorkerProperties(
       @Nullable CeleryProperties celery) {
     this.concurrency =
         concurrency == null ? Runtime.getRuntime().availableProcessors() : concurrency;
-    if (this.concurrency < 1 || this.concurrency > MOST_SLOTS) {
+    if (this.concurrency < 1 || this.concurrency > MAX_SLOTS) {
       throw new IllegalArgumentException(
-          "warren.worker.concurrency must be 1 to %d: %d".formatted(MOST_SLOTS, concurrency));
+          "warren.worker.concurrency must be 1 to %d: %d".formatted(MAX_SLOTS, concurrency));
     }
+    this.virtualThreads = virtualThreads;
     this.name = name == null || name.isBlank() ? defaultName() : name;
     this.queue = queue;
     this.queues = queues == null ? List.of() : List.copyOf(queues);
@@ -174,7 +181,17 @@ public record WorkerProperties(
   public static WorkerProperties defaults() {
     return new WorkerProperties(
         null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-        null, null, null, null, null, null, null, null);
+        null, null, null, null, null, null, null, null, null);
+  }
+
+  /** Returns whether tasks run in virtual threads, by {@link #virtualThreads()} or its default. */
+  public boolean hasVirtualThreads() {
+    return virtualThreads == null ? concurrency > MAX_PLATFORM_SLOTS : virtualThreads;
+  }
+
+  /** Returns these settings with another {@link #virtualThreads()}. */
+  public WorkerProperties withVirtualThreads(@Nullable Boolean value) {
+    return with(draft -> draft.virtualThreads = value);
   }
 
   /** Returns these settings with another {@link #concurrency()}. */
@@ -297,6 +314,7 @@ public record WorkerProperties(
     change.accept(draft);
     return new WorkerProperties(
         draft.concurrency,
+        draft.virtualThreads,
         draft.name,
         draft.queue,
         draft.queues,
@@ -324,6 +342,7 @@ public record WorkerProperties(
   /** A copy of these settings that one value is changed in. */
   private final class Draft {
     Integer concurrency = concurrency();
+    @Nullable Boolean virtualThreads = virtualThreads();
     String name = name();
     @Nullable String queue = queue();
     List<String> queues = queues();
@@ -353,11 +372,7 @@ public record WorkerProperties(
       throw new IllegalArgumentException(
           "warren.worker.queue and warren.worker.queues are both set; remove one of them");
     }
-    if (concurrency * ConsumedQueue.parse(queues).size() > MOST_SLOTS) {
-      throw new IllegalArgumentException(
-          "warren.worker.concurrency times the number of warren.worker.queues must be at most %d: %d times %d"
-              .formatted(MOST_SLOTS, concurrency, queues.size()));
-    }
+    var _ = ConsumedQueue.parse(queues);
   }
 
   /**
@@ -404,7 +419,8 @@ public record WorkerProperties(
 
   /**
    * The child processes that run tasks, {@code warren.worker.child.*}. There are at most {@code
-   * concurrency} children.
+   * concurrency} children. If a worker with more than 256 slots runs tasks in threads by default,
+   * it has one child for each processor.
    *
    * @param maxTasks the number of tasks after which a child is replaced. Default: never
    * @param maxAge the age at which a child is replaced, once it is idle. Default: never

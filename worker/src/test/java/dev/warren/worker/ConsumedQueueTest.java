@@ -64,11 +64,16 @@ class ConsumedQueueTest {
   }
 
   @Test
-  void asManyChannelsAsAConnectionHasAreNotExceeded() {
-    assertThatThrownBy(
-            () -> worker(Map.of("warren.worker.concurrency", 600, "warren.worker.queues", "a,b")))
+  void onlyTheNumberOfSlotsHasABoundAndItChoosesTheKindOfThreads() {
+    String slots = "warren.worker.concurrency";
+    assertThat(worker(Map.of(slots, 100_000, "warren.worker.queues", "a,b")).hasVirtualThreads())
+        .isTrue();
+    assertThat(worker(Map.of(slots, 256)).hasVirtualThreads()).isFalse();
+    assertThat(worker(Map.of(slots, 1, "warren.worker.virtual-threads", true)).hasVirtualThreads())
+        .isTrue();
+    assertThatThrownBy(() -> worker(Map.of(slots, 100_001)))
         .rootCause()
-        .hasMessageContaining("at most 1000: 600 times 2");
+        .hasMessageContaining("must be 1 to 100000");
   }
 
   private static WorkerProperties worker(Map<String, Object> settings) {

@@ -15,7 +15,7 @@ final class UpOptions {
   }
 
   private static final String AS_IS = "as-is";
-  private static final int MOST_SLOTS = 1000;
+  private static final int MOST_SLOTS = 100_000;
   private static final int LAST_PORT = 65_535;
 
   @Option(

@@ -266,15 +266,13 @@ public final class Acknowledgements implements AutoCloseable {
 
     /** Takes the tags that are done: all up to one tag, and then single ones. */
     private synchronized Done takeDone() {
+      done.forEach(marked::remove);
       SortedSet<Long> together = open.isEmpty() ? done : done.headSet(open.first());
       long upTo = together.isEmpty() ? 0 : together.last();
       together.clear();
       List<Long> single = List.copyOf(done);
       done.clear();
       isDue = false;
-      if (!marked.isEmpty()) {
-        marked.keySet().removeIf(tag -> !open.contains(tag));
-      }
       return new Done(upTo, single);
     }
 

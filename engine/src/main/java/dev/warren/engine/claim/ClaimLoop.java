@@ -2,6 +2,7 @@ package dev.warren.engine.claim;
 
 import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.FailPoint;
+import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.IdleState;
@@ -93,13 +94,16 @@ public final class ClaimLoop implements AutoCloseable {
   public record Writers(
       ReplyRecorder recorder, HandedOutTasks handedOut, TaskRevoker revoker, DurableTasks rules) {}
 
+  /** What this instance's lease needs: the workers that it reports, and its length. */
+  public record Instance(WorkerRegistry workers, ProducerProperties settings) {}
+
   public ClaimLoop(
       Claimers claimers,
       Database database,
       StoreKeeps keeps,
       TaskMessages messages,
       Writers writers,
-      WorkerRegistry workers,
+      Instance instance,
       AfterCommit after,
       Clock clock) {
     this.claimers = claimers;
@@ -109,7 +113,8 @@ public final class ClaimLoop implements AutoCloseable {
     this.after = after;
     this.clock = clock;
     this.due = new DueTasks(database);
-    this.lease = new InstanceLease(database, claimers, workers, clock);
+    this.lease =
+        new InstanceLease(database, claimers, instance.workers, instance.settings.lease(), clock);
     this.owned =
         new OwnedTasks(
             database, lease, messages, writers.recorder, writers.handedOut, writers.revoker);

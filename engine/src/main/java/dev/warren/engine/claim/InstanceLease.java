@@ -36,8 +36,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class InstanceLease implements AutoCloseable {
   private static final Duration RENEW_EVERY = Duration.ofSeconds(1);
-  private static final Duration LENGTH = Duration.ofSeconds(12);
-  private static final Duration VALID = Duration.ofSeconds(10);
+
+  /** The lease is valid here for so much less than its length (I1). */
+  private static final Duration MARGIN = Duration.ofSeconds(2);
+
+  private static final Duration GRACE_AFTER_OUTAGE = Duration.ofSeconds(10);
 
   /** A longer time without a renewal is an outage, or a freeze. */
   private static final Duration MAX_GAP = Duration.ofSeconds(3);
@@ -63,6 +66,7 @@ public final class InstanceLease implements AutoCloseable {
     void serves(Set<String> names);
   }
 
+  private final Duration length;
   private final InstanceRows rows;
   private final Peers peers;
   private final IdleState idle;
@@ -79,8 +83,10 @@ public final class InstanceLease implements AutoCloseable {
   private Deadline inTouch = Deadline.NEVER;
   private Deadline grace = Deadline.in(GRACE_AFTER_START);
 
-  InstanceLease(Database database, Claimers claimers, WorkerRegistry workers, Clock clock) {
-    this.rows = new InstanceRows(database, LENGTH);
+  InstanceLease(
+      Database database, Claimers claimers, WorkerRegistry workers, Duration length, Clock clock) {
+    this.length = length;
+    this.rows = new InstanceRows(database, length);
     this.idle = database.idle();
     this.peers = new Peers(workers, claimers.others(), idle, clock);
     this.claimers = claimers;
@@ -120,6 +126,11 @@ public final class InstanceLease implements AutoCloseable {
     return new UUID(lease, runs.incrementAndGet());
   }
 
+  /** Returns for how long a renewal keeps the lease valid here. */
+  Duration validFor() {
+    return length.minus(MARGIN);
+  }
+
   Peers peers() {
     return peers;
   }
@@ -143,7 +154,7 @@ public final class InstanceLease implements AutoCloseable {
     } else if (!now.equals(serves)) {
       rows.setServes(id, now);
     }
-    Deadline end = Deadline.in(VALID);
+    Deadline end = Deadline.in(validFor());
     String heartbeats = peers.heartbeats(offers);
     InstanceRows.Renewal renewal =
         idle.probe(
@@ -152,14 +163,14 @@ public final class InstanceLease implements AutoCloseable {
     if (!renewal.isRenewed()) { // I3
       log.warn(
           "Another instance has taken over this one's tasks, because it has not reached the database for {} s. Their runs here are interrupted, and record nothing",
-          LENGTH.toSeconds());
+          length.toSeconds());
       id = 0;
       renewNow();
       return;
     }
     valid = end;
     if (inTouch.hasPassed()) { // I2
-      grace = Deadline.in(VALID);
+      grace = Deadline.in(GRACE_AFTER_OUTAGE);
     }
     inTouch = Deadline.in(MAX_GAP);
     peers.update(renewal.peers().stream().filter(peer -> !end(peer, follower)).toList());
@@ -173,7 +184,7 @@ public final class InstanceLease implements AutoCloseable {
 
   private void join(String served, Listener follower) {
     long next = THIS_JVM << Integer.SIZE | LEASES.incrementAndGet();
-    Deadline end = Deadline.in(VALID);
+    Deadline end = Deadline.in(validFor());
     rows.add(next, served);
     valid = end;
     id = next;
@@ -185,9 +196,7 @@ public final class InstanceLease implements AutoCloseable {
     if (isOnlyProcess && peer.id() >>> Integer.SIZE != THIS_JVM) {
       rows.remove(peer.id());
     } else if (peer.isLapsed() && grace.hasPassed() && rows.removeLapsed(peer.id())) {
-      log.warn(
-          "An instance has not renewed its lease for {} s; its tasks are due again",
-          LENGTH.toSeconds());
+      log.warn("An instance has not renewed its lease in time; its tasks are due again");
     } else {
       return false;
     }

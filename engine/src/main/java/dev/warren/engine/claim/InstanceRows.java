@@ -13,9 +13,17 @@ import java.util.Map;
 /** The table of leases. All times are the database's. Thread-safe; blocks. */
 final class InstanceRows {
 
+  /**
+   * A lease lapses so long after its {@code renewed_at}. An instance with another length shifts its
+   * own time by the difference, so instances need not agree on the setting.
+   */
+  private static final String LAPSES_AFTER = "interval '12' second";
+
+  private static final String IS_LAPSED = "renewed_at < current_timestamp - " + LAPSES_AFTER;
+
   /** It is no change of the store, so the store stays idle. */
   private static final String RENEW =
-      "update instance_lease set renewed_at = current_timestamp, changes = :changes, heartbeats = :heartbeats where id = :id";
+      "update instance_lease set renewed_at = %s, changes = :changes, heartbeats = :heartbeats where id = :id";
 
   private static final String READ =
       "select id, %s as lapsed, changes, serves, heartbeats, %%s as renewed, %%s as idle from instance_lease";
@@ -36,18 +44,21 @@ final class InstanceRows {
   record Renewal(boolean isRenewed, List<Peer> peers, int idle) {}
 
   private final Database database;
-  private final String isLapsed;
+  private final String renewedAt;
+  private final String renew;
 
   InstanceRows(Database database, Duration lease) {
     this.database = database;
-    this.isLapsed =
-        "renewed_at < current_timestamp - interval '%d' second".formatted(lease.toSeconds());
+    this.renewedAt =
+        "current_timestamp + interval '%d' second - %s".formatted(lease.toSeconds(), LAPSES_AFTER);
+    this.renew = RENEW.formatted(renewedAt);
   }
 
   void add(long id, String serves) {
     database
         .standalone(
-            "insert into instance_lease (id, renewed_at, changes, serves, heartbeats) values (?, current_timestamp, 0, ?, '[]')")
+            "insert into instance_lease (id, renewed_at, changes, serves, heartbeats) values (?, %s, 0, ?, '[]')"
+                .formatted(renewedAt))
         .params(id, serves)
         .update();
   }
@@ -67,13 +78,13 @@ final class InstanceRows {
    */
   Renewal renew(long id, long changes, String heartbeats, String idle) {
     Map<String, Object> values = Map.of("id", id, "changes", changes, "heartbeats", heartbeats);
-    String read = READ.formatted(isLapsed);
+    String read = READ.formatted(IS_LAPSED);
     return database.read(() -> {
       String sql =
           database.isPostgres()
-              ? "with renewal as (%s returning id) ".formatted(RENEW)
+              ? "with renewal as (%s returning id) ".formatted(renew)
                   + read.formatted("(select count(*) from renewal)", idle)
-              : read.formatted(database.sql(RENEW).params(values).update(), idle);
+              : read.formatted(database.sql(renew).params(values).update(), idle);
       return database.sql(sql).params(values).query((ResultSet rows) -> renewal(id, rows));
     });
   }
@@ -101,7 +112,7 @@ final class InstanceRows {
   /** Ends another's lease, unless it has just been renewed. Returns whether it has. */
   boolean removeLapsed(long id) {
     return database
-            .standalone("delete from instance_lease where id = ? and " + isLapsed)
+            .standalone("delete from instance_lease where id = ? and " + IS_LAPSED)
             .param(id)
             .update()
         > 0;

@@ -54,6 +54,13 @@ public final class OwnedTasks implements AutoCloseable {
   private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
   private static final Duration FENCE_CHECK = Duration.ofMillis(250);
 
+  private static final Duration PROBLEM_LASTS = Duration.ofMinutes(10);
+
+  /** More rows are checked in parts, one each second, so that the lease's thread stays free. */
+  private static final int CHECKED_AT_ONCE = 2_000;
+
+  private static final int MAX_CHECK_PARTS = 5;
+
   private static final Logger log = LoggerFactory.getLogger(OwnedTasks.class);
 
   private static final String CHECK =
@@ -68,6 +75,8 @@ public final class OwnedTasks implements AutoCloseable {
   private final GroupCommit<HandedOutTasks.Return, Boolean> returns;
   private final SerialScheduler timer = new SerialScheduler("warren-claims-timer");
   private final Map<UUID, Owned> owned = new ConcurrentHashMap<>();
+  private long fencedLease; // of the timer: the lease under which no run was left to interrupt
+  private int checkedPart; // of the thread that checks
 
   OwnedTasks(
       Database database,
@@ -127,10 +136,25 @@ public final class OwnedTasks implements AutoCloseable {
   }
 
   private void fence() { // I2
+    long id = lease.id();
+    if (id == fencedLease && lease.isValid(id)) {
+      return;
+    }
+    boolean isAnyLost = false;
+    int interrupted = 0;
     for (Owned task : owned.values()) {
-      if (task.owner != lease.id() || (task.isExclusive() && !lease.isValid(task.owner))) {
-        task.lose();
+      if (task.owner != id || (task.isExclusive() && !lease.isValid(task.owner))) {
+        isAnyLost = true;
+        interrupted += task.lose() ? 1 : 0;
       }
+    }
+    fencedLease = isAnyLost ? 0 : id;
+    if (interrupted > 0) {
+      String why =
+          "the lease was not renewed for %d s, so %d running tasks are interrupted, and run again; check the database and the load, or raise warren.producer.lease"
+              .formatted(lease.validFor().toSeconds(), interrupted);
+      log.warn("In this instance, {}", why);
+      database.jobs().report("instance-lease", why, PROBLEM_LASTS);
     }
   }
 
@@ -140,8 +164,10 @@ public final class OwnedTasks implements AutoCloseable {
    */
   void check() {
     Map<UUID, Owned> old = new HashMap<>();
+    int parts = Math.clamp(owned.size() / CHECKED_AT_ONCE, 1, MAX_CHECK_PARTS);
+    checkedPart = (checkedPart + 1) % parts;
     for (Owned task : owned.values()) {
-      if (task.isOld) {
+      if (task.isOld && Math.floorMod(task.row.task().id().hashCode(), parts) == checkedPart) {
         old.put(task.row.task().id(), task);
       }
       task.isOld = true;
@@ -246,14 +272,19 @@ public final class OwnedTasks implements AutoCloseable {
       interrupt = action;
     }
 
-    /** It is called again while the run goes on, because the first call may come too early. */
-    synchronized void lose() {
+    /**
+     * Interrupts the run, and returns whether that is news. It is called again while the run goes
+     * on, because the first call may come too early.
+     */
+    synchronized boolean lose() {
+      boolean isNews = !isLost && interrupt != null && !isEnding;
       isLost = true;
       if (isReplaced) {
         forget();
       } else if (interrupt != null && !isEnding) {
         interrupt.run();
       }
+      return isNews;
     }
 
     @Override

@@ -26,7 +26,6 @@ final class LoadMeters implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofSeconds(5);
   private static final Duration TARGET = Duration.ofMinutes(1);
-  private static final int MOST_SLOTS = 1_000;
   private static final String SECONDS = "seconds";
   private static final double MILLIS = 1_000;
 
@@ -135,7 +134,7 @@ final class LoadMeters implements AutoCloseable {
 
   private Supplier<@Nullable Number> load(
       String queue, Function<QueueLoad, @Nullable Number> value) {
-    return () -> read(loads.latest(queue, TARGET, MOST_SLOTS), value);
+    return () -> read(loads.latest(queue, TARGET, Integer.MAX_VALUE), value);
   }
 
   private static <T> @Nullable Number read(

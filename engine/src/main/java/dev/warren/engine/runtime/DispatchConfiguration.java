@@ -249,11 +249,11 @@ final class DispatchConfiguration {
       StoreKeeps keeps,
       TaskMessages messages,
       ClaimLoop.Writers writers,
-      WorkerRegistry workers,
+      ClaimLoop.Instance instance,
       AfterCommit after,
       Clock clock) {
     return broker == null
-        ? new ClaimLoop(claimers, database, keeps, messages, writers, workers, after, clock)
+        ? new ClaimLoop(claimers, database, keeps, messages, writers, instance, after, clock)
         : null;
   }
 

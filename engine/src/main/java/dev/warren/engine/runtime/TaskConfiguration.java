@@ -64,6 +64,7 @@ import org.springframework.context.annotation.Import;
   Acceptor.class,
   FirstDispatch.class,
   ClaimLoop.Writers.class,
+  ClaimLoop.Instance.class,
   StoredSubmissions.Store.class,
   PublishedMarker.class,
   DurableTasks.class,

@@ -308,9 +308,9 @@ class ProcessModeTest {
 
   @Test
   void aTaskMayPrintAsMuchAsItLikes() throws Exception {
-    assertThat(pool.applyAsync(TaskRef.of("harm.stdout", Integer.class), 200).get(Deadline.HEALED))
-        .isEqualTo(200);
-    assertThat(worker.log().length()).isLessThan(20_000_000);
+    assertThat(pool.applyAsync(TaskRef.of("harm.stdout", Integer.class), 5).get(Deadline.HEALED))
+        .isEqualTo(5);
+    Deadline.await("all of it is logged", Deadline.TASK, () -> worker.log().length() > 5 << 20);
   }
 
   @Test

@@ -137,7 +137,7 @@ class NestedTasksTest {
     Deadline.await(
         "two slots are left",
         Deadline.TASK,
-        () -> ONE.beans.getBean(WorkerRuntime.class).slotCount().all() == 2);
+        () -> ONE.beans.getBean(WorkerRuntime.class).slotCount() == 2);
   }
 
   @ParameterizedTest

@@ -132,7 +132,7 @@ class QueueLoadApiTest {
 
   @Test
   void aRangeOutsideOfTheLimitsIsRefused() {
-    for (String query : List.of("target=0", "target=61m", "max=0", "max=100001", "maximum=1")) {
+    for (String query : List.of("target=0", "target=61m", "max=0", "maximum=1")) {
       assertThat(producer.rest().get("/api/v1/queues/" + QUEUE + "/load?" + query).problem())
           .as(query)
           .isEqualTo("invalid-parameter");

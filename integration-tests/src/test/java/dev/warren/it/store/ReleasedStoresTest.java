@@ -251,6 +251,7 @@ class ReleasedStoresTest {
     insert(jdbc, "task_group", List.of(group));
     String args = "[\"" + item + "\"]";
     part.putAll(Map.of("group_id", id, "items", 1));
+    part.remove("due_rank"); // H2 computes it
     part.replace("content_bytes", args.length() + 2L);
     List<Map<String, Object>> parts = new ArrayList<>();
     for (int i = 0; i < items; i++) {

@@ -7,7 +7,6 @@ import com.rabbitmq.client.ConnectionFactory;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenSettings;
-import dev.warren.concurrent.Threads;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.rabbit.Broker;
@@ -97,7 +96,6 @@ class WrongClocksTest {
             wire,
             registry,
             properties(),
-            Threads.named("test-slot"),
             timer -> new ThreadExecutor(registry, timer),
             WorkerTelemetry.NONE,
             WarrenTelemetry.NONE);

@@ -7,7 +7,6 @@ import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.transport.Queues;
 import io.swagger.v3.oas.annotations.Operation;
-import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +23,6 @@ record LoadController(Queues broker, QueuesApi queues) {
 
   private static final Duration TARGET = Duration.ofMinutes(1);
   private static final Duration LONGEST_TARGET = Duration.ofHours(1);
-  private static final int MOST_SLOTS = 1_000;
-  private static final int HIGHEST_MAX = 100_000;
 
   @GetMapping
   @Operation(summary = "Ask for the load of a queue, and the slots that it needs")
@@ -33,7 +30,7 @@ record LoadController(Queues broker, QueuesApi queues) {
       @PathVariable String name,
       @QueryParam("how soon waiting tasks should begin, 1s to 1h. Default: 60s")
           @Nullable String target,
-      @QueryParam("the largest number of wanted slots. Default: 1000") @Min(1) @Max(HIGHEST_MAX)
+      @QueryParam("the largest number of wanted slots. Default: none") @Min(1)
           @Nullable Integer max) {
     QueueController.requireKnown(broker, name);
     return queues.load(
@@ -41,6 +38,6 @@ record LoadController(Queues broker, QueuesApi queues) {
         target == null
             ? TARGET
             : Parameters.duration("target", target, Duration.ofSeconds(1), LONGEST_TARGET),
-        max == null ? MOST_SLOTS : max);
+        max == null ? Integer.MAX_VALUE : max);
   }
 }

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 class ReadLimiterTest {
 
   private final ReadLimiter reads =
-      new ReadLimiter(new ProducerProperties(null, null, null, null, null, 1, null, null, null));
+      new ReadLimiter(
+          new ProducerProperties(null, null, null, null, null, 1, null, null, null, null));
   private final ExecutorService others = Executors.newCachedThreadPool();
   private final CountDownLatch reading = new CountDownLatch(1);
   private final CountDownLatch enough = new CountDownLatch(1);

@@ -133,7 +133,6 @@ public final class Rig implements AutoCloseable {
         wire,
         tasks,
         properties,
-        Threads.named("warren-test-slot"),
         timer -> IsolationRouter.only(tasks, Isolation.THREAD, new ThreadExecutor(tasks, timer)),
         WorkerTelemetry.NONE,
         WarrenTelemetry.NONE);

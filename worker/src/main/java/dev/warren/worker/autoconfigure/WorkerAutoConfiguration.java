@@ -51,7 +51,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.env.Environment;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Turns a Spring application into a worker: callers can run every bean's {@link
@@ -131,7 +130,6 @@ public class WorkerAutoConfiguration {
               registry,
               TaskBeans.withQueues(properties, application, transport.settings().defaultQueue()),
               // Never virtual: tasks that compute would occupy the carriers of the web requests.
-              new CustomizableThreadFactory("warren-slot-"),
               timer -> executor(transport, wire, registry, properties, application, timer),
               telemetry.getIfAvailable(() -> WorkerTelemetry.NONE),
               spans.getIfAvailable(() -> WarrenTelemetry.NONE));

@@ -1,11 +1,8 @@
 package dev.warren.worker.autoconfigure;
 
-import dev.warren.worker.job.SlotCount;
 import dev.warren.worker.runtime.WorkerRuntime;
 import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.function.Supplier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -15,9 +12,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Reports whether a worker is alive and ready, and how many slots take tasks, if the application
- * has health indicators or metrics. This class's own methods refer to no class of either, because
- * an application may have neither.
+ * Reports whether a worker is alive and ready, and how many slots it has, if the application has
+ * health indicators or metrics. This class's own methods refer to no class of either, because an
+ * application may have neither.
  */
 @AutoConfiguration(after = WorkerAutoConfiguration.class)
 @ConditionalOnBean(WorkerRuntime.class)
@@ -30,7 +27,7 @@ public class WorkerSlotsAutoConfiguration {
 
     @Bean
     HealthIndicator warrenSlotsHealthIndicator(WorkerRuntime worker) {
-      return () -> health(worker.slotCount());
+      return () -> Health.up().withDetail("slots", worker.slotCount()).build();
     }
 
     /** For the group of liveness checks: down if only a restart helps. */
@@ -48,17 +45,6 @@ public class WorkerSlotsAutoConfiguration {
             .build();
       };
     }
-
-    /**
-     * Always up: a worker with fewer slots than configured still works, and a restart would not
-     * help.
-     */
-    static Health health(SlotCount slots) {
-      return Health.up()
-          .withDetail("slots", slots.all())
-          .withDetail("slotsWithChannels", slots.usable())
-          .build();
-    }
   }
 
   /** For applications with Micrometer. */
@@ -69,23 +55,15 @@ public class WorkerSlotsAutoConfiguration {
     @Bean
     MeterBinder warrenSlotsMeter(WorkerRuntime worker) {
       return registry -> {
-        register(registry, worker::slotCount);
         Gauge.builder("warren.slots", worker, WorkerRuntime::runningTasks)
             .description("slots, by whether a task runs in them")
             .tags("component", "worker", "state", "busy")
             .register(registry);
-        Gauge.builder("warren.slots", worker, w -> w.slotCount().all() - w.runningTasks())
+        Gauge.builder("warren.slots", worker, w -> w.slotCount() - w.runningTasks())
             .description("slots, by whether a task runs in them")
             .tags("component", "worker", "state", "idle")
             .register(registry);
       };
-    }
-
-    static void register(MeterRegistry registry, Supplier<SlotCount> slots) {
-      Gauge.builder("warren.slots.without.channel", () -> slots.get().withoutChannel())
-          .description(
-              "slots that take no tasks, because the broker's channel_max leaves them no channel")
-          .register(registry);
     }
   }
 }

@@ -14,6 +14,7 @@ import dev.warren.wire.step.StepAnswer.Released;
 import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.worker.execute.TaskRateLimit;
 import dev.warren.worker.job.OwnedJob;
+import dev.warren.worker.job.Suspects;
 import dev.warren.worker.job.TaskReport;
 import dev.warren.worker.step.StepRun;
 import java.time.Duration;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** A stored task whose row this process has claimed. Thread-safe. */
 final class ClaimedJob extends OwnedJob {
 
-  private static final Duration BEHIND_LAST_ATTEMPT = Duration.ofMillis(250);
+  private static final Duration BEHIND_SUSPECTS = Duration.ofMillis(250);
 
   /** An instance that knows the task ends this pause when it starts. */
   private static final Duration MAX_UNKNOWN_PAUSE = Duration.ofMinutes(1);
@@ -102,11 +103,14 @@ final class ClaimedJob extends OwnedJob {
 
   @Override
   public boolean mayBegin() {
-    boolean isLastAttempt = losses().charged() >= lifecycle.properties().maxLostAttempts() - 1;
+    Suspects suspects = lifecycle.suspects();
+    int losses = losses().charged();
     if (!claim.isOwned() || !source.queues.isServed(queue())) {
       giveBack(GiveBack.UNBEGUN);
-    } else if (isLastAttempt && !source.beginLastAttempt(done())) {
-      giveBack(GiveBack.after(TaskRateLimit.spread(BEHIND_LAST_ATTEMPT)));
+    } else if (losses >= suspects.minLosses() && !suspects.tryBegin(losses, done())) {
+      // As many may wait as there are slots, and each try costs two writes.
+      Duration pause = BEHIND_SUSPECTS.plusMillis(lifecycle.properties().concurrency() / 2);
+      giveBack(GiveBack.after(TaskRateLimit.spread(pause)));
     }
     return isOpen();
   }

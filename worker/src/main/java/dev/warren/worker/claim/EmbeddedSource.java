@@ -8,7 +8,6 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Claimer;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.job.JobLifecycle;
-import dev.warren.worker.job.SlotCount;
 import dev.warren.worker.job.Source;
 import dev.warren.worker.job.StoreRuns;
 import dev.warren.worker.job.WorkerQueues;
@@ -39,7 +38,6 @@ public final class EmbeddedSource implements Source {
 
   // guarded by this
   private Claimer claimer;
-  private int slots;
   private boolean isTaking;
 
   public EmbeddedSource(
@@ -53,7 +51,6 @@ public final class EmbeddedSource implements Source {
     this.lifecycle = lifecycle;
     this.queues = queues;
     this.upkeep = upkeep;
-    this.slots = lifecycle.properties().concurrency();
     this.direct = new MemorySource((MemoryHub) transport.workers(), lifecycle, true);
     StoreRuns runs = new StoreRuns(lifecycle.slots().registry(), lifecycle.properties(), spans);
     StepClient engine = new StepClient(transport, wire, lifecycle.slots().timer());
@@ -148,25 +145,16 @@ public final class EmbeddedSource implements Source {
   }
 
   @Override
-  public synchronized int resize(int more) {
-    if (slots + more < 1) {
-      throw new IllegalArgumentException(
-          "a worker needs at least 1 slot, and this one has " + slots);
-    }
-    slots += more;
-    lifecycle.slots().resize(slots);
-    return slots;
-  }
-
-  @Override
-  public synchronized SlotCount slotCount() {
-    return new SlotCount(slots, slots);
+  public int resize(int more) {
+    return lifecycle.slots().resize(more);
   }
 
   @Override
   public synchronized Map<String, Integer> consuming() {
     return queues.served().stream()
-        .collect(Collectors.toMap(name -> name, name -> isTaking ? slots : 0));
+        .collect(
+            Collectors.toMap(
+                name -> name, name -> isTaking ? lifecycle.slots().threads().count() : 0));
   }
 
   @Override

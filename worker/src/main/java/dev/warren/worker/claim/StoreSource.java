@@ -49,6 +49,9 @@ public final class StoreSource implements Claimer {
   /** Bounds the memory for outcomes while the store is slow. */
   private static final int MAX_UNCOMMITTED = 4 * ClaimPrefetch.MAX;
 
+  /** Keeps a claim's statement short, however many slots are free. */
+  private static final int MAX_CLAIM = 2_000;
+
   private record Waiting(ClaimedJob job, Deadline patience) {}
 
   private record Names(Set<String> all, Set<String> plain, Set<String> durable, Deadline valid) {}
@@ -70,9 +73,6 @@ public final class StoreSource implements Claimer {
   private volatile @Nullable Names names;
   private volatile boolean isStopped;
   private volatile Claimer known = this; // set at the start
-
-  private CompletableFuture<?> lastAttempt =
-      CompletableFuture.completedFuture(true); // guarded by this
 
   /**
    * @param direct the source of the direct tasks that share the slots
@@ -150,7 +150,7 @@ public final class StoreSource implements Claimer {
     int ahead = ahead();
     int free = free(ahead);
     if (isWorthAClaim(free, ahead)) {
-      return reserved(new Room(free, true));
+      return reserved(new Room(Math.min(free, MAX_CLAIM), true));
     }
     return needsTurn() ? reserved(new Room(1, false)) : Room.NONE;
   }
@@ -283,16 +283,6 @@ public final class StoreSource implements Claimer {
     if (batches.gathers(task)) {
       gathered = batches.wanted(lifecycle.slots().threads().size(), task.task());
     }
-  }
-
-  /**
-   * Lets one last attempt run at a time, so that a task which keeps crashing its process fails
-   * alone. Returns false if another one is not settled.
-   */
-  synchronized boolean beginLastAttempt(CompletableFuture<?> settled) {
-    boolean isFree = lastAttempt.isDone();
-    lastAttempt = isFree ? settled : lastAttempt;
-    return isFree;
   }
 
   /** Counts a write that belongs to no open job. */

@@ -12,18 +12,18 @@ import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.worker.settle.Delivery;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One channel of a {@link SlotConsumer}: turns each message into a {@link Delivery}, and cancels
+ * One channel of a {@link ConsumerGroup}: turns each message into a {@link Delivery}, and cancels
  * consumers without a redelivery. A new object replaces a lost channel. Thread-safe; the owner's
  * lock orders the calls that start and cancel consumers.
  *
@@ -46,7 +46,6 @@ final class ConsumerChannel {
   private static final Logger log = LoggerFactory.getLogger(ConsumerChannel.class);
   private static final AtomicLong ARRIVALS = new AtomicLong();
   private static final AtomicLong TAGS = new AtomicLong();
-  private static final Object MARK_OF_DUE = new Object();
 
   /** The time after which all deliveries from an empty queue have arrived. */
   private static final Duration QUIET = Duration.ofMillis(300);
@@ -54,57 +53,51 @@ final class ConsumerChannel {
   /** The time after which the broker has processed all acknowledgements of a channel. */
   private static final Duration LINGER = Duration.ofSeconds(5);
 
-  private final SlotConsumer owner;
+  private final ConsumerGroup owner;
   private final Channel channel;
   private final Acknowledgements.Ledger ledger;
-  private final Consumer<Delivery> deliveries;
+  private final Set<QueueConsumer> consumers = ConcurrentHashMap.newKeySet();
 
-  /** The consumers on this channel, by the name of their queue. */
-  private final Map<String, QueueConsumer> consumed = new ConcurrentHashMap<>();
+  /** The number of consumers to which deliveries may still come, cancelled or not. */
+  private final AtomicInteger live = new AtomicInteger();
 
-  /** The number of consumers that have not ended, plus unsettled deliveries. */
-  private final AtomicInteger inUse = new AtomicInteger();
-
+  private final AtomicInteger unsettled = new AtomicInteger();
   private final AtomicBoolean closing = new AtomicBoolean();
 
-  // Both are values of System.nanoTime, and are kept up to date only after the owner's stop.
+  private int nextPrefetch; // of consumers that start; guarded by the owner
+
+  // Both are values of System.nanoTime.
   private volatile long lastArrival = System.nanoTime();
   private volatile long lastUse = System.nanoTime();
 
-  /**
-   * @param deliveries receives each delivery at once, on the channel's own thread
-   */
-  ConsumerChannel(
-      SlotConsumer owner,
-      Channel channel,
-      Acknowledgements.Ledger ledger,
-      Consumer<Delivery> deliveries) {
+  ConsumerChannel(ConsumerGroup owner, Channel channel, Acknowledgements.Ledger ledger) {
     this.owner = owner;
     this.channel = channel;
     this.ledger = ledger;
-    this.deliveries = deliveries;
   }
 
   boolean isOpen() {
     return channel.isOpen();
   }
 
-  boolean consumes(String source) {
-    return consumed.containsKey(source);
+  List<QueueConsumer> consumers(String source) {
+    return consumers.stream().filter(one -> one.source.equals(source)).toList();
   }
 
-  /** Whether all deliveries are settled, and all cancelled consumers have ended. */
-  boolean isSettled() {
-    return inUse.get() <= consumed.size();
+  boolean has(QueueConsumer consumer) {
+    return consumers.contains(consumer);
   }
 
   /** Starts a consumer of a queue. Blocks for calls to the broker; a failure closes the channel. */
   void consume(String source, int prefetch) throws IOException {
     try {
-      inUse.incrementAndGet();
-      channel.basicQos(prefetch);
+      live.incrementAndGet();
+      if (prefetch != nextPrefetch) {
+        channel.basicQos(prefetch);
+        nextPrefetch = prefetch;
+      }
       QueueConsumer consumer = new QueueConsumer(source, prefetch);
-      consumed.put(source, consumer);
+      consumers.add(consumer);
       channel.basicConsume(source, false, consumer.tag, consumer);
     } catch (IOException | RuntimeException e) {
       Channels.abortQuietly(channel); // the broker may know a consumer that this worker does not
@@ -114,62 +107,76 @@ final class ConsumerChannel {
 
   /** Holds back acknowledgements until {@link #cancelAll} releases them (Q2). */
   void prepareToCancel() {
-    if (!consumed.isEmpty()) {
+    if (!consumers.isEmpty()) {
       ledger.hold();
     }
     lastArrival = System.nanoTime();
+    lastUse = System.nanoTime();
   }
 
-  /** As {@link SlotConsumer#cancel}. */
+  /** As {@link ConsumerGroup#cancel}. */
   boolean cancelAll(boolean now, Predicate<String> isEmpty) {
     if (!isOpen()) {
-      consumed.clear();
-    } else if (!consumed.isEmpty()) {
+      consumers.clear();
+    } else if (!consumers.isEmpty()) {
       ledger.hold(); // the channel may have been opened meanwhile
-      boolean quiet = System.nanoTime() - lastArrival >= QUIET.toNanos();
-      for (String source : consumed.keySet()) {
-        if (now || isExhausted(source) || (quiet && isEmpty.test(source))) {
-          cancel(source);
+      for (QueueConsumer consumer : consumers) {
+        if (now || isExhausted(consumer) || isIdle(consumer.source, isEmpty)) {
+          cancel(consumer);
         }
       }
     }
-    if (!consumed.isEmpty()) {
+    if (!consumers.isEmpty()) {
       return false;
     }
     ledger.release();
     return true;
   }
 
+  /** Cancels so many consumers of a queue, or as many as it can now (Q2). Blocks for calls. */
+  void cancelSome(String source, int count, Predicate<String> isEmpty) {
+    int left = count;
+    for (QueueConsumer consumer : left > 0 ? consumers(source) : List.<QueueConsumer>of()) {
+      if (left > 0 && isIdle(source, isEmpty)) {
+        cancel(consumer);
+        left--;
+      } else if (left > 0 && cancelIfExhausted(consumer, () -> {})) {
+        left--;
+      }
+    }
+  }
+
   /**
-   * Cancels the consumer of a queue if its prefetch is exhausted (Q2). Blocks for a call.
+   * Cancels a consumer if its prefetch is exhausted (Q2). Blocks for a call.
    *
    * @param before runs just before the consumer is cancelled
    * @return whether the consumer is cancelled
    */
-  boolean cancelIfExhausted(String source, Runnable before) {
+  boolean cancelIfExhausted(QueueConsumer consumer, Runnable before) {
     ledger.hold();
     try {
-      if (!isExhausted(source)) {
+      if (!isExhausted(consumer)) {
         return false;
       }
       before.run();
-      cancel(source);
+      cancel(consumer);
       return true;
     } finally {
       ledger.release();
     }
   }
 
-  private boolean isExhausted(String source) {
-    QueueConsumer consumer = consumed.get(source);
-    int due = ledger.unacked(MARK_OF_DUE);
-    return consumer != null && (consumer.isDue ? due : ledger.unacked() - due) >= consumer.prefetch;
+  private boolean isExhausted(QueueConsumer consumer) {
+    return ledger.unacked(consumer) >= consumer.prefetch;
   }
 
-  private void cancel(String source) {
+  private boolean isIdle(String source, Predicate<String> isEmpty) {
+    return System.nanoTime() - lastArrival >= QUIET.toNanos() && isEmpty.test(source);
+  }
+
+  private void cancel(QueueConsumer consumer) {
     try {
-      QueueConsumer consumer = consumed.remove(source);
-      if (consumer != null) {
+      if (consumers.remove(consumer)) {
         channel.basicCancel(consumer.tag);
       }
     } catch (IOException | RuntimeException e) {
@@ -177,9 +184,12 @@ final class ConsumerChannel {
     }
   }
 
-  /** As {@link SlotConsumer#closeIfUnused}. */
+  /** As {@link ConsumerGroup#closeIfUnused}. A renewed delivery has left this channel. */
   boolean closeIfUnused() {
-    boolean isUsed = inUse.get() > 0 || System.nanoTime() - lastUse < LINGER.toNanos();
+    if (live.get() > 0 || (unsettled.get() > 0 && ledger.unacked() > 0)) {
+      lastUse = System.nanoTime();
+    }
+    boolean isUsed = System.nanoTime() - lastUse < LINGER.toNanos();
     if (!isUsed && closing.compareAndSet(false, true)) {
       Threads.named("warren-retire").newThread(() -> Channels.abortQuietly(channel)).start();
     }
@@ -192,28 +202,24 @@ final class ConsumerChannel {
    * @return false if the channel still has a consumer or a delivery, or is closing
    */
   boolean reuse(int prefetch) {
-    if (!consumed.isEmpty() || inUse.get() > 0 || closing.get()) {
+    if (!consumers.isEmpty() || live.get() > 0 || unsettled.get() > 0 || closing.get()) {
       return false;
     }
     ledger.prefetch(prefetch);
     return true;
   }
 
-  private void unused() {
-    if (inUse.decrementAndGet() == 0 && owner.isStopped()) {
-      lastUse = System.nanoTime();
-    }
-  }
+  /** One consumer, as the broker counts it. Its handlers run on the channel's own thread. */
+  final class QueueConsumer extends DefaultConsumer implements Delivery.Receiver {
 
-  /** Runs on the channel's own thread. */
-  private final class QueueConsumer extends DefaultConsumer implements Delivery.Receiver {
     private final String source;
     private final int prefetch;
     private final boolean isDue;
     private final String tag;
+    private final AtomicInteger held = new AtomicInteger();
     private final AtomicBoolean ended = new AtomicBoolean();
 
-    QueueConsumer(String source, int prefetch) {
+    private QueueConsumer(String source, int prefetch) {
       super(channel);
       this.source = source;
       this.prefetch = prefetch;
@@ -221,17 +227,29 @@ final class ConsumerChannel {
       this.tag = source + '#' + TAGS.incrementAndGet();
     }
 
+    String source() {
+      return source;
+    }
+
+    /** Returns how many of its deliveries are not settled, with the renewed ones. */
+    int unsettled() {
+      return held.get();
+    }
+
+    /** Returns how many more deliveries the broker may send. */
+    int room() {
+      return Math.max(0, prefetch - held.get());
+    }
+
+    int prefetch() {
+      return prefetch;
+    }
+
     @Override
     public void handleDelivery(
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      if (isDue) {
-        ledger.delivered(envelope.getDeliveryTag(), MARK_OF_DUE);
-      } else {
-        ledger.delivered(envelope.getDeliveryTag());
-      }
-      if (owner.isStopped()) {
-        lastArrival = System.nanoTime();
-      }
+      ledger.delivered(envelope.getDeliveryTag(), this);
+      lastArrival = System.nanoTime();
       long arrival = ARRIVALS.incrementAndGet();
       Delivery delivery =
           new Delivery(
@@ -240,15 +258,20 @@ final class ConsumerChannel {
               envelope,
               properties,
               body,
-              new Delivery.Origin(owner.queue(), isDue, arrival, this, owner.pauses));
-      inUse.incrementAndGet();
-      delivery.done().thenRun(ConsumerChannel.this::unused);
-      deliveries.accept(delivery);
+              new Delivery.Origin(owner.queue(), isDue, arrival, this, owner.parts.pauses()));
+      count(1);
+      var _ = delivery.done().thenRun(() -> count(-1));
+      owner.parts.deliveries().accept(delivery);
+    }
+
+    private void count(int deliveries) {
+      held.addAndGet(deliveries);
+      unsettled.addAndGet(deliveries);
     }
 
     @Override
     public boolean takesNoMore() {
-      return owner.suspend(source);
+      return owner.suspend(this);
     }
 
     /** Called after all deliveries. */
@@ -263,7 +286,7 @@ final class ConsumerChannel {
      */
     private void ended() {
       if (ended.compareAndSet(false, true)) {
-        unused();
+        live.decrementAndGet();
       }
     }
 
@@ -273,10 +296,9 @@ final class ConsumerChannel {
      */
     @Override
     public void handleCancel(String consumerTag) {
-      boolean holdsDeliveries = !isSettled();
-      consumed.remove(source, this);
+      consumers.remove(this);
       ended();
-      if (holdsDeliveries
+      if (held.get() > 0
           && BrokerVersion.cancelsAtTimeOut(channel.getConnection())
           && owner.isLiveQuorumQueue(source)) {
         log.warn(
@@ -284,7 +306,9 @@ final class ConsumerChannel {
             source);
         Channels.abortQuietly(channel);
       } else {
-        log.warn("queue '{}' was deleted; declaring it again", source);
+        if (consumers(source).isEmpty()) { // each consumer hears of it
+          log.warn("queue '{}' was deleted; declaring it again", source);
+        }
         owner.redeclare();
       }
     }
@@ -292,8 +316,8 @@ final class ConsumerChannel {
     /** Reopens a lost channel. After a lost connection, everything reopens by itself. */
     @Override
     public void handleShutdownSignal(String consumerTag, ShutdownSignalException cause) {
-      if (!owner.isStopped() && !cause.isHardError()) {
-        log.warn("a slot's channel was closed: {}", cause.getMessage());
+      if (!owner.isStopped() && !cause.isHardError() && closing.compareAndSet(false, true)) {
+        log.warn("a channel of queue '{}' was closed: {}", owner.queue(), cause.getMessage());
         owner.reopen();
       }
     }

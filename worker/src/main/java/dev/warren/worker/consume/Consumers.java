@@ -4,48 +4,58 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.consume.Acknowledgements;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.delivery.WaitingDeliveries;
-import dev.warren.worker.job.SlotCount;
 import dev.warren.worker.job.UnsettledJobs;
 import dev.warren.worker.job.WorkerQueues;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.PauseDetector;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The consumers of a worker: one per queue and slot. While tasks are short, {@link
- * PrefetchConsumers} prefetch for all slots. Thread-safe; changes run one after the other, and
- * block for calls to the broker.
+ * The consumers of a worker. Each queue has one channel, with a consumer for each of the first
+ * slots. {@link SharedConsumers} serve the further slots. While tasks are short, {@link
+ * PrefetchConsumers} prefetch for all. Thread-safe; changes run one after the other, and block for
+ * calls to the broker.
  *
  * <p>A queue of {@link WorkerQueues} has consumers unless it is paused.
  */
 public final class Consumers {
 
+  /** So many slots have consumers of their own. The broker deals tasks out consumer by consumer. */
+  private static final int MAX_OWN = 64;
+
   private final Broker broker;
   private final WaitingDeliveries slots;
   private final UnsettledJobs unsettled;
-  private final Acknowledgements acks;
+  private final ConsumerGroup.Parts parts;
+  private final Predicate<String> isShared;
   private final WorkerQueues queues; // changed under this lock
-  private boolean started; // guarded by this
-  private volatile boolean stopped;
-  private final RetiringConsumers retiring = new RetiringConsumers(); // guarded by this
-  private final SlotConsumers perSlot; // guarded by this
-  private final PrefetchConsumers ahead; // guarded by this
-  private final ChannelBudget channels = new ChannelBudget();
   private final PrefetchBudget budget = new PrefetchBudget(Runtime.getRuntime().maxMemory());
+  private volatile boolean stopped;
+
+  // guarded by this
+  private final Map<ConsumedQueue, ConsumerGroup> byQueue = new LinkedHashMap<>();
+  private final RetiringConsumers retiring = new RetiringConsumers();
+  private final SharedConsumers shared;
+  private final PrefetchConsumers ahead;
+  private int count; // of the slots
+  private volatile boolean started;
 
   /** All consumers; replaced with each change. */
-  private volatile List<SlotConsumer> all = List.of();
+  private volatile List<ConsumerGroup> all = List.of();
 
-  /** The consumers of the slots. */
-  private volatile List<SlotConsumer> ofSlots = List.of();
+  /** The values of {@link #byQueue}. */
+  private volatile List<ConsumerGroup> ofSlots = List.of();
 
   /**
    * @param unsettled records each delivery before a slot takes it
+   * @param isShared whether Celery has declared a queue
    * @param count the initial number of slots
    */
   public Consumers(
@@ -57,33 +67,22 @@ public final class Consumers {
       PauseDetector pauses,
       int count) {
     this.broker = broker;
-    this.acks = new Acknowledgements("warren-acks");
     this.slots = slots;
     this.unsettled = unsettled;
     this.queues = queues;
-    this.perSlot =
-        new SlotConsumers(
-            count,
-            channels,
-            queue ->
-                SlotConsumer.ofSlot(
-                    broker,
-                    acks,
-                    queue,
-                    queues.prefetch(queue, isShared.test(queue)),
-                    pauses,
-                    this::receive));
+    this.isShared = isShared;
+    this.count = count;
+    this.parts =
+        new ConsumerGroup.Parts(broker, new Acknowledgements("warren-acks"), pauses, this::receive);
+    this.shared = new SharedConsumers(parts, retiring);
     this.ahead =
         new PrefetchConsumers(
-            retiring,
-            (queue, prefetches) ->
-                SlotConsumer.ahead(broker, acks, queue, prefetches, pauses, this::receive));
-    queues.all().forEach(queue -> perSlot.add(queue.name()));
-    fill();
+            retiring, (queue, prefetches) -> ConsumerGroup.ahead(parts, queue, prefetches));
   }
 
   private void receive(Delivery delivery) {
     budget.received(delivery.message().body().length);
+    shared.received(delivery);
     unsettled.add(delivery);
     slots.accept(delivery);
   }
@@ -92,11 +91,9 @@ public final class Consumers {
     if (stopped) {
       return;
     }
-    perSlot.discard(); // their prefetch may have changed
+    broker.consuming().keepOpen(connection -> shared.limitChannels(connection.getChannelMax()));
     fill();
     started = true;
-    broker.consuming().keepOpen(connection -> connected(connection.getChannelMax()));
-    all.forEach(SlotConsumer::start);
   }
 
   /**
@@ -105,46 +102,45 @@ public final class Consumers {
    */
   public void stop() {
     stopped = true;
-    List<SlotConsumer> stopping = new ArrayList<>(all);
-    stopping.forEach(SlotConsumer::stop);
+    List<ConsumerGroup> stopping = new ArrayList<>(all);
+    stopping.forEach(ConsumerGroup::stop);
     RetiringConsumers.awaitCancelled(stopping, broker);
-  }
-
-  /** Runs on the link's thread, before the consumers open on a new connection. */
-  private void connected(int channelMax) {
-    channels.limit(channelMax);
-    synchronized (this) {
-      perSlot.shareChannels();
-    }
-    channels.report(slotCount(), queues().size());
-  }
-
-  public synchronized SlotCount slotCount() {
-    return perSlot.count();
   }
 
   /** Writes the remaining acknowledgements. */
   public void close() {
-    acks.close();
+    parts.acks().close();
   }
 
-  /** Creates the missing consumers: one per queue and slot. */
+  /** Starts the consumers of the served queues that have none. */
   private void fill() {
-    List<SlotConsumer> fresh = perSlot.createMissing();
-    if (started) {
-      fresh.forEach(SlotConsumer::start);
+    Set<String> consumed = names();
+    for (ConsumedQueue queue : queues.all()) {
+      String name = queue.name();
+      if (!consumed.contains(name) && !queues.isPaused(name)) {
+        int prefetch = queues.prefetch(name, isShared.test(name));
+        ConsumerGroup group =
+            ConsumerGroup.ofSlots(parts, name, Math.min(count, MAX_OWN), prefetch);
+        byQueue.put(queue, group);
+        group.start();
+      }
     }
     changed();
   }
 
+  private Set<String> names() {
+    return byQueue.keySet().stream().map(ConsumedQueue::name).collect(Collectors.toSet());
+  }
+
   private void changed() {
-    ofSlots = perSlot.consumers();
-    List<SlotConsumer> now = new ArrayList<>(ofSlots);
+    ofSlots = List.copyOf(byQueue.values());
+    List<ConsumerGroup> now = new ArrayList<>(ofSlots);
+    now.addAll(shared.consumers());
     now.addAll(ahead.consumers());
     now.addAll(retiring.consumers());
     all = List.copyOf(now);
     if (stopped) { // stop() ran meanwhile, and has missed these
-      all.forEach(SlotConsumer::stop);
+      all.forEach(ConsumerGroup::stop);
     }
   }
 
@@ -158,51 +154,41 @@ public final class Consumers {
    */
   public synchronized void adaptPrefetch(
       AdaptivePrefetch prefetching, Set<String> alsoDue, int idleSlots) {
+    boolean isTaking = started && !stopped;
     int wanted =
         Math.min(
-            prefetching.ahead(perSlot.count().all(), ahead.prefetch()),
-            budget.maxMessages(perSlot.queues().size() + alsoDue.size()));
-    boolean hasChanged = ahead.resize(stopped || !started ? 0 : wanted, alsoDue);
+            prefetching.ahead(count, ahead.prefetch()),
+            budget.maxMessages(byQueue.size() + alsoDue.size()));
+    boolean hasChanged = ahead.resize(isTaking ? wanted : 0, alsoDue);
+    hasChanged |=
+        shared.adapt(byQueue, isTaking && count > MAX_OWN ? count : 0, idleSlots, slots.count());
     Predicate<String> isEmpty = new EmptyQueues(broker);
     hasChanged |= retiring.removeClosed(isEmpty);
-    hasChanged |= ahead.startMissing(perSlot.queues());
+    hasChanged |= ahead.startMissing(names());
     if (hasChanged) {
       changed();
     }
-    all.stream()
-        .filter(SlotConsumer::isResumable)
-        .limit(idleSlots)
-        .forEach(one -> one.resume(isEmpty));
+    ofSlots.forEach(group -> group.trim(isEmpty));
+    Stream.concat(ofSlots.stream(), ahead.consumers().stream())
+        .filter(ConsumerGroup::isSuspended)
+        .forEach(group -> group.resume(isEmpty, idleSlots));
   }
 
-  /**
-   * Adds or removes slots. A slot that runs a task is removed when the task has ended.
-   *
-   * @return the new number of slots
-   * @throws IllegalArgumentException if that is less than 1, or more than there are channels for
-   */
-  public synchronized int resize(int more) {
-    List<SlotConsumer> unwanted = perSlot.resize(more);
-    int count = perSlot.count().all();
-    slots.resize(count);
-    unwanted.forEach(retiring::add);
-    fill();
-    return count;
+  /** Follows a new number of slots. */
+  public synchronized void resize(int slotCount) {
+    count = slotCount;
+    ofSlots.forEach(group -> group.resize(Math.min(slotCount, MAX_OWN)));
   }
 
   /**
    * Consumes one more queue, and declares it like any other task queue.
    *
    * @return false if this worker consumes the queue already
-   * @throws IllegalArgumentException if there are no channels for the queue
    * @throws dev.warren.WarrenException if the queue exists with other properties
    */
   public boolean add(ConsumedQueue queue) {
-    synchronized (this) {
-      if (queues.contains(queue.name())) {
-        return false;
-      }
-      perSlot.requireRoomForAnotherQueue();
+    if (queues.contains(queue.name())) {
+      return false;
     }
     broker.declare(queue.name()); // waits for the connection, whose thread may wait for this lock
     synchronized (this) {
@@ -211,14 +197,13 @@ public final class Consumers {
       }
       slots.serve(queue);
       queues.add(queue);
-      consumeUnlessPaused(queue.name());
+      fillIfStarted();
       return true;
     }
   }
 
-  private void consumeUnlessPaused(String queue) {
-    if (queues.contains(queue) && !perSlot.queues().contains(queue) && !queues.isPaused(queue)) {
-      perSlot.add(queue);
+  private void fillIfStarted() {
+    if (started) {
       fill();
     }
   }
@@ -230,7 +215,7 @@ public final class Consumers {
    * @return false if this worker does not consume the queue
    */
   public boolean cancel(String queue) {
-    List<SlotConsumer> unwanted;
+    List<ConsumerGroup> unwanted;
     synchronized (this) {
       if (!queues.remove(queue)) {
         return false;
@@ -242,15 +227,14 @@ public final class Consumers {
   }
 
   /** Stops the consumers of a queue, if it has some; returns those that are still to end. */
-  private List<SlotConsumer> retireAll(String queue) {
-    List<SlotConsumer> unwanted = new ArrayList<>();
-    List<SlotConsumer> removed = perSlot.remove(queue);
-    if (started) {
-      unwanted.addAll(removed);
-      ahead.remove(queue).ifPresent(unwanted::add);
-      unwanted.forEach(retiring::add);
-    }
-    fill();
+  private List<ConsumerGroup> retireAll(String queue) {
+    List<ConsumerGroup> unwanted = new ArrayList<>();
+    ofSlots.stream().filter(group -> group.queue().equals(queue)).forEach(unwanted::add);
+    byQueue.values().removeAll(unwanted);
+    ahead.remove(queue).ifPresent(unwanted::add);
+    unwanted.forEach(retiring::add);
+    unwanted.addAll(shared.retire(queue));
+    changed();
     return unwanted;
   }
 
@@ -260,7 +244,7 @@ public final class Consumers {
    */
   public void pause(String queue) {
     slots.hold(queue);
-    List<SlotConsumer> unwanted;
+    List<ConsumerGroup> unwanted;
     synchronized (this) {
       queues.pause(queue);
       unwanted = retireAll(queue);
@@ -274,18 +258,13 @@ public final class Consumers {
     slots.release(queue);
     synchronized (this) {
       queues.resume(queue);
-      consumeUnlessPaused(queue);
+      fillIfStarted();
     }
   }
 
-  /** The queues that this worker consumes. */
-  public synchronized List<String> queues() {
-    return List.copyOf(perSlot.queues());
-  }
-
-  /** Whether every slot's consumers are consuming. */
+  /** Whether tasks can reach all slots. */
   public boolean isConsuming() {
-    return ofSlots.stream().allMatch(SlotConsumer::isConsuming);
+    return started && ofSlots.stream().allMatch(ConsumerGroup::isConsuming);
   }
 
   /** The number of consumers that this worker has on each queue. */
@@ -293,6 +272,6 @@ public final class Consumers {
     return all.stream()
         .collect(
             Collectors.toMap(
-                SlotConsumer::queue, one -> one.isConsumingQueue() ? 1 : 0, Integer::sum));
+                ConsumerGroup::queue, one -> one.consumers(one.queue()).size(), Integer::sum));
   }
 }

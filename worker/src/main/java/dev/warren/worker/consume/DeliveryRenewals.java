@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,10 +79,10 @@ public final class DeliveryRenewals {
   /** Renews the deliveries that are old enough. Blocks for calls to the broker. */
   public synchronized void renew(Iterable<Delivery> running) {
     queues.forEach(this::expectNothingOfTheClosed);
+    Set<Delivery> moving =
+        expected.values().stream().map(Move::delivery).collect(Collectors.toSet());
     for (Delivery delivery : running) {
-      if (delivery.isHeldFor(after)
-          && delivery.canBeCopied()
-          && expected.values().stream().noneMatch(move -> move.delivery == delivery)) {
+      if (delivery.isHeldFor(after) && delivery.canBeCopied() && !moving.contains(delivery)) {
         try {
           renew(delivery);
         } catch (IOException | TimeoutException | RuntimeException e) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class PrefetchConsumers {
 
   private final RetiringConsumers retiring;
-  private final BiFunction<String, Map<String, Integer>, SlotConsumer> factory;
-  private final Map<String, SlotConsumer> byQueue = new LinkedHashMap<>();
+  private final BiFunction<String, Map<String, Integer>, ConsumerGroup> factory;
+  private final Map<String, ConsumerGroup> byQueue = new LinkedHashMap<>();
   private int prefetch;
   private Set<String> alsoDue = Set.of();
 
@@ -28,7 +28,7 @@ final class PrefetchConsumers {
    *     consumes
    */
   PrefetchConsumers(
-      RetiringConsumers retiring, BiFunction<String, Map<String, Integer>, SlotConsumer> factory) {
+      RetiringConsumers retiring, BiFunction<String, Map<String, Integer>, ConsumerGroup> factory) {
     this.retiring = retiring;
     this.factory = factory;
   }
@@ -38,7 +38,7 @@ final class PrefetchConsumers {
     return prefetch;
   }
 
-  Collection<SlotConsumer> consumers() {
+  Collection<ConsumerGroup> consumers() {
     return byQueue.values();
   }
 
@@ -60,7 +60,7 @@ final class PrefetchConsumers {
   }
 
   /** Removes the consumer of a queue. The caller retires it. */
-  Optional<SlotConsumer> remove(String queue) {
+  Optional<ConsumerGroup> remove(String queue) {
     return Optional.ofNullable(byQueue.remove(queue));
   }
 
@@ -80,16 +80,16 @@ final class PrefetchConsumers {
   /**
    * Starts a consumer, if possible on the channel of an ended one; null while two are still ending.
    */
-  private @Nullable SlotConsumer start(String queue) {
+  private @Nullable ConsumerGroup start(String queue) {
     Map<String, Integer> prefetches =
         alsoDue.contains(queue)
             ? Map.of(Topology.due(queue), prefetch, queue, prefetch)
             : Map.of(queue, prefetch);
-    List<SlotConsumer> before =
+    List<ConsumerGroup> before =
         retiring.consumers().stream()
             .filter(one -> one.isAhead() && one.queue().equals(queue))
             .toList();
-    for (SlotConsumer one : before) {
+    for (ConsumerGroup one : before) {
       if (one.restart(prefetches)) {
         retiring.remove(one);
         return one;
@@ -98,7 +98,7 @@ final class PrefetchConsumers {
     if (before.size() > 1) {
       return null;
     }
-    SlotConsumer one = factory.apply(queue, prefetches);
+    ConsumerGroup one = factory.apply(queue, prefetches);
     one.start();
     return one;
   }

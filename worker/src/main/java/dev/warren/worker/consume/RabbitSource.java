@@ -17,7 +17,6 @@ import dev.warren.worker.delivery.TaskClaims;
 import dev.warren.worker.delivery.WaitingDeliveries;
 import dev.warren.worker.job.HeldTask;
 import dev.warren.worker.job.JobLifecycle;
-import dev.warren.worker.job.SlotCount;
 import dev.warren.worker.job.Source;
 import dev.warren.worker.job.StoreRuns;
 import dev.warren.worker.job.WorkerQueues;
@@ -106,7 +105,7 @@ public final class RabbitSource implements Source {
     Settlement settlement =
         new Settlement(broker, wire, republisher, replies, continuations, lifecycle);
     LostAttempts losses =
-        new LostAttempts(properties.maxLostAttempts(), republisher, broker, renewals::recordStart);
+        new LostAttempts(lifecycle.suspects(), republisher, broker, renewals::recordStart);
     losses.exempt(slots.registry()::isDurable);
     this.claims =
         new TaskClaims(
@@ -200,11 +199,11 @@ public final class RabbitSource implements Source {
   private void adaptPrefetch() {
     try {
       Instant longAgo = broker.clock().instant().minus(AdaptivePrefetch.LONG);
-      if (lifecycle.running().all().stream().anyMatch(run -> run.startedAt().isBefore(longAgo))) {
+      if (lifecycle.running().all().anyMatch(run -> run.startedAt().isBefore(longAgo))) {
         prefetching.isSlow();
       }
       Batches batches = lifecycle.slots().batches();
-      prefetching.atLeast(batches.wanted(consumers.slotCount().all()));
+      prefetching.atLeast(batches.wanted(lifecycle.slots().threads().count()));
       Set<String> due = new HashSet<>(batches.withDeferredCalls());
       due.addAll(throttle.update());
       consumers.adaptPrefetch(prefetching, due, waiting.idle());
@@ -266,13 +265,10 @@ public final class RabbitSource implements Source {
   }
 
   @Override
-  public int resize(int more) {
-    return consumers.resize(more);
-  }
-
-  @Override
-  public SlotCount slotCount() {
-    return consumers.slotCount();
+  public synchronized int resize(int more) {
+    int count = lifecycle.slots().resize(more);
+    consumers.resize(count);
+    return count;
   }
 
   @Override

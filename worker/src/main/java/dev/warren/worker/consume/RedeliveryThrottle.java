@@ -39,7 +39,7 @@ final class RedeliveryThrottle {
    */
   Set<String> update() {
     for (String queue : List.copyOf(slots.withRedeliveries())) {
-      boolean isFull = countDue(queue) > MAX_DUE;
+      boolean isFull = countDue(queue) > Math.max(MAX_DUE, slots.idle());
       if (isFull || recovering.containsKey(queue)) {
         recovering.put(queue, Deadline.in(PREFETCH_FOR));
       }

@@ -21,20 +21,20 @@ final class RetiringConsumers {
   private static final Duration STOP_CHECK = Duration.ofMillis(20);
 
   /** Each consumer with the deadline at which it is cancelled in any case. */
-  private final Map<SlotConsumer, Deadline> retiring = new LinkedHashMap<>();
+  private final Map<ConsumerGroup, Deadline> retiring = new LinkedHashMap<>();
 
   /** Stops a consumer. */
-  void add(SlotConsumer consumer) {
+  void add(ConsumerGroup consumer) {
     consumer.stop();
     retiring.put(consumer, Deadline.in(DELIVERY_TIMEOUT));
   }
 
   /** Forgets a consumer that was restarted. */
-  void remove(SlotConsumer consumer) {
+  void remove(ConsumerGroup consumer) {
     retiring.remove(consumer);
   }
 
-  List<SlotConsumer> consumers() {
+  List<ConsumerGroup> consumers() {
     return List.copyOf(retiring.keySet());
   }
 
@@ -56,9 +56,9 @@ final class RetiringConsumers {
    * Cancels consumers as soon as no delivery is on its way to them, or after {@link
    * #DELIVERY_TIMEOUT}. Blocks until then.
    *
-   * @param stopping consumers after a call of {@link SlotConsumer#stop}; mutable
+   * @param stopping consumers after a call of {@link ConsumerGroup#stop}; mutable
    */
-  static void awaitCancelled(List<SlotConsumer> stopping, Broker broker) {
+  static void awaitCancelled(List<ConsumerGroup> stopping, Broker broker) {
     Deadline deadline = Deadline.in(DELIVERY_TIMEOUT);
     while (true) {
       boolean isLate = deadline.hasPassed();

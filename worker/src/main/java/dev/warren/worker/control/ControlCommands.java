@@ -13,7 +13,6 @@ import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.job.Source;
 import dev.warren.worker.slot.Revocations;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -118,13 +117,12 @@ public final class ControlCommands {
   }
 
   private Object revoke(List<String> ids, Map<String, String> lives, boolean terminate) {
-    Set<String> terminated = new HashSet<>(revocations.running());
+    List<String> terminated = ids.stream().distinct().filter(revocations::isRunning).toList();
     revocations.revoke(ids, lives, terminate);
     log.debug("{} tasks are revoked", ids.size());
     if (!terminate) {
       return ok("tasks " + set(ids) + " flagged as revoked");
     }
-    terminated.retainAll(Set.copyOf(ids));
     return ok(
         "terminate: "
             + (terminated.isEmpty() ? "tasks unknown" : OneLine.of(String.join(", ", terminated))));

@@ -3,13 +3,14 @@ package dev.warren.worker.control;
 import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.event.Events;
 import dev.warren.worker.job.HeldTask;
+import dev.warren.worker.job.RunningTasks;
 import dev.warren.worker.job.UnsettledJobs;
 import dev.warren.worker.reflect.TaskParameter;
 import dev.warren.worker.slot.Revocations;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class InspectCommands {
 
   private static final int MOST_SCHEDULED = 1_000;
+
+  /** An answer lists so many tasks at most; of the running ones, the oldest. */
+  private static final int MAX_LISTED = 200;
 
   /** The maximum number of ids in an answer; a message has room for about 100,000. */
   private static final int MOST_REVOKED = 10_000;
@@ -118,28 +122,32 @@ public final class InspectCommands {
   // --- tasks -------------------------------------------------------------------------------------
 
   private List<Map<String, @Nullable Object>> active() {
-    return subjects.lifecycle().running().all().stream()
+    return subjects
+        .lifecycle()
+        .running()
+        .all()
+        .sorted(Comparator.comparing(RunningTasks.Run::startedAt))
+        .limit(MAX_LISTED)
         .map(run -> info.of(run.job().held(), run.startedAt()))
         .toList();
   }
 
   /** The tasks that wait for a slot. */
   private List<Map<String, @Nullable Object>> reserved() {
-    Map<HeldTask, Instant> running = running();
     return unsettled.unsettled().stream()
-        .filter(task -> !running.containsKey(task) && task.isOpen())
+        .filter(task -> startedAt(task) == null && task.isOpen())
+        .limit(MAX_LISTED)
         .map(task -> info.of(task, null))
         .toList();
   }
 
-  private Map<HeldTask, Instant> running() {
-    Map<HeldTask, Instant> since = new IdentityHashMap<>();
-    subjects
-        .lifecycle()
-        .running()
-        .all()
-        .forEach(run -> since.put(run.job().held(), run.startedAt()));
-    return since;
+  /** Returns null unless the task runs. */
+  private @Nullable Instant startedAt(HeldTask task) {
+    return subjects.lifecycle().running().of(String.valueOf(task.taskId())).stream()
+        .filter(run -> run.job().held().equals(task))
+        .map(RunningTasks.Run::startedAt)
+        .findAny()
+        .orElse(null);
   }
 
   /** The tasks that are not due yet and that this worker holds; the broker holds all others. */
@@ -154,13 +162,13 @@ public final class InspectCommands {
   private Object queryTask(CommandArguments arguments) {
     Map<String, Integer> consuming = subjects.source().consuming();
     Set<String> asked = new HashSet<>(arguments.texts("ids"));
-    Set<String> running = revocations.running();
-    Map<HeldTask, Instant> since = running();
+    // Warren's clients ask for thousands of tasks, and need no details.
+    Map<String, HeldTask> described = arguments.flag(WARREN) ? Map.of() : unsettled.find(asked);
     Map<String, Object> answer = new LinkedHashMap<>();
     boolean isMoving = subjects.source().movesDelays();
     for (String id : subjects.source().heldOf(asked)) {
-      String state = running.contains(id) ? "active" : "reserved";
-      answer.put(id, List.of(state, infoOf(id, since)));
+      String state = revocations.isRunning(id) ? "active" : "reserved";
+      answer.put(id, List.of(state, infoOf(id, described.get(id))));
     }
     if (arguments.flag(WARREN)) {
       answer.put(
@@ -169,11 +177,8 @@ public final class InspectCommands {
     return answer;
   }
 
-  private Map<String, ? extends @Nullable Object> infoOf(String id, Map<HeldTask, Instant> since) {
-    return unsettled
-        .find(id)
-        .<Map<String, ? extends @Nullable Object>>map(task -> info.of(task, since.get(task)))
-        .orElse(Map.of("id", id, "hostname", worker));
+  private Map<String, ? extends @Nullable Object> infoOf(String id, @Nullable HeldTask task) {
+    return task == null ? Map.of("id", id, "hostname", worker) : info.of(task, startedAt(task));
   }
 
   private List<String> registered(CommandArguments arguments) {

@@ -8,6 +8,7 @@ import dev.warren.worker.event.TaskEvents;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.job.Source;
 import dev.warren.worker.job.WorkerQueues;
+import dev.warren.worker.slot.SlotThreads;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ public final class WorkerStats {
   private final String defaultQueue;
   private final WorkerProperties properties;
   private final Source source;
+  private final SlotThreads slots;
   private final WorkerQueues queues;
   private final TaskExecutor executor;
   private final TaskEvents tasks;
@@ -35,6 +37,7 @@ public final class WorkerStats {
     this.defaultQueue = defaultQueue;
     this.properties = subjects.lifecycle().properties();
     this.source = subjects.source();
+    this.slots = subjects.lifecycle().slots().threads();
     this.queues = subjects.queues();
     this.executor = subjects.executor();
     this.tasks = subjects.lifecycle().events();
@@ -49,7 +52,7 @@ public final class WorkerStats {
     stats.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / MILLIS);
     stats.put("pool", pool());
     stats.put("broker", broker());
-    stats.put("prefetch_count", source.slotCount().all() * queues.served().size());
+    stats.put("prefetch_count", slots.count() * queues.served().size());
     stats.put("rusage", usage());
     stats.putAll(HostFacts.software());
     return stats;
@@ -59,8 +62,7 @@ public final class WorkerStats {
     List<Long> children = executor.processes();
     Map<String, Object> pool = new LinkedHashMap<>();
     pool.put("implementation", "warren:" + properties.isolation().name().toLowerCase(Locale.ROOT));
-    pool.put("max-concurrency", source.slotCount().all());
-    pool.put("slots-with-channels", source.slotCount().usable());
+    pool.put("max-concurrency", slots.count());
     pool.put("processes", children.isEmpty() ? List.of(ProcessHandle.current().pid()) : children);
     pool.put(
         "max-tasks-per-child",
@@ -141,7 +143,7 @@ public final class WorkerStats {
     fields.put("task_default_queue", defaultQueue);
     fields.put("task_serializer", "json");
     fields.put("timezone", properties.celery().timeZone().getId());
-    fields.put("worker_concurrency", source.slotCount().all());
+    fields.put("worker_concurrency", slots.count());
     fields.put("worker_hijack_root_logger", false);
     fields.put("worker_log_color", false);
     fields.put("worker_send_task_events", properties.events());

@@ -186,7 +186,8 @@ final class DeliveredJob extends Settlement.Ending {
 
   /** Returns the deliveries among the running tasks. */
   static List<DeliveredJob> among(RunningTasks running) {
-    return running.all().stream()
+    return running
+        .all()
         .map(RunningTasks.Run::job)
         .filter(DeliveredJob.class::isInstance)
         .map(DeliveredJob.class::cast)

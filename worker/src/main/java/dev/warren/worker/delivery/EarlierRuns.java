@@ -41,9 +41,8 @@ final class EarlierRuns {
 
   /** Returns the run of a task, if any. One that has ended is returned only once. */
   @Nullable Delivery take(String id) {
-    for (DeliveredJob job : DeliveredJob.among(running)) {
-      Delivery run = job.held();
-      if (id.equals(WireFormat.taskId(run.message())) && isCutOff(run)) {
+    for (RunningTasks.Run one : running.of(id)) {
+      if (one.job().held() instanceof Delivery run && isCutOff(run)) {
         return run;
       }
     }

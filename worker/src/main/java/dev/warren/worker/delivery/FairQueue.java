@@ -1,9 +1,11 @@
 package dev.warren.worker.delivery;
 
 import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.job.Suspects;
 import dev.warren.worker.settle.Delivery;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * tasks begin in proportion to the weights while queues have tasks. A queue that was empty for a
  * while gets no extra turns. Within a queue the order is that of {@link Delivery#compareTo}.
  *
- * <p>Two kinds of deliveries let others pass: a last attempt while another one is unsettled, and a
- * redelivered task while its queue is {@link #throttle throttled}.
+ * <p>Two kinds of deliveries let others pass: a last attempt for which {@link Suspects} has no
+ * room, and a redelivered task while its queue is {@link #throttle throttled}.
  */
 final class FairQueue {
 
@@ -39,7 +41,7 @@ final class FairQueue {
   private static final class Line {
     private final double stride;
     private final PriorityQueue<Waiting> waiting = new PriorityQueue<>();
-    private final List<Waiting> passedOver = new ArrayList<>();
+    private final Map<Delivery, Waiting> passedOver = new LinkedHashMap<>();
     private boolean isThrottled;
     private double pass;
     private Gate gate = Gate.OPEN;
@@ -49,7 +51,7 @@ final class FairQueue {
     }
 
     Stream<Waiting> all() {
-      return Stream.concat(waiting.stream(), passedOver.stream());
+      return Stream.concat(waiting.stream(), passedOver.values().stream());
     }
   }
 
@@ -63,9 +65,10 @@ final class FairQueue {
 
   private final Map<String, Line> lines = new LinkedHashMap<>();
   private double now; // the pass of the queue whose task left last
-  private @Nullable Delivery lastAttempt; // the latest one that has left
+  private final Suspects suspects;
 
-  FairQueue(List<ConsumedQueue> queues) {
+  FairQueue(List<ConsumedQueue> queues, Suspects suspects) {
+    this.suspects = suspects;
     queues.forEach(queue -> lines.put(queue.name(), new Line(queue.weight())));
   }
 
@@ -116,7 +119,8 @@ final class FairQueue {
     Line first = null;
     for (Line line : lines.values()) {
       while (!line.waiting.isEmpty() && mustWait(line, line.waiting.element().delivery())) {
-        line.passedOver.add(line.waiting.remove());
+        Waiting head = line.waiting.remove();
+        line.passedOver.put(head.delivery(), head);
       }
       boolean isReady = line.gate == Gate.OPEN && !line.waiting.isEmpty();
       if (isReady && (first == null || line.pass < first.pass)) {
@@ -131,14 +135,14 @@ final class FairQueue {
     line.pass += line.stride;
     Delivery next = line.waiting.remove().delivery();
     if (next.isLastAttempt()) {
-      lastAttempt = next;
+      suspects.tryBegin(next.countLost(), next.lastAttemptOver());
     }
     return next;
   }
 
   private boolean mustWait(Line line, Delivery delivery) {
     return delivery.isLastAttempt()
-        ? lastAttempt != null && !lastAttempt.lastAttemptOver().isDone()
+        ? !suspects.hasRoom(delivery.countLost())
         : line.isThrottled && delivery.isRedelivered() && !delivery.isDue();
   }
 
@@ -147,30 +151,36 @@ final class FairQueue {
     Objects.requireNonNull(lines.get(queue)).isThrottled = isThrottled;
   }
 
-  /** Gives the deliveries that were passed over their places back, and returns their number. */
-  synchronized int reconsider() {
+  /**
+   * Gives deliveries their places back that were passed over and need not wait any more. Returns
+   * their number.
+   */
+  synchronized int reconsider(int max) {
     int count = 0;
     for (Line line : lines.values()) {
-      count += line.passedOver.size();
-      line.waiting.addAll(line.passedOver);
-      line.passedOver.clear();
+      Iterator<Waiting> passed = line.passedOver.values().iterator();
+      while (count < max && passed.hasNext()) {
+        Waiting one = passed.next();
+        if (!mustWait(line, one.delivery())) {
+          passed.remove();
+          line.waiting.add(one);
+          count++;
+        }
+      }
     }
     return count;
   }
 
   /** The deliveries that were passed over; does not remove them. */
   synchronized List<Delivery> passedOver() {
-    return lines.values().stream()
-        .flatMap(line -> line.passedOver.stream())
-        .map(Waiting::delivery)
-        .toList();
+    return lines.values().stream().flatMap(line -> line.passedOver.keySet().stream()).toList();
   }
 
   /** Removes a delivery; false if it no longer waits. */
   synchronized boolean remove(Delivery delivery) {
     Line line = line(delivery);
-    return line.waiting.removeIf(one -> one.delivery() == delivery)
-        || line.passedOver.removeIf(one -> one.delivery() == delivery);
+    return line.passedOver.remove(delivery) != null
+        || line.waiting.removeIf(one -> one.delivery() == delivery);
   }
 
   /** Removes and returns all deliveries. */
@@ -209,6 +219,11 @@ final class FairQueue {
         .map(Waiting::delivery)
         .filter(delivery -> delivery.isHeldFor(time))
         .toList();
+  }
+
+  /** Returns how many deliveries wait for nothing but a slot. */
+  synchronized int size() {
+    return lines.values().stream().mapToInt(line -> line.waiting.size()).sum();
   }
 
   synchronized boolean isEmpty() {

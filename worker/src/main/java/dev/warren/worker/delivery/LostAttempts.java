@@ -7,6 +7,7 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.time.Pace;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.job.Job;
+import dev.warren.worker.job.Suspects;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
 import java.time.Duration;
@@ -27,8 +28,8 @@ import org.slf4j.LoggerFactory;
  *   <li>L2: redeliveries take a task no further than to its last attempt. The start of that attempt
  *       is recorded, and only the record counts the final loss. So no task fails that has not
  *       begun.
- *   <li>L3: a worker runs one last attempt at a time; see {@link FairQueue}. So the task that kills
- *       it fails alone.
+ *   <li>L3: last attempts take turns in {@link FairQueue}. So the task that kills a worker fails
+ *       alone. In a large worker a task has several last attempts; see {@link Suspects}.
  *   <li>L4: a task reaches its last attempt after {@link #PAUSE}. A fault of the network may cut
  *       several connections within seconds, while the workers that held the task still live.
  *   <li>L5: if the headers have no room for a count, the count of a quorum queue is used. A classic
@@ -60,17 +61,17 @@ public final class LostAttempts {
 
   private final Duration pause = Pace.of(PAUSE);
   private volatile Predicate<String> isDurable = task -> false;
+  private final int minLosses;
   private final int most;
   private final Republisher republisher;
   private final Broker broker;
   private final StartRecorder starts;
   private final BrokerOutages outages;
 
-  /**
-   * @param most the number of lost workers at which a task ends, at least 2
-   */
-  public LostAttempts(int most, Republisher republisher, Broker broker, StartRecorder starts) {
-    this.most = most;
+  public LostAttempts(
+      Suspects suspects, Republisher republisher, Broker broker, StartRecorder starts) {
+    this.minLosses = suspects.minLosses();
+    this.most = suspects.maxLosses();
     this.republisher = republisher;
     this.broker = broker;
     this.starts = starts;
@@ -79,7 +80,7 @@ public final class LostAttempts {
 
   /** Decides whether the loss of a new delivery counts, and whether it is a last attempt. */
   void classify(Delivery delivery) {
-    boolean isAtLimit = delivery.history().lostAttempts() >= most - 1;
+    boolean isAtLimit = delivery.history().lostAttempts() >= minLosses;
     boolean isOnlyMarked = delivery.isRedelivered() && !delivery.history().isFromRunningQueue();
     if (outages.explains(delivery) || (isAtLimit && isOnlyMarked && needsRecord(delivery))) {
       if (delivery.canBeCopied()) {
@@ -89,12 +90,12 @@ public final class LostAttempts {
         && !delivery.needsRecount()
         && !isTooOften(delivery)
         && !dependsOnClaim(delivery)) {
-      delivery.markLastAttempt(isCountedByItsStore(delivery) ? most - 1 : 0);
+      delivery.markLastAttempt(isCountedByItsStore(delivery) ? minLosses : 0);
     }
   }
 
   private boolean dependsOnClaim(Delivery delivery) {
-    return delivery.countLost() >= most - 1
+    return delivery.countLost() >= minLosses
         && isCountedByItsStore(delivery)
         && delivery.canBeCopied()
         && !delivery.history().isKnownLastAttempt();
@@ -108,7 +109,7 @@ public final class LostAttempts {
     if (!dependsOnClaim(delivery) || delivery.countCharged() >= most) {
       return false;
     }
-    if (delivery.countCharged() < most - 1) {
+    if (delivery.countCharged() < minLosses) {
       return !recordStart(delivery); // under L2, nothing else would count its next loss
     }
     republisher.requeue(delivery, Map.of(WireFormat.LAST_ATTEMPT, delivery.countLost()));
@@ -155,7 +156,7 @@ public final class LostAttempts {
       republisher.requeue(delivery);
       return;
     }
-    boolean waits = delivery.countLost() == most - 1;
+    boolean waits = delivery.countLost() == minLosses;
     log.info(
         "task {} lost its worker (loss {} {}); requeuing it{}",
         WireFormat.taskId(delivery.message()),

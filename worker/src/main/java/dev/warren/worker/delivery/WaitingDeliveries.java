@@ -64,10 +64,11 @@ public final class WaitingDeliveries {
     this.parts = parts;
     this.wire = wire;
     this.threads = parts.lifecycle.slots().threads();
-    this.waiting = new FairQueue(queues);
+    this.waiting = new FairQueue(queues, parts.lifecycle.suspects());
     this.lostAttempts = parts.lostAttempts;
     this.settlement = parts.settlement;
     this.earlierRuns = new EarlierRuns(parts.lifecycle.running());
+    parts.lifecycle.suspects().onRoom(() -> reconsider(1));
   }
 
   /** Also takes tasks of this queue. */
@@ -90,9 +91,9 @@ public final class WaitingDeliveries {
     waiting.open(queue);
   }
 
-  /** Changes the number of slots. A slot with a task ends after that task. */
-  public void resize(int slots) {
-    parts.lifecycle.slots().resize(slots);
+  /** Returns how many deliveries wait for nothing but a slot. */
+  public int count() {
+    return waiting.size();
   }
 
   /**
@@ -107,12 +108,12 @@ public final class WaitingDeliveries {
   public void throttle(String queue, boolean isThrottled) {
     waiting.throttle(queue, isThrottled);
     if (!isThrottled) {
-      reconsider();
+      reconsider(Integer.MAX_VALUE);
     }
   }
 
-  private void reconsider() {
-    for (int left = waiting.reconsider(); left > 0 && !stopping; left--) {
+  private void reconsider(int max) {
+    for (int left = waiting.reconsider(max); left > 0 && !stopping; left--) {
       threads.execute(this::takeNext);
     }
   }
@@ -142,9 +143,6 @@ public final class WaitingDeliveries {
     Delivery delivery = waiting.next();
     if (delivery == null) {
       return;
-    }
-    if (delivery.isLastAttempt()) {
-      var _ = delivery.lastAttemptOver().thenRun(this::reconsider);
     }
     try {
       if (!holdBehindEarlierRun(delivery)) { // a channel may have closed since its arrival
@@ -244,6 +242,7 @@ public final class WaitingDeliveries {
    * Requeues the tasks that have let others pass for long, and use up the prefetch of idle slots.
    */
   public void requeuePassedOver() {
+    reconsider(idle()); // the one that was to begin may have left meanwhile
     waiting.passedOver().stream()
         .filter(delivery -> delivery.isHeldFor(MAX_PASSED_OVER))
         .limit(idle())

@@ -37,6 +37,12 @@ final class TimeLimits {
   /** How long a task may take to end after the interrupt at its hard limit. */
   static final Duration GRACE = Duration.ofSeconds(1);
 
+  /** Thousands of stacks at once would delay the time limits, which share their timer. */
+  private static final int MAX_STACKS_A_SECOND = 50;
+
+  private static long stacksSecond; // guarded by the class, as is the next
+  private static int stacks;
+
   private final TaskMessage task;
   private final Thread thread = Thread.currentThread();
   private final List<Future<?>> timers = new ArrayList<>(2); // guarded by this
@@ -90,7 +96,7 @@ final class TimeLimits {
 
   /** The lock keeps the thread in this task while its stack is read. */
   private synchronized void logStack(Duration age) {
-    if (!ended) {
+    if (!ended && mayLogStack()) {
       TaskLogContext.put(task.id()); // the line belongs to the task's own log, too
       log.warn(
           "Task {} {} is near its time limit after {} ms; it executes:\n\tat {}",
@@ -100,6 +106,13 @@ final class TimeLimits {
           String.join("\n\tat ", ThreadStack.of(thread, Isolation.THREAD).frames()));
       TaskLogContext.clear();
     }
+  }
+
+  private static synchronized boolean mayLogStack() {
+    long second = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime());
+    stacks = second == stacksSecond ? stacks + 1 : 1;
+    stacksSecond = second;
+    return stacks <= MAX_STACKS_A_SECOND;
   }
 
   private synchronized void passSoft() {

@@ -81,6 +81,7 @@ public final class JobLifecycle {
   private final RunningTasks running = new RunningTasks();
   private final UnsettledJobs unsettled = new UnsettledJobs();
   private final ClosedLimits closedLimits;
+  private final Suspects suspects;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final FailureLog failures = new FailureLog(new OncePerMinute());
   private volatile Observer observer = (job, task, outcome) -> {}; // set before the start
@@ -108,6 +109,7 @@ public final class JobLifecycle {
     this.clock = slots.clock();
     this.signs = new StallSigns(clock);
     this.closedLimits = new ClosedLimits(clock);
+    this.suspects = new Suspects(properties);
   }
 
   /** Takes a job through its life, in the calling slot. Never throws. */
@@ -185,7 +187,7 @@ public final class JobLifecycle {
 
   private boolean isLostTooOften(Job job) {
     Job.Losses losses = job.losses();
-    return !losses.areCounted() || losses.charged() >= properties.maxLostAttempts();
+    return !losses.areCounted() || losses.charged() >= suspects.maxLosses();
   }
 
   /** A key alone asks for fairness, which is not worth a detour. A pool's chunk goes back unrun. */
@@ -340,7 +342,7 @@ public final class JobLifecycle {
         outcome = steps == null ? attempt.get() : StepLine.during(steps, attempt);
       } finally {
         job.ends();
-        running.end();
+        running.end(run);
       }
       if (outcome != null) {
         run.end(outcome);
@@ -356,7 +358,7 @@ public final class JobLifecycle {
   }
 
   private Batches.Arrival arrival(Job job) {
-    boolean isLastAttempt = job.losses().charged() >= properties.maxLostAttempts() - 1;
+    boolean isLastAttempt = job.losses().charged() >= suspects.maxLosses() - 1;
     return new Batches.Arrival(job.bytes(), isLastAttempt, job.isDue() ? job.queue() : null);
   }
 
@@ -583,7 +585,7 @@ public final class JobLifecycle {
   /** Gives back the tasks that ignore their interrupt. The finished items of a chunk count. */
   public void abandonRunning() {
     slots.abandonChunks();
-    running.all().forEach(run -> run.end(Outcome.abandoned()));
+    running.all().toList().forEach(run -> run.end(Outcome.abandoned()));
   }
 
   public void observe(Observer test) {
@@ -604,6 +606,10 @@ public final class JobLifecycle {
 
   public StallSigns signs() {
     return signs;
+  }
+
+  public Suspects suspects() {
+    return suspects;
   }
 
   public RunningTasks running() {

@@ -50,8 +50,6 @@ public interface Source {
    */
   int resize(int more);
 
-  SlotCount slotCount();
-
   /** Returns how many consumers it has on each queue. */
   Map<String, Integer> consuming();
 

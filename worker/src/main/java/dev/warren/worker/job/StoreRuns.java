@@ -22,7 +22,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Makes what the runs of stored tasks say to their store. Thread-safe. */
-public record StoreRuns(TaskRegistry registry, WorkerProperties properties, WarrenTelemetry spans) {
+public record StoreRuns(
+    TaskRegistry registry, String worker, int maxLosses, WarrenTelemetry spans) {
+
+  public StoreRuns(TaskRegistry registry, WorkerProperties properties, WarrenTelemetry spans) {
+    this(registry, properties.name(), new Suspects(properties).maxLosses(), spans);
+  }
 
   static boolean repliesToStore(TaskMessage task) {
     return task.replyTo() != null && task.replyTo().startsWith(WireFormat.STORE_REPLIES);
@@ -60,13 +65,13 @@ public record StoreRuns(TaskRegistry registry, WorkerProperties properties, Warr
         ticket,
         losses,
         task.task(),
-        properties.name(),
+        worker,
         begin,
         Objects.requireNonNullElse(Life.of(task.headers()), Life.NONE),
         registry.isDurable(task.task()) ? null : task.attempt(),
         registry.codeOf(task.task()),
         lineage,
-        properties.maxLostAttempts());
+        maxLosses);
   }
 
   private StepAnswer forRun(TaskMessage task, RunRequest request, StepAnswer answer) {

@@ -2,9 +2,9 @@ package dev.warren.worker.job;
 
 import dev.warren.collection.BoundedMaps;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -38,7 +38,7 @@ public final class UnsettledJobs {
   private static final Duration LOOK = Duration.ofMillis(100);
 
   private static final Duration AFTERWARDS = Duration.ofSeconds(10);
-  private static final int MOST_RELEASED = 10_000;
+  private static final int MOST_RELEASED = 100_000;
 
   private final Set<HeldTask> unsettled = ConcurrentHashMap.newKeySet();
 
@@ -114,20 +114,21 @@ public final class UnsettledJobs {
     return unsettled.stream().filter(delivery -> !delivery.done().isDone());
   }
 
-  /** Finds the unsettled delivery of a task. */
-  public Optional<HeldTask> find(String id) {
-    return unsettled.stream().filter(delivery -> id.equals(delivery.taskId())).findAny();
+  /** Finds the unsettled deliveries of some tasks, by their ids. */
+  public Map<String, HeldTask> find(Set<String> ids) {
+    Map<String, HeldTask> found = new LinkedHashMap<>();
+    for (HeldTask delivery : unsettled) {
+      String id = delivery.taskId();
+      if (id != null && ids.contains(id)) {
+        found.put(id, delivery);
+      }
+    }
+    return found;
   }
 
   /** The ids among these of tasks that are held. */
   public Set<String> heldOf(Set<String> ids) {
-    Set<String> held = new LinkedHashSet<>();
-    for (HeldTask delivery : unsettled) {
-      String id = delivery.taskId();
-      if (id != null && ids.contains(id)) {
-        held.add(id);
-      }
-    }
+    Set<String> held = new LinkedHashSet<>(find(ids).keySet());
     long now = System.nanoTime();
     synchronized (released) {
       released.values().removeIf(timestamp -> now - timestamp >= AFTERWARDS.toNanos());

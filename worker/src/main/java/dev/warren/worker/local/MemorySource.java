@@ -213,7 +213,9 @@ public final class MemorySource {
     TaskQueue.Entry first = calls.getFirst().entry;
     String name = first.task().task();
     CallRun run = new CallRun(calls, hub, lifecycle);
-    runs.add(run);
+    if (calls.size() > 1) { // a cancel finds a single call by its id
+      runs.add(run);
+    }
     long began = System.nanoTime();
     run.run(
         () -> together.remove(name),

@@ -35,7 +35,6 @@ public final class MemoryWorker {
   private final MemorySource source;
   private final AtomicBoolean isStopping = new AtomicBoolean();
   private volatile Deadline drained = Deadline.NEVER; // the latest stop decides
-  private int count; // of the slots; used by the timer
 
   /**
    * @param executors creates the executor of the tasks, with a timer that this worker owns
@@ -47,17 +46,9 @@ public final class MemoryWorker {
       Function<ScheduledExecutorService, TaskExecutor> executors) {
     this.hub = hub;
     this.properties = properties;
-    this.count = properties.concurrency();
     Clock clock = hub.host().clock();
     this.slots =
-        new Slots(
-            registry,
-            executors.apply(timer),
-            hub.revocations(),
-            count,
-            Threads.named("warren-slot"),
-            timer,
-            clock);
+        new Slots(registry, executors.apply(timer), hub.revocations(), properties, timer, clock);
     TaskEvents events = new TaskEvents((type, fields) -> {}, clock, false, WorkerTelemetry.NONE);
     this.source =
         new MemorySource(
@@ -71,15 +62,10 @@ public final class MemoryWorker {
     hub.add(this);
     List<ConsumedQueue> queues = properties.consumed(hub.client().settings().defaultQueue());
     List<String> names = queues.stream().map(ConsumedQueue::name).toList();
-    SpareSlots spare = new SpareSlots(slots.threads(), LENDING_CHECK, () -> names, this::resizeBy);
+    SpareSlots spare = new SpareSlots(slots.threads(), LENDING_CHECK, () -> names, slots::resize);
     long period = LENDING_CHECK.toMillis();
     var _ = timer.scheduleWithFixedDelay(spare::update, period, period, TimeUnit.MILLISECONDS);
     source.serve(queues);
-  }
-
-  private void resizeBy(int change) {
-    count += change;
-    slots.resize(count);
   }
 
   MemorySource source() {

@@ -43,7 +43,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -361,13 +360,11 @@ public final class Worker implements AutoCloseable {
     }
 
     private WorkerRuntime runtime(Broker broker, Parts parts) {
-      AtomicInteger slots = new AtomicInteger();
       return new WorkerRuntime(
           broker,
           parts.registry.wire(),
           parts.registry,
           parts.own,
-          slot -> new Thread(slot, "warren-slot-" + slots.incrementAndGet()),
           timer -> executor(parts, timer, null),
           WorkerTelemetry.NONE,
           WarrenTelemetry.NONE);

@@ -2,6 +2,7 @@ package dev.warren.worker.process;
 
 import dev.warren.time.Deadline;
 import dev.warren.time.Pace;
+import dev.warren.worker.WorkerProperties;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -93,7 +94,9 @@ final class ChildPool implements AutoCloseable {
 
   /** Changes the maximum number of children. Running tasks continue to their end. */
   void resize(int count) {
-    var unused = locked(() -> most = count);
+    int few = WorkerProperties.MAX_PLATFORM_SLOTS;
+    boolean followsSlots = count <= few || settings.most() > few;
+    var unused = locked(() -> most = followsSlots ? count : most);
     retireExcess();
   }
 

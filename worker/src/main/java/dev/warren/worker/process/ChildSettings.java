@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import dev.warren.worker.Isolation;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.WorkerProperties.ChildProperties;
 import java.util.List;
@@ -23,6 +24,11 @@ public record ChildSettings(int most, ChildProperties child, int maxMessageBytes
       WorkerProperties worker, List<String> inherited, int maxMessageBytes) {
     ChildProperties child = worker.child();
     List<String> all = Stream.concat(inherited.stream(), child.environment().stream()).toList();
-    return new ChildSettings(worker.concurrency(), child.withEnvironment(all), maxMessageBytes);
+    // Thousands of slots are for tasks that wait. As many JVMs would take the machine down.
+    boolean isWide =
+        worker.concurrency() > WorkerProperties.MAX_PLATFORM_SLOTS
+            && worker.isolation() != Isolation.PROCESS;
+    int most = isWide ? Runtime.getRuntime().availableProcessors() : worker.concurrency();
+    return new ChildSettings(most, child.withEnvironment(all), maxMessageBytes);
   }
 }

@@ -124,7 +124,7 @@ public final class ChildTasks {
     TaskLogContext.put(task, DeliveryInfo.queue(task));
     ChunkLog chunk = ChunkMessage.isItemized(task) ? chunks : null;
     descendants.taskBegins();
-    line.onPing(TaskWaits.begin()::awaitedQueuesOfChild);
+    line.onPing(TaskWaits.begin(() -> {})::awaitedQueuesOfChild);
     Outcome outcome;
     WarrenTelemetry.Scope trace = telemetry.resume(task);
     try (ProgressReports reports =

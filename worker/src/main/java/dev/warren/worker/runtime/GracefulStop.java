@@ -31,6 +31,9 @@ final class GracefulStop {
   private static final Duration GRACE_AFTER_INTERRUPT = Duration.ofSeconds(5);
   private static final Duration REQUEUE_TIMEOUT = Duration.ofSeconds(2);
 
+  /** Thousands of tasks take longer to requeue, and a stop waits so long while it advances. */
+  private static final Duration MAX_AFTER_INTERRUPT = Duration.ofSeconds(10);
+
   private final JobLifecycle lifecycle;
   private final Slots slots;
   private final Source source;
@@ -100,17 +103,25 @@ final class GracefulStop {
   private int interrupt() throws InterruptedException {
     log.warn(
         "stopping 4/4: interrupting {} tasks that did not end in time", slots.threads().running());
+    Deadline end = Deadline.in(MAX_AFTER_INTERRUPT);
     slots.interrupt(GRACE_AFTER_INTERRUPT);
-    int left = awaitRequeued();
+    int left = awaitRequeued(end);
     if (left > 0) {
       lifecycle.abandonRunning();
-      left = awaitRequeued();
+      left = awaitRequeued(end);
     }
     return left;
   }
 
-  private int awaitRequeued() throws InterruptedException {
-    return unsettled.awaitSettled(
-        REQUEUE_TIMEOUT, REQUEUE_TIMEOUT, slots.threads()::running, () -> false);
+  private int awaitRequeued(Deadline end) throws InterruptedException {
+    int before;
+    int left = unsettled.unsettled().size();
+    do {
+      before = left;
+      left =
+          unsettled.awaitSettled(
+              REQUEUE_TIMEOUT, REQUEUE_TIMEOUT, slots.threads()::running, () -> false);
+    } while (left > 0 && left < before && !end.hasPassed());
+    return left;
   }
 }

@@ -84,10 +84,10 @@ public final class HeartbeatFields {
 
   private Map<String, Object> warren() {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("slots", source.slotCount().all());
+    fields.put("slots", lifecycle.slots().threads().count());
     fields.put("busy", lifecycle.slots().threads().running());
     fields.put("blocked", blocked.getAsInt());
-    fields.put("overdue", lifecycle.running().all().stream().filter(signs::isOverdue).count());
+    fields.put("overdue", lifecycle.running().all().filter(signs::isOverdue).count());
     Map<String, String> stalled = new HashMap<>(signs.jobs().stalled());
     stalled.putAll(transport.problems());
     fields.put(FailingJobs.ANNOUNCED, stalled);
@@ -118,7 +118,7 @@ public final class HeartbeatFields {
 
   private Map<String, Object> queues() {
     Map<String, Long> running =
-        count(lifecycle.running().all().stream().map(run -> run.job().held()).toList());
+        count(lifecycle.running().all().map(run -> run.job().held()).toList());
     Map<String, Long> held = count(lifecycle.unsettled().unsettled());
     Map<String, Long> renewed = count(source.renewed());
     Map<String, Object> queues = new LinkedHashMap<>();

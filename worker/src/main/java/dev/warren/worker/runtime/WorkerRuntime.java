@@ -25,7 +25,6 @@ import dev.warren.worker.execute.Rehearser;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.job.JobLifecycle;
-import dev.warren.worker.job.SlotCount;
 import dev.warren.worker.job.Source;
 import dev.warren.worker.job.WorkerQueues;
 import dev.warren.worker.slot.Slots;
@@ -39,7 +38,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -91,7 +89,6 @@ public final class WorkerRuntime {
   /**
    * Creates a worker without starting it.
    *
-   * @param factory creates the slots' threads
    * @param executors creates the executor of the tasks, with a timer that the worker owns. The
    *     worker closes the executor when it stops
    * @param telemetry receives what happens to tasks
@@ -102,7 +99,6 @@ public final class WorkerRuntime {
       WireFormat sharedWire,
       TaskRegistry registry,
       WorkerProperties properties,
-      ThreadFactory factory,
       Function<ScheduledExecutorService, TaskExecutor> executors,
       WorkerTelemetry telemetry,
       WarrenTelemetry spans) {
@@ -123,8 +119,7 @@ public final class WorkerRuntime {
             registry,
             executors.apply(timer),
             wiring.revocations(),
-            properties.concurrency(),
-            factory,
+            properties,
             timer,
             transport.clock());
     WarrenTelemetry onNode = spans.on(transport::node);
@@ -203,7 +198,6 @@ public final class WorkerRuntime {
       heartbeat.add(CodeVersion.ANNOUNCED, () -> durable);
     }
     bus.obey(commands);
-    slots.threads().start();
     new Thread(this::keepAlive, "warren-worker").start();
     long period = LENDING_CHECK.toMillis();
     var _ = upkeep.scheduleWithFixedDelay(spare::update, period, period, TimeUnit.MILLISECONDS);
@@ -271,9 +265,9 @@ public final class WorkerRuntime {
     }
   }
 
-  /** The number of slots, and how many of them take tasks. Thread-safe. */
-  public SlotCount slotCount() {
-    return source.slotCount();
+  /** Returns the number of slots. Thread-safe. */
+  public int slotCount() {
+    return slots.threads().count();
   }
 
   private void logBound(String queue) {

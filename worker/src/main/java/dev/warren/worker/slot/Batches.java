@@ -1,6 +1,5 @@
 package dev.warren.worker.slot;
 
-import dev.warren.concurrent.Threads;
 import dev.warren.time.Deadline;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
@@ -25,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gathers the single calls of tasks with {@link dev.warren.worker.Batch}. Each call takes the way
- * of any task, from its claim to its reply, but on a thread of its own. Only its batch takes a
- * slot. Thread-safe.
+ * of any task, from its claim to its reply, but on a virtual thread. Only its batch takes a slot.
+ * Thread-safe.
  *
  * <ul>
  *   <li>B1: A batch asks for a slot when it is full or has waited, and takes more calls until it
@@ -51,7 +49,17 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 public final class Batches {
-  private static final int MOST_AHEAD = 2 * BatchRules.LARGEST;
+  /** A worker holds at least so many calls if it has slots for them, and at most so many. */
+  private static final int FEW_CALLS = 2 * BatchRules.LARGEST;
+
+  private static final int MAX_CALLS = 60_000;
+
+  /** Between those bounds, the calls get this much of the heap. */
+  private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
+  /** What a call takes beside its arguments, mostly for its thread. */
+  private static final int CALL_BYTES = 6_000;
+
   private static final Duration IN_USE_FOR = Duration.ofSeconds(30);
   private static final Logger log = LoggerFactory.getLogger(Batches.class);
 
@@ -80,14 +88,14 @@ public final class Batches {
   private final ScheduledExecutorService timer;
   private final Clock clock;
   private volatile boolean isManual; // set before the first call
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(Threads.named("warren-call"));
+  private final ExecutorService threads = TaskThreads.create("warren-call", true);
 
   // guarded by this
   private final Map<Object, Open> growing = new HashMap<>();
   private final Set<Open> withoutSlot = new LinkedHashSet<>();
   private final Map<Call, CompletableFuture<Boolean>> parked = new LinkedHashMap<>(); // B4
   private int steppedRuns;
+  private long largestCall; // in bytes, of the tasks in use
   private final Map<String, Deadline> inUse = new HashMap<>(); // by the tasks' names
   private final Map<String, Deadline> deferred = new HashMap<>(); // by the queues' names
   private boolean waits = true;
@@ -156,6 +164,7 @@ public final class Batches {
                 task.timeLimit(),
                 rules.keyOf(task.args(), task.kwargs()));
     Deadline recent = Deadline.in(IN_USE_FOR.plus(rules.maxWait()));
+    largestCall = Math.max(inUse.isEmpty() ? 0 : largestCall, bytes);
     inUse.put(task.task(), recent);
     if (arrival.dueIn != null && !isAlone) {
       deferred.put(arrival.dueIn, recent);
@@ -265,13 +274,20 @@ public final class Batches {
         inUse.keySet().stream()
             .mapToLong(name -> Objects.requireNonNull(registry.batchRules(name)).size())
             .sum();
-    return (int) Math.min(MOST_AHEAD, sizes * (slotCount + 1));
+    return (int) Math.min(maxCalls(), sizes * (slotCount + 1));
+  }
+
+  /** Arguments take several times their bytes once they are read. */
+  private synchronized long maxCalls() {
+    return inUse.isEmpty()
+        ? FEW_CALLS
+        : Math.clamp(MAX_BYTES / (CALL_BYTES + 4 * largestCall), FEW_CALLS, MAX_CALLS);
   }
 
   /** As {@link #wanted(int)}, once a call of this task has come. */
   public int wanted(int slotCount, String task) {
     long size = Objects.requireNonNull(registry.batchRules(task)).size();
-    return (int) Math.max(wanted(slotCount), Math.min(MOST_AHEAD, size * (slotCount + 1)));
+    return (int) Math.max(wanted(slotCount), Math.min(maxCalls(), size * (slotCount + 1)));
   }
 
   /** The queues that have lately brought retries or delayed calls, which need a prefetch, too. */
@@ -327,7 +343,7 @@ public final class Batches {
     int max =
         registry.hasQuota(task)
             ? Objects.requireNonNull(registry.batchRules(task.task())).size()
-            : MOST_AHEAD;
+            : FEW_CALLS;
     return parked.size() < max ? task.task() : null;
   }
 

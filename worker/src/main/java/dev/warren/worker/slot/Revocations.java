@@ -1,17 +1,16 @@
 package dev.warren.worker.slot;
 
+import dev.warren.collection.ConcurrentMultimap;
 import dev.warren.concurrent.DeferredInterrupts;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.outcome.Outcome;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,7 +42,7 @@ public final class Revocations {
   private volatile Consumer<Collection<String>> listener = ids -> {};
 
   /** The current runs. After a lost channel the same task may run twice here. */
-  private final Set<Run> running = ConcurrentHashMap.newKeySet();
+  private final ConcurrentMultimap<String, Run> running = new ConcurrentMultimap<>();
 
   /** Sets the listener for revoked ids. It runs after the ids are recorded, and must not block. */
   public void onRevoked(Consumer<Collection<String>> revoked) {
@@ -70,12 +69,10 @@ public final class Revocations {
     lives.values().forEach(revokedLives::add);
     listener.accept(whole);
     if (terminate) {
-      Set<String> unwanted = Set.copyOf(ids);
-      for (Run run : running) {
-        if (unwanted.contains(run.id) && isRevoked(run.task)) {
-          run.interrupt();
-        }
-      }
+      ids.stream()
+          .flatMap(id -> running.get(id).stream())
+          .filter(run -> isRevoked(run.task))
+          .forEach(Run::interrupt);
     }
   }
 
@@ -90,7 +87,7 @@ public final class Revocations {
       Map<String, ? extends Collection<?>> stamps, boolean terminate) {
     revokedStamps.add(stamps);
     Map<String, Set<Object>> terminated = new LinkedHashMap<>();
-    for (Run run : terminate ? running : Set.<Run>of()) {
+    for (Run run : terminate ? running.values().toList() : List.<Run>of()) {
       Map<String, Set<Object>> common = RevokedStamps.common(run.task, stamps);
       if (!common.isEmpty()) {
         run.interrupt();
@@ -104,7 +101,7 @@ public final class Revocations {
   /** Interrupts one run of a task, and lets later ones begin. */
   @SuppressWarnings("ReferenceEquality") // each run has its own object
   public void interrupt(TaskMessage task) {
-    running.stream().filter(run -> run.task == task).forEach(Run::interrupt);
+    running.get(task.id()).stream().filter(run -> run.task == task).forEach(Run::interrupt);
   }
 
   public boolean isRevoked(String id) {
@@ -123,11 +120,8 @@ public final class Revocations {
     return revoked.last(most);
   }
 
-  /** Ids of the tasks that run right now. */
-  public Set<String> running() {
-    Set<String> ids = new HashSet<>();
-    running.forEach(run -> ids.add(run.id));
-    return ids;
+  public boolean isRunning(String id) {
+    return !running.get(id).isEmpty();
   }
 
   /**
@@ -137,11 +131,11 @@ public final class Revocations {
    */
   Outcome run(TaskMessage task, Function<BooleanSupplier, Outcome> execution) {
     Run run = new Run(task);
-    running.add(run);
+    running.add(run.id, run);
     try {
       return isRevoked(task) ? Outcome.revoked() : execution.apply(run::isInterrupted);
     } finally {
-      running.remove(run);
+      running.remove(run.id, run);
       run.end();
     }
   }

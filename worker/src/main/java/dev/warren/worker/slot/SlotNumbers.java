@@ -2,6 +2,7 @@ package dev.warren.worker.slot;
 
 import dev.warren.concurrent.TaskWaits;
 import dev.warren.logging.OncePerMinute;
+import dev.warren.time.Deadline;
 import dev.warren.worker.execute.SlotNumber;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,12 +10,14 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,24 +27,46 @@ import org.slf4j.LoggerFactory;
  */
 @NullMarked
 final class SlotNumbers {
+
   private static final Duration LOOK = Duration.ofMillis(500);
   private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
+  /** A search for a deadlock inspects so many runs, and takes at most this part of the time. */
+  private static final int MAX_INSPECTED = 64;
+
+  private static final int SEARCH_SHARE = 20;
+
   private static final Logger log = LoggerFactory.getLogger(SlotNumbers.class);
 
   private final Duration standstill = TaskWaits.standstill();
   private final OncePerMinute warnings = new OncePerMinute();
+
+  /** The runs that have ever waited for a task, so that no other run is looked at. */
+  private final Set<Held> waiters = ConcurrentHashMap.newKeySet();
+
+  // Used by the one thread that counts blocked slots.
+  private final Deque<Held> uninspected = new ArrayDeque<>();
+  private Deadline nextSearch = Deadline.in(Duration.ZERO);
+
   private final BitSet taken = new BitSet(); // guarded by this, as are all below
-  private final Deque<Thread> waiting = new ArrayDeque<>();
-  private final Set<Held> runs = new HashSet<>();
+  private final SequencedSet<Thread> waiting = new LinkedHashSet<>();
+  private final SequencedSet<Held> runs = new LinkedHashSet<>();
+  private int used;
   private int slots;
   private long lastBegin = System.nanoTime();
   private int spare; // so many of the slots stand in for blocked ones
 
   /** The slots of one run. */
   final class Held implements AutoCloseable {
-    private final BitSet own = new BitSet(); // guarded by the SlotNumbers
-    private final TaskWaits waits = TaskWaits.begin();
+
+    private final int[] own;
+    private final TaskWaits waits = TaskWaits.begin(() -> waiters.add(this));
     private final long since = System.nanoTime();
+    private volatile boolean isClosed;
+
+    private Held(int count) {
+      this.own = new int[count];
+    }
 
     private boolean waitsForTaskOf(Collection<String> queues) {
       Set<String> awaited = waits.awaitedQueues();
@@ -51,12 +76,16 @@ final class SlotNumbers {
     /** Frees them. A second call does nothing. */
     @Override
     public void close() {
-
+      isClosed = true;
+      waiters.remove(this);
       synchronized (SlotNumbers.this) {
-        taken.andNot(own);
-        own.clear();
-        runs.remove(this);
-        SlotNumbers.this.notifyAll();
+        if (runs.remove(this)) {
+          for (int number : own) {
+            taken.clear(number);
+          }
+          used -= own.length;
+          wakeFirst();
+        }
       }
     }
   }
@@ -67,7 +96,13 @@ final class SlotNumbers {
 
   synchronized void resize(int count) {
     slots = count;
-    notifyAll();
+    wakeFirst();
+  }
+
+  private void wakeFirst() {
+    if (!waiting.isEmpty()) {
+      LockSupport.unpark(waiting.getFirst());
+    }
   }
 
   /**
@@ -75,37 +110,53 @@ final class SlotNumbers {
    *
    * @param isRevoked ends the wait without any slot, because the task will not run
    */
-  synchronized Held take(int wanted, BooleanSupplier isRevoked) throws InterruptedException {
-    Thread me = Thread.currentThread();
-    long began = System.nanoTime();
-    waiting.add(me);
+  Held take(int wanted, BooleanSupplier isRevoked) throws InterruptedException {
+    Held held = takeOrQueue(wanted);
+    if (held != null) {
+      return held;
+    }
+    Deadline warning = Deadline.in(LONG_WAIT);
     try {
-      while (!me.equals(waiting.peek()) || taken.cardinality() + needed(wanted) > slots) {
+      for (; held == null; held = takeOrQueue(wanted)) {
         if (isRevoked.getAsBoolean()) {
-          return new Held();
+          return new Held(0);
         }
-        if (System.nanoTime() - began > LONG_WAIT.toNanos()) {
+        if (warning.hasPassed()) {
           warnIfFirst(wanted);
         }
-        wait(LOOK.toMillis());
+        LockSupport.parkNanos(LOOK.toNanos());
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
       }
+      return held;
     } finally {
-      waiting.remove(me);
-      notifyAll();
+      leaveQueue();
     }
-    SlotNumber.set(taken.nextClearBit(0));
-    Held held = new Held();
-    for (int i = 0; i < needed(wanted); i++) {
-      held.own.set(taken.nextClearBit(0));
-      taken.or(held.own);
+  }
+
+  private synchronized @Nullable Held takeOrQueue(int wanted) {
+    Thread me = Thread.currentThread();
+    int needed = Math.min(wanted, regular());
+    if (used + needed > slots || !(waiting.isEmpty() || me.equals(waiting.getFirst()))) {
+      waiting.add(me);
+      return null;
     }
+    Held held = new Held(needed);
+    for (int i = 0; i < needed; i++) {
+      held.own[i] = taken.nextClearBit(i == 0 ? 0 : held.own[i - 1]);
+      taken.set(held.own[i]);
+    }
+    SlotNumber.set(held.own[0]);
+    used += needed;
     runs.add(held);
     lastBegin = held.since;
     return held;
   }
 
-  private int needed(int wanted) {
-    return Math.min(wanted, regular());
+  private synchronized void leaveQueue() {
+    waiting.remove(Thread.currentThread());
+    wakeFirst();
   }
 
   /** The number of slots without the spare ones. */
@@ -119,32 +170,44 @@ final class SlotNumbers {
 
   /** Counts the slots whose run has some age, and waits for another task of these queues. */
   int countBlocked(Collection<String> queues, Duration age) {
-    Map<Held, Integer> old = new HashMap<>();
+    if (!standsStill()) {
+      uninspected.clear();
+    } else if (nextSearch.hasPassed()) {
+      suspectDeadlock(queues);
+    }
     long now = System.nanoTime();
-    Duration still;
-    synchronized (this) {
-      still = Duration.ofNanos(taken.cardinality() >= slots ? now - lastBegin : 0);
-      runs.stream()
-          .filter(run -> now - run.since >= age.toNanos())
-          .forEach(run -> old.put(run, run.own.cardinality()));
-    }
-    if (still.compareTo(standstill) >= 0) {
-      suspectDeadlock(old.keySet(), queues);
-    }
-    old.keySet().removeIf(run -> !run.waitsForTaskOf(queues));
-    return old.values().stream().mapToInt(Integer::intValue).sum();
+    waiters.removeIf(run -> run.isClosed);
+    return waiters.stream()
+        .filter(run -> now - run.since >= age.toNanos() && run.waitsForTaskOf(queues))
+        .mapToInt(run -> run.own.length)
+        .sum();
   }
 
-  private void suspectDeadlock(Set<Held> all, Collection<String> queues) {
-    for (Held run : all) {
-      if (run.waits.suspect(queues::contains) && warnings.tryAcquire("deadlock")) {
-        TaskWaits.warnOfStandstill();
+  private synchronized boolean standsStill() {
+    return used >= slots && System.nanoTime() - lastBegin >= standstill.toNanos();
+  }
+
+  private void suspectDeadlock(Collection<String> queues) {
+    long began = System.nanoTime();
+    if (uninspected.isEmpty()) {
+      synchronized (this) {
+        uninspected.addAll(runs);
       }
     }
+    for (int i = 0; i < MAX_INSPECTED && !uninspected.isEmpty(); i++) {
+      Held run = uninspected.remove();
+      if (run.waits.suspect(queues::contains)) {
+        waiters.add(run);
+        if (warnings.tryAcquire("deadlock")) {
+          TaskWaits.warnOfStandstill();
+        }
+      }
+    }
+    nextSearch = Deadline.inNanos(SEARCH_SHARE * (System.nanoTime() - began));
   }
 
-  private void warnIfFirst(int wanted) {
-    if (Thread.currentThread().equals(waiting.peek()) && warnings.tryAcquire("slots")) {
+  private synchronized void warnIfFirst(int wanted) {
+    if (Thread.currentThread().equals(waiting.getFirst()) && warnings.tryAcquire("slots")) {
       log.warn(
           "A task has waited for {} slots for over {} s, and no later task begins before it. Give"
               + " tasks with several slots a worker of their own",
@@ -155,9 +218,8 @@ final class SlotNumbers {
 
   /** Returns the age of the newest run; zero unless so many runs have begun. */
   synchronized Duration newestAge(int expected) {
-    long now = System.nanoTime();
-    return runs.size() < expected
+    return runs.isEmpty() || runs.size() < expected
         ? Duration.ZERO
-        : Duration.ofNanos(runs.stream().mapToLong(run -> now - run.since).min().orElse(0));
+        : Duration.ofNanos(System.nanoTime() - runs.getLast().since);
   }
 }

@@ -2,58 +2,124 @@ package dev.warren.worker.slot;
 
 import dev.warren.concurrent.DeferredInterrupts;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One thread for each slot. Thread-safe.
+ * Runs as many actions at a time as there are slots. A slot is a permit: it has a thread only while
+ * it has an action. Thread-safe.
  *
  * <p>A task can ignore its interrupt. Its caller gets a reply, but the task keeps its thread, which
- * cannot be killed. The pool starts a replacement for each stuck thread, up to the number of slots.
- * Beyond that the worker has too few slots and is not ready: restart it.
+ * cannot be killed. Each stuck thread adds a permit, up to the number of slots. Beyond that the
+ * worker has too few slots and is not ready: restart it.
  */
 public final class SlotThreads {
 
   private static final Logger log = LoggerFactory.getLogger(SlotThreads.class);
 
-  private final ThreadPoolExecutor threads;
+  private final ExecutorService threads;
   private final SlotNumbers numbers;
-  private final Set<Thread> busy = new HashSet<>(); // guarded by itself, as is the next
-  private boolean isInterrupted;
-  private final AtomicInteger taken = new AtomicInteger(); // actions that wait or run
   private volatile Runnable onFree = () -> {}; // set once
-  private int slots; // guarded by this
-  private int stuck; // guarded by this; below 0 if an end is counted before its begin
+
+  // All are written under this lock.
+  private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private final Set<Thread> busy = new HashSet<>();
+  private volatile int permits;
+  private volatile int running;
+  private volatile int taken; // actions that wait or run
+  private volatile int slots;
+  private int stuck; // below 0 if an end is counted before its begin
+  private boolean isStopped;
+
+  public SlotThreads(int slots, boolean areVirtual) {
+    this.slots = slots;
+    this.permits = slots;
+    this.numbers = new SlotNumbers(slots);
+    this.threads = TaskThreads.create("warren-slot", areVirtual);
+  }
 
   /**
-   * @param factory creates the threads
+   * Runs an action in the next free slot.
+   *
+   * @throws RejectedExecutionException after {@link #interrupt}
    */
-  public SlotThreads(int slots, ThreadFactory factory) {
-    this.slots = slots;
-    this.numbers = new SlotNumbers(slots);
-    this.threads =
-        new ThreadPoolExecutor(
-            slots, slots, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
-  }
-
-  /** Starts all threads. */
-  public void start() {
-    threads.prestartAllCoreThreads();
-  }
-
-  /** Runs an action in the next free slot. */
   public void execute(Runnable action) {
-    taken.incrementAndGet();
-    threads.execute(() -> run(action));
+    synchronized (this) {
+      if (isStopped) {
+        throw new RejectedExecutionException("the worker has stopped");
+      }
+      waiting.add(action);
+      taken = waiting.size() + running;
+    }
+    startWaiting();
+  }
+
+  private void startWaiting() {
+    for (Runnable next = acquire(); next != null; next = acquire()) {
+      Runnable first = next;
+      try {
+        threads.execute(() -> runAll(first));
+      } catch (RejectedExecutionException | OutOfMemoryError e) {
+        giveBack(first, e);
+        return;
+      }
+    }
+  }
+
+  /** Takes a permit and the next action; null if there is not both. */
+  private synchronized @Nullable Runnable acquire() {
+    if (running >= permits || waiting.isEmpty()) {
+      return null;
+    }
+    running = running + 1;
+    return waiting.remove();
+  }
+
+  private synchronized void giveBack(Runnable action, Throwable why) {
+    running = running - 1;
+    if (!isStopped) {
+      waiting.addFirst(action);
+      log.error("Failed to start a thread; its task waits for another one", why);
+    }
+  }
+
+  private void runAll(Runnable first) {
+    synchronized (this) {
+      busy.add(Thread.currentThread());
+      if (isStopped) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    for (Runnable action = first; action != null; ) {
+      try {
+        action.run();
+      } catch (Throwable e) {
+        log.error("A slot has failed; it goes on with the next task", e);
+      }
+      action = releaseAndAcquire();
+      onFree.run();
+    }
+  }
+
+  private synchronized @Nullable Runnable releaseAndAcquire() {
+    Thread.interrupted(); // it was meant for the last action
+    running = running - 1;
+    taken = waiting.size() + running;
+    Runnable next = acquire();
+    if (next == null) {
+      busy.remove(Thread.currentThread());
+    }
+    return next;
   }
 
   /** Sets what runs whenever a slot may have come free. It must not block. */
@@ -61,40 +127,25 @@ public final class SlotThreads {
     onFree = listener;
   }
 
+  /** Returns the number of slots, with the spare ones. */
+  public int count() {
+    return slots;
+  }
+
   /** Returns the number of slots, with those that stand in for stuck ones. */
   public int size() {
-    return threads.getCorePoolSize();
+    return permits;
   }
 
   /** Returns how many slots no action has or waits for; negative if actions wait. */
   public int free() {
-    return size() - taken.get();
-  }
-
-  private void run(Runnable action) {
-    Thread thread = Thread.currentThread();
-    synchronized (busy) {
-      busy.add(thread);
-      if (isInterrupted) {
-        thread.interrupt();
-      }
-    }
-    try {
-      action.run();
-    } finally {
-      synchronized (busy) {
-        busy.remove(thread);
-      }
-      taken.decrementAndGet();
-      onFree.run();
-    }
+    return permits - taken;
   }
 
   /** Changes the number of slots. A slot with a task ends after that task. */
-  synchronized void resize(int slots) {
-    this.slots = slots;
-    numbers.resize(slots);
-    resize();
+  void resize(int count) {
+    numbers.resize(count);
+    change(() -> slots = count);
   }
 
   /** As {@link SlotNumbers#take}, for the task that the calling slot runs next. */
@@ -119,7 +170,7 @@ public final class SlotThreads {
 
   /** The number of slots that run an action. */
   public int running() {
-    return threads.getActiveCount();
+    return running;
   }
 
   /** Returns for how long all running tasks have run at least; zero if none runs. */
@@ -129,28 +180,37 @@ public final class SlotThreads {
 
   /** The number of slots without an action. */
   public int idle() {
-    return Math.max(0, threads.getCorePoolSize() - threads.getActiveCount());
+    return Math.max(0, permits - running);
   }
 
   /** Records that a task ignores its interrupt and keeps its thread. */
-  synchronized void stuck() {
-    stuck++;
-    resize();
-    if (isWithinCap()) {
-      log.warn("{} threads are stuck in tasks; replacements run", stuck);
-    } else {
-      log.error(
-          "{} threads are stuck in tasks, and only {} can be replaced: restart this worker, or run"
-              + " such tasks with isolation = PROCESS, where they can be killed",
-          stuck,
-          slots);
-    }
+  void stuck() {
+    change(() -> {
+      stuck++;
+      if (isWithinCap()) {
+        log.warn("{} threads are stuck in tasks; replacements run", stuck);
+      } else {
+        log.error(
+            "{} threads are stuck in tasks, and only {} can be replaced: restart this worker, or run"
+                + " such tasks with isolation = PROCESS, where they can be killed",
+            stuck,
+            slots);
+      }
+    });
   }
 
   /** Records that a stuck task has ended after all. */
-  synchronized void recovered() {
-    stuck--;
-    resize();
+  void recovered() {
+    change(() -> stuck--);
+  }
+
+  private void change(Runnable counts) {
+    synchronized (this) {
+      counts.run();
+      permits = slots + Math.clamp(stuck, 0, slots);
+    }
+    startWaiting();
+    onFree.run();
   }
 
   /** Whether each stuck thread has a replacement. */
@@ -160,25 +220,12 @@ public final class SlotThreads {
 
   /** Interrupts the running tasks, and waits for their threads. */
   void interrupt(Duration grace) throws InterruptedException {
-    threads.shutdown(); // shutdownNow would also interrupt calls that defer interrupts
-    threads.getQueue().clear();
-    synchronized (busy) {
-      isInterrupted = true;
+    synchronized (this) {
+      isStopped = true;
+      waiting.clear();
       busy.forEach(DeferredInterrupts::send);
     }
+    threads.shutdown(); // shutdownNow would also interrupt calls that defer interrupts
     threads.awaitTermination(grace.toMillis(), TimeUnit.MILLISECONDS);
-  }
-
-  private void resize() {
-    int size = slots + Math.min(Math.max(0, stuck), slots);
-    if (size > threads.getMaximumPoolSize()) {
-      threads.setMaximumPoolSize(size);
-      threads.setCorePoolSize(size);
-      threads.prestartAllCoreThreads();
-    } else {
-      threads.setCorePoolSize(size);
-      threads.setMaximumPoolSize(size);
-    }
-    onFree.run();
   }
 }

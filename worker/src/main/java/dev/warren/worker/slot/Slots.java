@@ -5,6 +5,7 @@ import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.TaskMessage;
+import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.chunk.ChunkRun;
 import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -66,21 +66,19 @@ public final class Slots {
       (task, run) -> run.get();
 
   /**
-   * @param factory creates the slots' threads
    * @param timer for short actions that call no broker
    */
   public Slots(
       TaskRegistry registry,
       TaskExecutor executor,
       Revocations revocations,
-      int count,
-      ThreadFactory factory,
+      WorkerProperties properties,
       ScheduledExecutorService timer,
       Clock clock) {
     this.registry = registry;
     this.executor = executor;
     this.revocations = revocations;
-    this.threads = new SlotThreads(count, factory);
+    this.threads = new SlotThreads(properties.concurrency(), properties.hasVirtualThreads());
     this.batches = new Batches(registry, executor, threads, timer, clock);
     this.timer = timer;
     this.clock = clock;
@@ -119,10 +117,21 @@ public final class Slots {
     around = runs;
   }
 
-  /** Changes the number of slots. A slot with a task ends after that task. */
-  public void resize(int slots) {
-    threads.resize(slots);
+  /**
+   * Adds or removes slots, and returns their new number. A slot with a task ends after that task.
+   *
+   * @throws IllegalArgumentException if the worker cannot have that number
+   */
+  public synchronized int resize(int more) {
+    long count = (long) threads.count() + more;
+    if (count < 1 || count > 2L * WorkerProperties.MAX_SLOTS) { // each may have a spare one
+      throw new IllegalArgumentException(
+          "this worker can have 1 to %d slots; it has %d"
+              .formatted(WorkerProperties.MAX_SLOTS, threads.count()));
+    }
+    threads.resize((int) count);
     executor.resize(threads.regular());
+    return (int) count;
   }
 
   /** Runs work with so many slots. Returns false if the worker stops before it has them. */

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * waits. Otherwise such tasks could take all slots, and wait for ever. One thread updates it.
  */
 public final class SpareSlots {
-  /** Each has a thread, and on RabbitMQ a channel for each queue. */
-  private static final int MAX_SPARE = 500;
+  /** A worker has at most as many spare slots as regular ones, but a small one may have so many. */
+  private static final int FEW_SPARE = 500;
 
   private static final Logger log = LoggerFactory.getLogger(SpareSlots.class);
 
@@ -44,14 +44,14 @@ public final class SpareSlots {
 
   public void update() {
     blocked = threads.countBlocked(queues.get(), spare == 0 ? grace : Duration.ZERO);
-    int wanted = Math.min(blocked, MAX_SPARE);
+    int wanted = Math.min(blocked, Math.max(FEW_SPARE, threads.regular()));
     try {
       if (wanted != spare) {
         threads.setSpare(wanted);
         resizeBy.accept(wanted - spare);
         spare = wanted;
       }
-    } catch (IllegalArgumentException noChannels) {
+    } catch (IllegalArgumentException outOfRange) {
       threads.setSpare(spare);
     }
     if (blocked > spare && warnings.tryAcquire("spare")) {

@@ -3,9 +3,9 @@
  *
  * <ul>
  *   <li>A task that waits for another task of its worker's queues keeps its slot, and the worker
- *       adds a spare one meanwhile, up to 500. Tasks go on as soon as their waits end, so more than
- *       {@code concurrency} may run then, and {@code context.slot()} may be higher. A limit is a
- *       hard cap.
+ *       adds a spare one meanwhile, up to 500 or its concurrency. Tasks go on as soon as their
+ *       waits end, so more than {@code concurrency} may run then, and {@code context.slot()} may be
+ *       higher. A limit is a hard cap.
  *   <li>The spare slot comes at once if the task's thread blocks in one of Warren's waits, such as
  *       a handle's {@code get} or its future's {@code join}. Any other wait, as on a future of
  *       {@code supplyAsync}, gets one after 10 s without a free slot, with a warning.

@@ -35,13 +35,13 @@ class PrefetchBudgetTest {
   void aWorkerPrefetchesFewerCallsThanItsBatchesWantOnceTheyAreLarge() {
     List<Consumer<Delivery>> receivers = new ArrayList<>();
     List<Integer> prefetches = new ArrayList<>();
-    try (var factory = mockStatic(SlotConsumer.class, RETURNS_MOCKS)) {
+    try (var factory = mockStatic(ConsumerGroup.class, RETURNS_MOCKS)) {
       factory
-          .when(() -> SlotConsumer.ahead(any(), any(), any(), any(), any(), any()))
+          .when(() -> ConsumerGroup.ahead(any(), any(), any()))
           .thenAnswer(call -> {
-            prefetches.add(call.<Map<String, Integer>>getArgument(3).get("q"));
-            receivers.add(call.getArgument(5));
-            return mock(SlotConsumer.class);
+            prefetches.add(call.<Map<String, Integer>>getArgument(2).get("q"));
+            receivers.add(call.<ConsumerGroup.Parts>getArgument(0).deliveries());
+            return mock(ConsumerGroup.class);
           });
       WorkerQueues queues = new WorkerQueues(List.of(new ConsumedQueue("q", 1)));
       Consumers consumers =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A change of the prefetch replaces consumers, and needs at most two channels per queue. */
 class PrefetchConsumersTest {
 
-  private final List<SlotConsumer> created = new ArrayList<>();
+  private final List<ConsumerGroup> created = new ArrayList<>();
   private final RetiringConsumers retiring = new RetiringConsumers();
   private final PrefetchConsumers ahead = new PrefetchConsumers(retiring, this::create);
 
@@ -68,8 +68,8 @@ class PrefetchConsumersTest {
     ahead.startMissing(Set.of("q"));
   }
 
-  private SlotConsumer create(String queue, Map<String, Integer> prefetches) {
-    SlotConsumer consumer = mock(SlotConsumer.class);
+  private ConsumerGroup create(String queue, Map<String, Integer> prefetches) {
+    ConsumerGroup consumer = mock(ConsumerGroup.class);
     when(consumer.isAhead()).thenReturn(true);
     when(consumer.queue()).thenReturn(queue);
     created.add(consumer);

@@ -3,6 +3,8 @@ package dev.warren.worker.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.WorkerProperties;
+import dev.warren.worker.job.Suspects;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.TestDeliveries;
 import java.time.Duration;
@@ -14,7 +16,9 @@ import org.junit.jupiter.api.Test;
 class FairQueueTest {
 
   private final FairQueue room =
-      new FairQueue(List.of(new ConsumedQueue("urgent", 3), new ConsumedQueue("bulk", 1)));
+      new FairQueue(
+          List.of(new ConsumedQueue("urgent", 3), new ConsumedQueue("bulk", 1)),
+          new Suspects(WorkerProperties.defaults().withConcurrency(1)));
 
   private long arrivals;
 

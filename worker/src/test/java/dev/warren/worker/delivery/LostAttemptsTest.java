@@ -13,7 +13,9 @@ import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.job.Job;
+import dev.warren.worker.job.Suspects;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Republisher;
 import dev.warren.worker.settle.TestDeliveries;
@@ -36,13 +38,14 @@ class LostAttemptsTest {
   private final Broker broker = mock(Broker.class);
   private final BrokerLink link = mock(BrokerLink.class);
   private final Republisher republisher = mock(Republisher.class);
+  private final Suspects suspects = new Suspects(WorkerProperties.defaults().withConcurrency(1));
   private boolean canRecord = true;
   private LostAttempts attempts;
 
   @BeforeEach
   void create() {
     when(broker.consuming()).thenReturn(link);
-    attempts = new LostAttempts(MOST, republisher, broker, delivery -> canRecord);
+    attempts = new LostAttempts(suspects, republisher, broker, delivery -> canRecord);
   }
 
   private Delivery classified(Delivery delivery) {
@@ -186,7 +189,7 @@ class LostAttemptsTest {
   void aDurableTaskWhoseLossesAreForgivenHoldsUpNoLastAttempt(
       boolean isDurable, int forgiven, boolean nextRuns) {
     attempts.exempt(task -> isDurable);
-    FairQueue queue = new FairQueue(List.of(new ConsumedQueue("q", 1)));
+    FairQueue queue = new FairQueue(List.of(new ConsumedQueue("q", 1)), suspects);
     Map<String, Object> last =
         Map.of(WireFormat.LOST_ATTEMPTS, MOST - 1, WireFormat.LAST_ATTEMPT, MOST - 1);
     queue.add(classified(TestDeliveries.delivery("q", true, null, 1, last)));
@@ -196,14 +199,14 @@ class LostAttemptsTest {
 
     first.forgive(forgiven);
 
-    queue.reconsider();
+    queue.reconsider(1);
     assertThat(queue.next() != null).isEqualTo(nextRuns);
   }
 
   @Test
   void aDurableTaskWaitsAsALastAttemptOnlyIfItsClaimFindsItOne() {
     List<Delivery> recorded = new ArrayList<>();
-    attempts = new LostAttempts(MOST, republisher, broker, recorded::add);
+    attempts = new LostAttempts(suspects, republisher, broker, recorded::add);
     attempts.exempt(task -> true);
     Delivery advancing = classified(due(5, 1));
     Delivery stuck = classified(due(5, 2));
@@ -234,7 +237,7 @@ class LostAttemptsTest {
 
   @Test
   void lastAttemptsRunOneAfterTheOtherAndLetOtherTasksPass() {
-    FairQueue queue = new FairQueue(List.of(new ConsumedQueue("q", 1)));
+    FairQueue queue = new FairQueue(List.of(new ConsumedQueue("q", 1)), suspects);
     List<Delivery> all = List.of(due(MOST - 1, 1), due(MOST - 1, 2), due(1, 3));
     all.forEach(delivery -> queue.add(classified(delivery)));
 
@@ -242,7 +245,7 @@ class LostAttemptsTest {
     assertThat(queue.next()).isSameAs(all.get(2));
     assertThat(queue.next()).isNull();
     all.get(0).ack();
-    assertThat(queue.reconsider()).isOne();
+    assertThat(queue.reconsider(1)).isOne();
     assertThat(queue.next()).isSameAs(all.get(1));
   }
 

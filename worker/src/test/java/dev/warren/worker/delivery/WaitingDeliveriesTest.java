@@ -13,12 +13,13 @@ import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import dev.warren.concurrent.Threads;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
+import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.job.Job;
 import dev.warren.worker.job.JobLifecycle;
 import dev.warren.worker.job.RunningTasks;
+import dev.warren.worker.job.Suspects;
 import dev.warren.worker.settle.ContinuationPublisher;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.Settlement;
@@ -58,7 +59,9 @@ class WaitingDeliveriesTest {
   private final WaitingDeliveries waiting;
 
   WaitingDeliveriesTest() {
-    when(lifecycle.slots().threads()).thenReturn(new SlotThreads(1, Threads.named("test-slot")));
+    when(lifecycle.slots().threads()).thenReturn(new SlotThreads(1, false));
+    when(lifecycle.suspects())
+        .thenReturn(new Suspects(WorkerProperties.defaults().withConcurrency(1)));
     waiting =
         new WaitingDeliveries(
             new WaitingDeliveries.Parts(
@@ -140,7 +143,7 @@ class WaitingDeliveriesTest {
     when(earlier.held()).thenReturn(TestDeliveries.task("q", false, false, headers(), BODY));
     RunningTasks.Run run = mock();
     when(run.job()).thenReturn(earlier);
-    when(lifecycle.running().all()).thenReturn(List.of()).thenReturn(List.of(run));
+    when(lifecycle.running().of("id")).thenReturn(List.of()).thenReturn(List.of(run));
 
     waiting.accept(copy);
     waiting.accept(next);

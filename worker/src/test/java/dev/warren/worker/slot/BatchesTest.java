@@ -8,7 +8,6 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
-import dev.warren.concurrent.Threads;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.batch.BatchRules;
 import dev.warren.worker.execute.TaskExecutor;
@@ -30,7 +29,7 @@ class BatchesTest {
     when(registry.batchRules("heavy")).thenReturn(new BatchRules(1, Duration.ZERO, 100, Map.of()));
     when(registry.slotsOf(task)).thenReturn(2);
     TaskExecutor executor = mock();
-    SlotThreads slots = new SlotThreads(2, Threads.named("test-slot"));
+    SlotThreads slots = new SlotThreads(2, false);
     Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC());
     var running = new FutureTask<>(() -> slots.take(1, () -> false));
     var next = new FutureTask<>(() -> slots.take(1, () -> false));
@@ -62,7 +61,7 @@ class BatchesTest {
     when(registry.batchRules("many")).thenReturn(new BatchRules(1, Duration.ZERO, 100, Map.of()));
     when(registry.slotsOf(task)).thenReturn(1);
     TaskExecutor executor = mock();
-    SlotThreads slots = new SlotThreads(1, Threads.named("test-slot"));
+    SlotThreads slots = new SlotThreads(1, false);
     Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC());
     StepLine stale = mock();
     try {

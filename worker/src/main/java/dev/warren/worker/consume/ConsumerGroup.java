@@ -9,15 +9,16 @@ import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.consume.Acknowledgements;
+import dev.warren.worker.consume.ConsumerChannel.QueueConsumer;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.PauseDetector;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Consumes a task queue on its own channel, either for one slot or ahead of all slots. A slot's
- * consumer also consumes {@code <queue>.due}. Because each slot has its own channel, the end of a
- * channel requeues no other slot's task.
+ * The consumers of a task queue that share one channel: equally many of the queue itself, of {@code
+ * <queue>.due}, or of both.
  *
  * <p>The {@link BrokerLink} keeps the channel open, and reopens a lost channel. A deleted queue is
  * redeclared and consumed on the same channel, so that running tasks can still be settled.
@@ -35,111 +35,115 @@ import org.slf4j.LoggerFactory;
  * <p>{@link ConsumerChannel} receives the deliveries, and states the invariants Q1 to Q3.
  * Thread-safe.
  */
-final class SlotConsumer {
+final class ConsumerGroup {
 
-  private static final Logger log = LoggerFactory.getLogger(SlotConsumer.class);
+  private static final Logger log = LoggerFactory.getLogger(ConsumerGroup.class);
 
+  /**
+   * What all groups of a worker share.
+   *
+   * @param deliveries receives each delivery at once, on the channel's own thread
+   */
+  record Parts(
+      Broker broker, Acknowledgements acks, PauseDetector pauses, Consumer<Delivery> deliveries) {}
+
+  final Parts parts;
   private final Broker broker;
   private final String queue;
   private final boolean isAhead;
   private volatile Map<String, Integer> prefetches; // by the name of the consumed queue
-  private final Acknowledgements acks;
-  private final Consumer<Delivery> deliveries;
-  final PauseDetector pauses;
+  private volatile int size; // the number of consumers of each
   private final BrokerLink.Opener opener = this::open;
   private volatile @Nullable ConsumerChannel channel; // written by the link's thread
 
-  /** The queues that are not consumed until this worker can use their tasks. */
-  private final Set<String> suspended = ConcurrentHashMap.newKeySet();
+  /** Cancelled consumers that are not replaced until this worker can use their tasks. */
+  private final List<QueueConsumer> suspended = new CopyOnWriteArrayList<>();
 
   private volatile boolean stopped;
-  private volatile boolean hasChannel = true;
 
-  private SlotConsumer(
-      Broker broker,
-      Acknowledgements acks,
-      String queue,
-      boolean isAhead,
-      Map<String, Integer> prefetches,
-      PauseDetector pauses,
-      Consumer<Delivery> deliveries) {
-    this.acks = acks;
-    this.broker = broker;
+  private ConsumerGroup(
+      Parts parts, String queue, boolean isAhead, Map<String, Integer> prefetches, int size) {
+    this.parts = parts;
+    this.broker = parts.broker;
     this.queue = queue;
     this.isAhead = isAhead;
     this.prefetches = prefetches;
-    this.pauses = pauses;
-    this.deliveries = deliveries;
+    this.size = size;
   }
 
   /**
-   * Creates a slot's consumer, for new and for deferred tasks.
+   * Creates a consumer of new tasks and one of deferred tasks for each of some slots.
    *
-   * @param prefetch how many new tasks may be unsettled at once; for deferred tasks the prefetch is
-   *     1
-   * @param deliveries receives each delivery at once, on the channel's own thread
+   * @param prefetch how many new tasks each may have unsettled; for deferred tasks it is 1
    */
-  static SlotConsumer ofSlot(
-      Broker broker,
-      Acknowledgements acks,
-      String queue,
-      int prefetch,
-      PauseDetector pauses,
-      Consumer<Delivery> deliveries) {
+  static ConsumerGroup ofSlots(Parts parts, String queue, int slots, int prefetch) {
     Map<String, Integer> prefetches = new LinkedHashMap<>();
     prefetches.put(Topology.due(queue), 1);
     prefetches.put(queue, prefetch);
-    return new SlotConsumer(broker, acks, queue, false, prefetches, pauses, deliveries);
+    return new ConsumerGroup(parts, queue, false, prefetches, slots);
   }
 
-  /** Creates a consumer that prefetches for all slots: so many tasks of each queue. */
-  static SlotConsumer ahead(
-      Broker broker,
-      Acknowledgements acks,
-      String queue,
-      Map<String, Integer> prefetches,
-      PauseDetector pauses,
-      Consumer<Delivery> deliveries) {
-    return new SlotConsumer(broker, acks, queue, true, prefetches, pauses, deliveries);
+  /** Creates one consumer that many slots share. The source is the queue or its {@code .due}. */
+  static ConsumerGroup shared(Parts parts, String queue, String source, int slots) {
+    return new ConsumerGroup(parts, queue, false, Map.of(source, slots), 1);
+  }
+
+  /** Creates consumers that prefetch for all slots: so many tasks of each queue. */
+  static ConsumerGroup ahead(Parts parts, String queue, Map<String, Integer> prefetches) {
+    return new ConsumerGroup(parts, queue, true, prefetches, 1);
   }
 
   void start() {
     broker.consuming().keepOpen(opener);
   }
 
-  /**
-   * Sets whether the connection has a channel for this consumer. Without a channel the consumer
-   * waits.
-   */
-  void hasChannel(boolean has) {
-    boolean had = hasChannel;
-    hasChannel = has;
-    if (has && !had) {
-      reopen();
+  /** Changes the number of consumers. {@link #trim} cancels those beyond it. Blocks for calls. */
+  synchronized void resize(int consumers) {
+    boolean grows = consumers > size;
+    size = consumers;
+    for (QueueConsumer one : suspended) {
+      if (count(one.source()) > size) {
+        suspended.remove(one);
+      }
+    }
+    if (grows) {
+      consumeMissing();
     }
   }
 
-  /**
-   * Whether tasks can reach this slot now, or as soon as the slot can use them. Also true without a
-   * channel.
-   */
-  boolean isConsuming() {
+  /** Cancels the consumers beyond its size, as far as that is safe now. Blocks for calls. */
+  synchronized void trim(Predicate<String> isEmpty) {
     ConsumerChannel open = openChannel();
-    return !hasChannel
-        || open != null
-            && prefetches.keySet().stream()
-                .allMatch(source -> open.consumes(source) || suspended.contains(source));
+    if (open != null && !stopped) {
+      prefetches.keySet().forEach(source -> open.cancelSome(source, count(source) - size, isEmpty));
+    }
+  }
+
+  /** Counts the consumers of a queue, with the suspended ones. */
+  private int count(String source) {
+    return consumers(source).size()
+        + (int) suspended.stream().filter(one -> one.source().equals(source)).count();
+  }
+
+  /** Returns the consumers that the broker counts for a queue. */
+  List<QueueConsumer> consumers(String source) {
+    ConsumerChannel open = openChannel();
+    return open == null ? List.of() : open.consumers(source);
+  }
+
+  /** Whether tasks can reach all its slots now, or as soon as they can use them. */
+  boolean isConsuming() {
+    return openChannel() != null
+        && prefetches.keySet().stream().allMatch(source -> count(source) >= size);
+  }
+
+  boolean isSuspended() {
+    return !suspended.isEmpty();
   }
 
   /** The task queue. */
   String queue() {
     return queue;
-  }
-
-  /** Whether the broker counts this slot among the queue's consumers. */
-  boolean isConsumingQueue() {
-    ConsumerChannel open = openChannel();
-    return open != null && open.consumes(queue);
   }
 
   private @Nullable ConsumerChannel openChannel() {
@@ -179,54 +183,59 @@ final class SlotConsumer {
   }
 
   /**
-   * Stops consuming one of the queues until {@link #resume}, if no delivery can be on its way.
-   * Blocks for a call to the broker.
+   * Cancels a consumer until {@link #resume}, if no delivery can be on its way. Blocks for a call
+   * to the broker.
    *
-   * @return whether settling a delivery now makes no room for another one
+   * @return whether settling one of its deliveries now makes no room for another one
    */
-  synchronized boolean suspend(String source) {
+  synchronized boolean suspend(QueueConsumer consumer) {
     ConsumerChannel open = openChannel();
-    if (open == null || !open.consumes(source)) {
+    if (open == null || !open.has(consumer)) {
       return true;
     }
     // After a stop, cancel() does the rest.
-    return !stopped && open.cancelIfExhausted(source, () -> suspended.add(source));
+    return !stopped && open.cancelIfExhausted(consumer, () -> suspended.add(consumer));
   }
 
   /**
-   * Consumes again after {@link #suspend}, once all its deliveries are settled. Deferred tasks come
-   * first; new tasks follow once no deferred task waits. Blocks for calls to the broker.
+   * Replaces suspended consumers whose deliveries are all settled. Deferred tasks come first; new
+   * tasks follow once no deferred task waits. Blocks for calls to the broker.
    *
    * @param isEmpty whether a queue has no waiting messages
+   * @param max how many consumers of each queue to replace at most
    */
-  synchronized void resume(Predicate<String> isEmpty) {
-    if (!isResumable()) {
-      return;
-    }
+  synchronized void resume(Predicate<String> isEmpty, int max) {
     String due = Topology.due(queue);
-    if (!suspended.remove(due) && !isEmpty.test(due)) {
-      return;
-    }
-    if (isEmpty.test(due)) {
-      suspended.clear();
-    }
-    ConsumerChannel open = openChannel();
-    if (!unreadable().isEmpty()) {
-      reopen();
-    } else if (open != null) {
-      try {
-        consume(open, List.of());
-      } catch (IOException | RuntimeException e) {
-        log.debug("Failed to consume again; reopening the channel: {}", e.toString());
-        reopen();
-      }
+    boolean hasResumed = resume(due, max, () -> true);
+    if (resume(queue, max, () -> isEmpty.test(due)) || hasResumed) {
+      consumeMissing();
     }
   }
 
-  /** Whether this consumer could resume now. */
-  boolean isResumable() {
-    ConsumerChannel current = channel;
-    return !suspended.isEmpty() && !stopped && (current == null || current.isSettled());
+  private boolean resume(String source, int max, BooleanSupplier mayResume) {
+    List<QueueConsumer> settled =
+        suspended.stream()
+            .filter(one -> one.source().equals(source) && one.unsettled() == 0)
+            .limit(max)
+            .toList();
+    return !settled.isEmpty()
+        && !stopped
+        && mayResume.getAsBoolean()
+        && suspended.removeAll(settled);
+  }
+
+  private void consumeMissing() {
+    ConsumerChannel open = openChannel();
+    if (open == null || !unreadable().isEmpty()) {
+      reopen();
+      return;
+    }
+    try {
+      consume(open, List.of());
+    } catch (IOException | RuntimeException e) {
+      log.debug("Failed to start a consumer; reopening the channel: {}", e.toString());
+      reopen();
+    }
   }
 
   /**
@@ -257,6 +266,7 @@ final class SlotConsumer {
       return false;
     }
     prefetches = wanted;
+    suspended.clear();
     stopped = false;
     start();
     return true;
@@ -267,7 +277,7 @@ final class SlotConsumer {
     ConsumerChannel open = openChannel();
     if (open != null) {
       consume(open, leftOut);
-    } else if (hasChannel) {
+    } else {
       broker.requirePublishing();
       Channels.open(connection, fresh -> setUp(fresh, leftOut));
     }
@@ -284,8 +294,8 @@ final class SlotConsumer {
 
   /** Synchronized with the cancelling of consumers, which would otherwise miss a new one. */
   private synchronized void setUp(Channel fresh, List<String> leftOut) throws IOException {
-    Acknowledgements.Ledger ledger = acks.of(fresh, prefetches.getOrDefault(queue, 1));
-    ConsumerChannel open = new ConsumerChannel(this, fresh, ledger, deliveries);
+    Acknowledgements.Ledger ledger = parts.acks.of(fresh, prefetches.getOrDefault(queue, 1));
+    ConsumerChannel open = new ConsumerChannel(this, fresh, ledger);
     channel = open;
     consume(open, leftOut);
   }
@@ -293,10 +303,8 @@ final class SlotConsumer {
   private synchronized void consume(ConsumerChannel open, List<String> leftOut) throws IOException {
     for (Map.Entry<String, Integer> source : prefetches.entrySet()) {
       String name = source.getKey();
-      if (!stopped
-          && !open.consumes(name)
-          && !suspended.contains(name)
-          && !leftOut.contains(name)) {
+      int missing = leftOut.contains(name) ? 0 : size - count(name);
+      for (; missing > 0 && !stopped; missing--) {
         open.consume(name, source.getValue());
       }
     }
