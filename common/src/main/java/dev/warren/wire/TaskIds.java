@@ -66,6 +66,9 @@ public final class TaskIds {
 
   /** Returns the UUID that a text is in its usual form; null for any other text. */
   public static @Nullable UUID parse(String text) {
+    if (text.length() != 36) { // most other texts cost no exception
+      return null;
+    }
     try {
       UUID id = UUID.fromString(text);
       return id.toString().equalsIgnoreCase(text) ? id : null;
