@@ -18,6 +18,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <db-scheduler.version>16.12.0</db-scheduler.version>
+    <jobrunr.version>9.0.1</jobrunr.version>
     <dbos.version>1.1.0-m6</dbos.version>
   </properties>
 
@@ -48,6 +49,11 @@
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
       <version>${db-scheduler.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.jobrunr</groupId>
+      <artifactId>jobrunr</artifactId>
+      <version>${jobrunr.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.dbos</groupId>

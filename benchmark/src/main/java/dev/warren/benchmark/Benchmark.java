@@ -57,6 +57,8 @@ public final class Benchmark {
       case "durable" -> new DurableBenchmark(arguments).run();
       case "items" -> new ItemsBenchmark(arguments).run();
       case "scale" -> new ScaleBenchmark(arguments).run();
+      case "waiting" -> WaitingBenchmark.run(arguments);
+      case WaitingSide.ROLE -> new WaitingSide(arguments).run();
       case "growth" -> new GrowthBenchmark(arguments).run();
       case "backlog" -> new BacklogBenchmark(arguments).run();
       case "crash" -> new CrashBenchmark(arguments).run();

@@ -33,7 +33,7 @@ final class DbSchedulerOneJvm implements StoredLoad.Jobs {
   private static final long ANALYSE_AFTER_MILLIS = 200;
 
   /** The table that db-scheduler expects, with the only index that these tasks need. */
-  private static final String TABLE =
+  static final String TABLE =
       """
       create table scheduled_tasks (
         task_name text, task_instance text, task_data bytea, execution_time timestamptz,
