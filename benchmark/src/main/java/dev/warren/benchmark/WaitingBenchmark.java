@@ -19,6 +19,8 @@ import java.util.concurrent.Executors;
  */
 final class WaitingBenchmark {
 
+  private static final List<String> PEERS = List.of("db-scheduler", "jobrunr");
+
   private WaitingBenchmark() {}
 
   static void run(Arguments arguments) throws IOException, InterruptedException {
@@ -35,7 +37,11 @@ final class WaitingBenchmark {
       List<String> command = new ArrayList<>();
       command.add(ProcessHandle.current().info().command().orElseThrow());
       command.addAll(List.of("-Xmx" + arguments.text("heap", "768m"), "-XX:+UseSerialGC"));
-      command.addAll(arguments.build().application(WaitingSide.ROLE));
+      Build build = arguments.build();
+      command.addAll(
+          PEERS.contains(side)
+              ? build.benchmark(WaitingSide.ROLE)
+              : build.application(WaitingSide.ROLE));
       command.add("--side=" + side);
       command.addAll(options);
       Path log = RunFolder.resolve("waiting-" + side + ".log");

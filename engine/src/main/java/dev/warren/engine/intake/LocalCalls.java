@@ -95,9 +95,11 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
   @Override
   public CompletableFuture<List<Optional<String>>> accept(List<Call> calls, boolean mayBlock) {
     Batch batch = new Batch(calls, Thread.currentThread());
-    // Spring would bind the engine's connection to the caller's transaction.
+    // Spring would bind the engine's connection to the caller's transaction. The interrupt of a
+    // virtual thread would close it, with the writes of other callers.
     if (mayBlock
         && callersMayWrite
+        && !Thread.currentThread().isVirtual()
         && !TransactionSynchronizationManager.isSynchronizationActive()) {
       CompletableFuture<List<Optional<String>>> tried = commits.addOrRun(batch);
       if (!tried.isCompletedExceptionally() || isClosed) {
