@@ -18,7 +18,7 @@ class UpOptionsTest {
   @CsvSource({
     "--workers=1001, --workers must be from 0 to 1000: 1001",
     "--workers=two, --workers",
-    "--concurrency=0, --concurrency must be from 1 to 1000: 0",
+    "--concurrency=0, --concurrency must be from 1 to 100000: 0",
     "--http-port=70000, --http-port must be from 1 to 65535: 70000",
     "--max-length=many, --max-length must be a number of tasks",
     "--embedded --broker=127.0.0.1:1, --broker needs RabbitMQ",
