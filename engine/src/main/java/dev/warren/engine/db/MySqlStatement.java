@@ -90,6 +90,9 @@ final class MySqlStatement implements InvocationHandler {
         case "getUpdateCount" -> {
           return open == null ? -1 : open.getUpdateCount();
         }
+        case "getQueryTimeout" -> {
+          return timeoutSeconds;
+        }
         case "addBatch" -> batch.add(new ArrayList<>(values));
         case "setQueryTimeout" -> timeoutSeconds = (Integer) arguments[0];
         case "close" -> close();
