@@ -13,6 +13,7 @@ import dev.warren.wire.step.RunRequest;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.StepAnswer.Silent;
 import dev.warren.wire.step.StepAnswer.Unfit;
+import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Unfinished;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +24,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -45,6 +48,13 @@ public final class StepClient implements RehearsalSource {
   /** Messages name intakes, so their number needs a bound. */
   private static final int MOST_INTAKES = 16;
 
+  /**
+   * Further requests wait here, before their timeout begins. Thousands at once would all time out,
+   * and be repeated while the engine still works on them.
+   */
+  private static final int MAX_IN_FLIGHT = 256;
+
+  private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final Function<String, EngineLine> opener;
   private final Map<String, EngineLine> lines = new ConcurrentHashMap<>();
   private final Map<EngineLine, ClaimBreaker> breakers = new ConcurrentHashMap<>();
@@ -63,15 +73,36 @@ public final class StepClient implements RehearsalSource {
    * @param intake that of the task's store; null for the one in this worker's settings
    */
   public StepAnswer ask(@Nullable String intake, Operation operation, RunRequest request) {
-    return ask(lineOf(intake), operation, request, Pace.of(PATIENCE));
+    return inTurn(request, () -> ask(lineOf(intake), operation, request, Pace.of(PATIENCE)));
   }
 
   /** As {@link #ask}, for a few seconds at most; see {@link ClaimBreaker}. */
   public StepAnswer askBriefly(@Nullable String intake, RunRequest request) {
     EngineLine its = lineOf(intake);
-    return breakers
-        .computeIfAbsent(its, first -> new ClaimBreaker())
-        .call(timeout -> ask(its, Operation.STEP, request, timeout));
+    ClaimBreaker breaker = breakers.computeIfAbsent(its, first -> new ClaimBreaker());
+    return inTurn(
+        request, () -> breaker.call(timeout -> ask(its, Operation.STEP, request, timeout)));
+  }
+
+  /**
+   * An interrupt ends the wait for a turn. A claim is then left, and anything else sent at once.
+   */
+  private StepAnswer inTurn(RunRequest request, Supplier<StepAnswer> asking) {
+    try {
+      if (!inFlight.tryAcquire()) {
+        inFlight.acquire();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return request.request() instanceof StepRequest.RunClaim
+          ? new Silent("it was interrupted before its claim")
+          : asking.get();
+    }
+    try {
+      return asking.get();
+    } finally {
+      inFlight.release();
+    }
   }
 
   private static StepAnswer ask(

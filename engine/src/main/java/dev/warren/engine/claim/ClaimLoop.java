@@ -73,6 +73,7 @@ public final class ClaimLoop implements AutoCloseable {
   private final DurableTasks rules;
   private final AfterCommit after;
   private final Clock clock;
+  private final TaskMessages messages;
   private final DueTasks due;
   private final InstanceLease lease;
   private final OwnedTasks owned;
@@ -112,6 +113,7 @@ public final class ClaimLoop implements AutoCloseable {
     this.rules = writers.rules;
     this.after = after;
     this.clock = clock;
+    this.messages = messages;
     this.due = new DueTasks(database);
     this.lease =
         new InstanceLease(database, claimers, instance.workers, instance.settings.lease(), clock);
@@ -214,6 +216,8 @@ public final class ClaimLoop implements AutoCloseable {
   }
 
   private void claimAll(long owner) {
+    // Its first call reads the store. If that failed in a slot, the slot's task would fail.
+    var _ = messages.replyQueue().get();
     long seen = news.get();
     List<Claimer> workers = List.copyOf(claimers.all());
     List<Claimer.Offer> offers = workers.stream().map(Claimer::offer).toList();

@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -53,6 +54,13 @@ public final class DeliveryRenewals {
 
   private static final Duration FLUSH_POLL = Duration.ofMillis(10);
 
+  /**
+   * A copy that waits for a second in this worker's queue counts as that of a lost worker. So only
+   * as many are on their way as the broker delivers at once.
+   */
+  private static final int MAX_MOVING = 32;
+
+  private final Semaphore moves = new Semaphore(MAX_MOVING);
   private final Broker broker;
   private final Duration after;
   private final Map<String, OwnQueue> queues = new HashMap<>(); // guarded by this
@@ -77,15 +85,16 @@ public final class DeliveryRenewals {
   }
 
   /** Renews the deliveries that are old enough. Blocks for calls to the broker. */
-  public synchronized void renew(Iterable<Delivery> running) {
-    queues.forEach(this::expectNothingOfTheClosed);
+  public void renew(Iterable<Delivery> running) throws InterruptedException {
     Set<Delivery> moving =
         expected.values().stream().map(Move::delivery).collect(Collectors.toSet());
     for (Delivery delivery : running) {
       if (delivery.isHeldFor(after) && delivery.canBeCopied() && !moving.contains(delivery)) {
+        moves.acquire();
         try {
-          renew(delivery);
+          var _ = renew(delivery).whenComplete((_, _) -> moves.release());
         } catch (IOException | TimeoutException | RuntimeException e) {
+          moves.release();
           log.warn(
               "Failed to renew the delivery of task {}; trying again later: {}",
               taskId(delivery),
@@ -95,24 +104,22 @@ public final class DeliveryRenewals {
     }
   }
 
-  private void renew(Delivery delivery) throws IOException, TimeoutException {
+  private CompletableFuture<Void> renew(Delivery delivery) throws IOException, TimeoutException {
     if (!delivery.leavesNoRoom()) { // with several queues, or an empty one
       log.debug(
           "Failed to pause the consumer of task {}; the broker may deliver one more task",
           taskId(delivery));
     }
-    var unused =
-        move(delivery)
-            .moved
-            .thenAccept(isMoved -> {
-              if (isMoved) {
-                log.info("Renewed the delivery of long-running task {}", taskId(delivery));
-              } else if (delivery.isOpen()) {
-                log.warn(
-                    "Failed to renew the delivery of task {}; trying again later",
-                    taskId(delivery));
-              }
-            });
+    return move(delivery)
+        .moved
+        .thenAccept(isMoved -> {
+          if (isMoved) {
+            log.info("Renewed the delivery of long-running task {}", taskId(delivery));
+          } else if (delivery.isOpen()) {
+            log.warn(
+                "Failed to renew the delivery of task {}; trying again later", taskId(delivery));
+          }
+        });
   }
 
   /**
@@ -120,6 +127,7 @@ public final class DeliveryRenewals {
    * false if it has failed.
    */
   public boolean recordStart(Delivery delivery) throws InterruptedException {
+    moves.acquire();
     Deadline end = Deadline.in(broker.settings().confirmTimeout());
     try {
       Move move = move(delivery);
@@ -137,6 +145,8 @@ public final class DeliveryRenewals {
           taskId(delivery),
           ErrorText.of(e));
       return false;
+    } finally {
+      moves.release();
     }
   }
 
@@ -151,6 +161,11 @@ public final class DeliveryRenewals {
     }
     Move move = new Move(delivery, own.channel(), new CompletableFuture<>());
     expected.put(ticket, move);
+    var _ =
+        move.moved
+            .completeOnTimeout(
+                false, broker.settings().confirmTimeout().toNanos(), TimeUnit.NANOSECONDS)
+            .whenComplete((_, _) -> expected.remove(ticket));
     broker
         .publisher()
         .publish(own.name(), delivery.copy(headers), delivery.message().body())
@@ -167,19 +182,9 @@ public final class DeliveryRenewals {
     return renewed;
   }
 
-  /**
-   * Forgets the copies on their way to a closed channel: another worker receives and settles them.
-   */
-  private void expectNothingOfTheClosed(String taskQueue, OwnQueue own) {
-    if (!own.channel().isOpen()) {
-      expected.values().removeIf(move -> move.delivery.queue().equals(taskQueue));
-    }
-  }
-
   private OwnQueue queue(String taskQueue) throws IOException, TimeoutException {
     OwnQueue own = queues.get(taskQueue);
     if (own == null || !own.channel().isOpen()) {
-      expected.values().removeIf(move -> move.delivery.queue().equals(taskQueue));
       own = open(taskQueue);
       queues.put(taskQueue, own);
     }
@@ -200,6 +205,9 @@ public final class DeliveryRenewals {
               fresh.basicConsume(name, false, new Arrivals(fresh));
             });
     channel.addShutdownListener(cause -> {
+      expected.values().stream() // another worker receives and settles these copies
+          .filter(move -> move.channel.equals(channel))
+          .forEach(move -> move.moved.complete(false));
       if (broker.consuming().isClosedByBroker(cause)) {
         declareCloseMarker(name);
       }

@@ -68,6 +68,7 @@ public final class RabbitSource implements Source {
   private final Consumers consumers;
   private final DelayMover mover;
   private final Optional<CeleryDelays> celeryDelays;
+  private final SerialScheduler renewing = new SerialScheduler("warren-renewals");
   private final AdaptivePrefetch prefetching = new AdaptivePrefetch();
 
   /**
@@ -164,7 +165,7 @@ public final class RabbitSource implements Source {
     repeat(upkeep, SWEEP, this::offerWaitingLong);
     repeat(upkeep, PREFETCH_CHECK, this::adaptPrefetch);
     repeat(
-        upkeep,
+        renewing,
         lifecycle.properties().renewAfter().dividedBy(RENEWAL_CHECKS),
         this::renewRunningLong);
     mover.start();
@@ -219,6 +220,8 @@ public final class RabbitSource implements Source {
               .filter(Delivery.class::isInstance)
               .map(Delivery.class::cast)
               .toList());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the worker stops
     } catch (RuntimeException e) {
       log.error("failed to renew the deliveries of tasks that run for long", e);
     }
@@ -236,6 +239,7 @@ public final class RabbitSource implements Source {
 
   @Override
   public void close() {
+    renewing.shutdownNow();
     mover.close();
     celeryDelays.ifPresent(CeleryDelays::stop);
     replies.stop();
