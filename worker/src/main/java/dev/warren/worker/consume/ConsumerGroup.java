@@ -94,14 +94,14 @@ final class ConsumerGroup {
   }
 
   void start() {
-    broker.consuming().keepOpen(opener);
+    var _ = broker.consuming().keepOpen(opener);
   }
 
   /** Changes the number of consumers. {@link #trim} cancels those beyond it. Blocks for calls. */
   synchronized void resize(int consumers) {
     boolean grows = consumers > size;
     size = consumers;
-    for (QueueConsumer one : suspended) {
+    for (QueueConsumer one : List.copyOf(suspended)) {
       if (count(one.source()) > size) {
         suspended.remove(one);
       }
@@ -321,7 +321,7 @@ final class ConsumerGroup {
 
   /** Redeclares the task queue and those that belong to it, and consumes them again. */
   void redeclare() {
-    broker.redeclare(queue).whenComplete((done, failure) -> reopen());
+    var _ = broker.redeclare(queue).whenComplete((done, failure) -> reopen());
   }
 
   /** Opens a lost channel, and consumes the queues that have no consumer. Never blocks. */

@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param idle the slots that could begin a task at once
  * @param waiting the tasks that wait for a slot
  * @param step the smallest change that is worth a channel
+ * @param fillsUp whether fewer idle slots than that get one, too
  */
-record PrefetchPlan(List<Use> sources, int slots, int idle, int waiting, int step) {
+record PrefetchPlan(
+    List<Use> sources, int slots, int idle, int waiting, int step, boolean fillsUp) {
 
   /** The part of the slots that may wait, or be on its way back to the broker. */
   private static final int SLACK = 32;
@@ -77,8 +79,8 @@ record PrefetchPlan(List<Use> sources, int slots, int idle, int waiting, int ste
     int lacking = (int) share - poorest.held - poorest.room;
     int held = sources.stream().mapToInt(Use::held).sum();
     int free = Math.min(idle, max - held) - poorest.room;
-    if (free >= step) { // P1
-      return new Grow(poorest.source, Math.clamp(lacking, step, free));
+    if (free >= (fillsUp ? 1 : step)) { // P1
+      return new Grow(poorest.source, Math.min(Math.max(lacking, step), free));
     }
     boolean takesTurn = hungry.size() > 1 && lacking > step && waiting <= fixed + step; // P2
     return takesTurn

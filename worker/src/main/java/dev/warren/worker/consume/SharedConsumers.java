@@ -33,6 +33,9 @@ final class SharedConsumers {
   /** Deferred tasks go first. */
   private static final int WEIGHT_OF_DUE = 1_000;
 
+  /** So long after the last change, even a few idle slots get a consumer. */
+  private static final Duration SETTLING = Duration.ofSeconds(1);
+
   private static final Duration MAX_UNUSED = Duration.ofSeconds(30);
 
   private static final class Shared {
@@ -60,6 +63,7 @@ final class SharedConsumers {
   private final RetiringConsumers retiring;
   private final List<Shared> all = new ArrayList<>();
   private final Map<String, AtomicInteger> held = new ConcurrentHashMap<>(); // by source
+  private Deadline settled = Deadline.in(Duration.ZERO);
   private volatile int maxChannels = Integer.MAX_VALUE; // written by the link's thread
 
   SharedConsumers(ConsumerGroup.Parts parts, RetiringConsumers retiring) {
@@ -122,7 +126,8 @@ final class SharedConsumers {
     int perChannel =
         Math.clamp(Math.ceilDiv(2 * slots, maxChannels), SLOTS_PER_CHANNEL, MAX_PREFETCH);
     int step = Math.clamp(slots / STEPS, 1, perChannel);
-    switch (new PrefetchPlan(uses, slots, idle, waiting, step).next()) {
+    boolean fillsUp = settled.hasPassed() && all.size() < slots / perChannel + STEPS;
+    switch (new PrefetchPlan(uses, slots, idle, waiting, step, fillsUp).next()) {
       case PrefetchPlan.Grow(String source, int prefetch) -> {
         String queue =
             fixed.keySet().stream()
@@ -143,6 +148,7 @@ final class SharedConsumers {
         return hasChanged;
       }
     }
+    settled = Deadline.in(SETTLING);
     return true;
   }
 

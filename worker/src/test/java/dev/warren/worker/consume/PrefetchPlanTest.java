@@ -16,7 +16,12 @@ class PrefetchPlanTest {
   private static Change next(Use... sources) {
     int held = List.of(sources).stream().mapToInt(Use::held).sum();
     return new PrefetchPlan(
-            List.of(sources), SLOTS, Math.max(0, SLOTS - held), Math.max(0, held - SLOTS), 156)
+            List.of(sources),
+            SLOTS,
+            Math.max(0, SLOTS - held),
+            Math.max(0, held - SLOTS),
+            156,
+            true)
         .next();
   }
 
@@ -31,6 +36,11 @@ class PrefetchPlanTest {
   @Test
   void aBacklogGetsAllIdleSlotsEvenIfAnotherQueueHasUnusedPrefetch() {
     assertThat(next(backlog("a", 1, 0), empty("b", 9_936))).isEqualTo(new Grow("a", 9_936));
+  }
+
+  @Test
+  void theLastFewIdleSlotsAreFilledToo() {
+    assertThat(next(backlog("a", 1, 9_930))).isEqualTo(new Grow("a", 6));
   }
 
   @Test
