@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 /** A worker whose slots share consumers, and have virtual threads. */
 class LargeWorkerTest {
 
-  private static final int SLOTS = 1_200;
+  /** More than a quorum queue gives to a consumer without a prefetch. */
+  private static final int SLOTS = 2_200;
+
   private static final TaskRef<Boolean> WAIT = TaskRef.of("large.wait", Boolean.class);
 
   private final String uri = TestBroker.shared().uri();

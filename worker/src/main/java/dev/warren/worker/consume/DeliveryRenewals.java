@@ -60,6 +60,14 @@ public final class DeliveryRenewals {
    */
   private static final int MAX_MOVING = 32;
 
+  /**
+   * The consumers of this worker's queue must have room for all its tasks. A quorum queue would cut
+   * an unlimited prefetch to 2,000, and the further copies would run as those of a lost worker.
+   */
+  private static final int MAX_PREFETCH = 65_535;
+
+  private static final int CONSUMERS = 4;
+
   private final Semaphore moves = new Semaphore(MAX_MOVING);
   private final Broker broker;
   private final Duration after;
@@ -202,7 +210,10 @@ public final class DeliveryRenewals {
             broker.consuming().connection(),
             fresh -> {
               Topology.declareRunning(fresh, name, taskQueue);
-              fresh.basicConsume(name, false, new Arrivals(fresh));
+              fresh.basicQos(MAX_PREFETCH);
+              for (int i = 0; i < CONSUMERS; i++) {
+                fresh.basicConsume(name, false, new Arrivals(fresh));
+              }
             });
     channel.addShutdownListener(cause -> {
       expected.values().stream() // another worker receives and settles these copies
