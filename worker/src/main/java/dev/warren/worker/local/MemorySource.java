@@ -86,7 +86,9 @@ public final class MemorySource {
         .forEach(queue -> queue.workers.remove(this));
     now.forEach(queue -> queue.workers.addIfAbsent(this));
     turns = List.copyOf(now);
-    wake();
+    if (!now.isEmpty()) { // a stop would count that slot as a running task
+      wake();
+    }
   }
 
   int concurrency() {
