@@ -59,7 +59,7 @@ public final class ControlConsumer {
   /** Lets the first connection receive commands for a time, before anything else opens on it. */
   public void listenFirst(Duration time) {
     AtomicBoolean hasListened = new AtomicBoolean();
-    link.keepOpen(connection -> {
+    var _ = link.keepOpen(connection -> {
       Deadline end = Deadline.in(hasListened.getAndSet(true) ? Duration.ZERO : time);
       while (!end.hasPassed() && !Thread.currentThread().isInterrupted()) {
         LockSupport.parkNanos(end.leftNanos());

@@ -614,7 +614,7 @@ public final class Database {
         changed.add(items.get(i));
       }
     }
-    return changed;
+    return List.copyOf(changed);
   }
 
   /** MySQL counts a duplicate like a new row, but its transaction outlives a failed statement. */

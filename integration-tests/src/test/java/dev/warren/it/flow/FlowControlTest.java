@@ -85,7 +85,7 @@ class FlowControlTest {
     EmbeddedProducer engine =
         ProducerProcess.on(uri)
             .queue("tasks", 20)
-            .queue("spare", 20)
+            .set("warren.queues.spare.max-length", 20)
             .database(url, TestPostgres.USER, TestPostgres.PASSWORD)
             .set("warren.limits.crm.concurrent", 3)
             .set("warren.limits.declared.per-key.concurrent", 1)

@@ -131,7 +131,7 @@ class RemoteControlTest {
     assertThat(ask("nosuch").path("error").asString()).contains("nosuch");
     assertThat(ask("pool_grow", Map.of("n", "many")).path("error").asString()).contains("many");
     assertThat(ask("pool_grow", Map.of("n", List.of(1))).path("error").asString()).contains("'n'");
-    assertThat(ask("pool_grow", Map.of("n", 1_000)).path("error").asString()).contains("1000");
+    assertThat(ask("pool_grow", Map.of("n", 100_000)).path("error").asString()).contains("100000");
     assertThat(ask("pool_shrink").path("error").asString()).contains("slots");
     assertThat(ask("rate_limit", Map.of("task_name", "none", "rate_limit", "1/s")))
         .hasToString("{\"error\":\"unknown task\"}");
