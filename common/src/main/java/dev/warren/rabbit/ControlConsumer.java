@@ -59,12 +59,13 @@ public final class ControlConsumer {
   /** Lets the first connection receive commands for a time, before anything else opens on it. */
   public void listenFirst(Duration time) {
     AtomicBoolean hasListened = new AtomicBoolean();
-    var _ = link.keepOpen(connection -> {
-      Deadline end = Deadline.in(hasListened.getAndSet(true) ? Duration.ZERO : time);
-      while (!end.hasPassed() && !Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(end.leftNanos());
-      }
-    });
+    var _ =
+        link.keepOpen(connection -> {
+          Deadline end = Deadline.in(hasListened.getAndSet(true) ? Duration.ZERO : time);
+          while (!end.hasPassed() && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(end.leftNanos());
+          }
+        });
   }
 
   /** Stops consuming. Blocks for a call to the broker, and for as long as a socket is stuck. */

@@ -93,8 +93,9 @@ public final class Parameters {
   static ProblemException outOfRange(MethodParameter parameter) {
     String name = parameter.getParameter().getName();
     Min min = Objects.requireNonNull(parameter.getParameterAnnotation(Min.class));
-    Max max = Objects.requireNonNull(parameter.getParameterAnnotation(Max.class));
-    return invalid(name, "must be a number from %d to %d".formatted(min.value(), max.value()));
+    Max max = parameter.getParameterAnnotation(Max.class);
+    long highest = max == null ? Integer.MAX_VALUE : max.value();
+    return invalid(name, "must be a number from %d to %d".formatted(min.value(), highest));
   }
 
   /**
