@@ -168,7 +168,7 @@ public interface StoredTasks {
 
   /**
    * Cancels all unfinished tasks of a query that exist now. Blocks while the engine works on them,
-   * up to 1,000 a second. Needs the permission {@code bulk}.
+   * up to 10,000 a second. Needs the permission {@code bulk}.
    *
    * @throws IllegalArgumentException if the query names a page, which would not bound it
    * @throws WarrenException.OutcomeUnknownException if the engine falls silent, or makes no

@@ -55,7 +55,10 @@ public record BulkApi(BulkOperations operations, BulkLoop loop, Clock clock) {
       @Min(1)
           @Max(BulkOperation.HIGHEST_RATE)
           @ErrorDetail("must be a whole number from 1 to " + BulkOperation.HIGHEST_RATE)
-          @Schema(description = "tasks per second. Default: " + BulkRequest.DEFAULT_RATE)
+          @Schema(
+              description =
+                  "tasks per second. Default: the highest for a cancel, else "
+                      + BulkRequest.DEFAULT_RATE)
           @Nullable Integer rate,
       @Schema(description = "of a resume: drop this step and all later ones, and run them again")
           @Nullable String from,

@@ -1,6 +1,7 @@
 package dev.warren.engine.api;
 
 import dev.warren.RepairChoice;
+import dev.warren.engine.bulk.BulkOperation;
 import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilterReader;
@@ -43,8 +44,10 @@ record BulkRequest(
     if (choice != null && action != Action.RESUME) {
       throw RefusalException.invalid("action", "must be resume, if there is a from or a keep");
     }
+    // Tasks go on running until a cancel reaches them.
+    int rate = action == Action.CANCEL ? BulkOperation.HIGHEST_RATE : DEFAULT_RATE;
     return new BulkRequest(
-        action, filter, Objects.requireNonNullElse(body.rate(), DEFAULT_RATE), token, choice);
+        action, filter, Objects.requireNonNullElse(body.rate(), rate), token, choice);
   }
 
   /** The search as it was at a timestamp, to which its durations refer. */

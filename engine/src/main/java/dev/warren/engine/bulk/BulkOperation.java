@@ -34,7 +34,7 @@ public record BulkOperation(
       MOST_RUNNING + " bulk operations run or wait; stop one, or try again later";
 
   /** In tasks per second. */
-  public static final int HIGHEST_RATE = 1000;
+  public static final int HIGHEST_RATE = 10_000;
 
   /** An operation that has handled no task yet. */
   public static BulkOperation begun(UUID id, Order order, Matches matches, Instant now) {

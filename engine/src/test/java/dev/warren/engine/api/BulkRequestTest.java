@@ -32,6 +32,11 @@ class BulkRequestTest {
     assertThat(request).isEqualTo(new BulkRequest(Action.RETRY, "state:failed", 100, null, null));
   }
 
+  @Test
+  void aCancelStopsTheTasksOfALargeWorkerWithinSeconds() {
+    assertThat(read("{'action':'cancel','filter':'mail','dryRun':true}").rate()).isEqualTo(10_000);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -45,7 +50,7 @@ class BulkRequestTest {
           {'action':'delete','all':true,'dryRun':true}                      | invalid-parameter
           {'action':'drop','filter':'mail','dryRun':true}                   | invalid-parameter
           {'action':'cancel','filter':'mail','dryRun':true,'rate':0}        | invalid-parameter
-          {'action':'cancel','filter':'mail','dryRun':true,'rate':1001}     | invalid-parameter
+          {'action':'cancel','filter':'mail','dryRun':true,'rate':10001}    | invalid-parameter
           {'action':'cancel','filter':'mail','dryRun':'yes'}                | invalid-parameter
           {'action':'cancel','filter':'nothing:1','dryRun':true}            | invalid-parameter
           """)
