@@ -53,7 +53,10 @@ public final class BulkCommands {
     @Option(names = "--all", description = "All tasks, in place of a search")
     private boolean all;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Tasks per second. Default: 100; cancel: 10000")
+    @Option(
+        names = "--rate",
+        paramLabel = "N",
+        description = "Tasks per second. Default: 100; cancel: 10000")
     private @Nullable Integer rate;
 
     @Option(names = "--dry-run", description = "Only count the tasks, and show some")
