@@ -164,6 +164,10 @@ final class SlotNumbers {
     return Math.max(1, slots - spare);
   }
 
+  synchronized int spare() {
+    return spare;
+  }
+
   synchronized void setSpare(int count) {
     spare = count;
   }

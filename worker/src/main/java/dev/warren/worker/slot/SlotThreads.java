@@ -163,6 +163,10 @@ public final class SlotThreads {
     numbers.setSpare(count);
   }
 
+  int spare() {
+    return numbers.spare();
+  }
+
   /** As {@link SlotNumbers#regular}. */
   public int regular() {
     return numbers.regular();

@@ -124,7 +124,7 @@ public final class Slots {
    */
   public synchronized int resize(int more) {
     long count = (long) threads.count() + more;
-    if (count < 1 || count > 2L * WorkerProperties.MAX_SLOTS) { // each may have a spare one
+    if (count < 1 || count - threads.spare() > WorkerProperties.MAX_SLOTS) {
       throw new IllegalArgumentException(
           "this worker can have 1 to %d slots; it has %d"
               .formatted(WorkerProperties.MAX_SLOTS, threads.count()));
