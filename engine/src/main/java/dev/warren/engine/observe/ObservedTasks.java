@@ -29,8 +29,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 
@@ -95,35 +99,49 @@ public final class ObservedTasks implements OldRows {
    * Adds what new events say, and counts the changes for the charts. Tasks that a producer has
    * submitted are ignored.
    *
-   * @param tasks each task once
+   * @param events applied one by one, in the order of their times, because the stored task decides
+   *     which of them belong to a new run
    * @param skipped what was known before about tasks that are not stored
    * @param isWanted whether to store a task that is not stored yet
    * @return the tasks that were not wanted
    */
   public List<ObservedTask> add(
-      Collection<ObservedTask> tasks,
+      Collection<ObservedTask> events,
       Map<UUID, ObservedTask> skipped,
       Predicate<ObservedTask> isWanted) {
-    List<ObservedTask> sorted =
-        tasks.stream().sorted(Comparator.comparing(ObservedTask::id)).toList(); // no deadlocks
+    Map<UUID, List<ObservedTask>> sorted = // by id, so no deadlocks
+        events.stream()
+            .sorted(Comparator.comparing(event -> event.step().at()))
+            .collect(Collectors.groupingBy(ObservedTask::id, TreeMap::new, Collectors.toList()));
     return database.write(() -> addSorted(sorted, skipped, isWanted));
   }
 
   private List<ObservedTask> addSorted(
-      List<ObservedTask> tasks, Map<UUID, ObservedTask> skipped, Predicate<ObservedTask> isWanted) {
-    Set<UUID> submitted = submittedHere(tasks);
-    Map<UUID, ObservedTask> known = known(tasks);
+      Map<UUID, List<ObservedTask>> events,
+      Map<UUID, ObservedTask> skipped,
+      Predicate<ObservedTask> isWanted) {
+    List<UUID> ids = List.copyOf(events.keySet());
+    Set<UUID> submitted = submittedHere(ids);
+    Map<UUID, ObservedTask> known = known(ids);
     List<ObservedTask> fresh = new ArrayList<>();
     List<ObservedTask> changed = new ArrayList<>();
     List<ObservedTask> unwanted = new ArrayList<>();
     List<CountedTask> counted = new ArrayList<>();
-    for (ObservedTask task : tasks) {
-      ObservedTask before = known.get(task.id());
+    for (Map.Entry<UUID, List<ObservedTask>> ofOne : events.entrySet()) {
+      UUID id = ofOne.getKey();
+      ObservedTask before = known.get(id);
+      ObservedTask task =
+          Stream.of(
+                  Stream.ofNullable(before),
+                  Stream.ofNullable(skipped.get(id)),
+                  ofOne.getValue().stream())
+              .flatMap(Function.identity())
+              .reduce(ObservedTask::merge)
+              .orElseThrow();
       if (before != null) {
-        ObservedTask merged = before.merge(task);
-        if (!merged.equals(before)) {
-          changed.add(merged);
-          counted.addAll(CountedTask.observed(before, merged));
+        if (!task.equals(before)) {
+          changed.add(task);
+          counted.addAll(CountedTask.observed(before, task));
         }
       } else if (!submitted.contains(StoreIds.inStore(task.id()))) {
         (isWanted.test(task) ? fresh : unwanted).add(task);
@@ -140,15 +158,15 @@ public final class ObservedTasks implements OldRows {
     return unwanted;
   }
 
-  private Set<UUID> submittedHere(List<ObservedTask> tasks) {
-    List<UUID> ids = tasks.stream().map(one -> StoreIds.inStore(one.id())).toList();
-    return new HashSet<>(new TaskReads(database).existing(ids));
+  private Set<UUID> submittedHere(List<UUID> ids) {
+    return new HashSet<>(
+        new TaskReads(database).existing(ids.stream().map(StoreIds::inStore).toList()));
   }
 
-  private Map<UUID, ObservedTask> known(List<ObservedTask> tasks) {
+  private Map<UUID, ObservedTask> known(List<UUID> ids) {
     return database
         .sql("select * from observed_task where id = any(:ids) order by id for update")
-        .param("ids", SqlValues.ids(tasks.stream().map(ObservedTask::id).toList()))
+        .param("ids", SqlValues.ids(ids))
         .query(TaskRows.mapBy("id", UUID.class, ObservedRows::task));
   }
 

@@ -11,10 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,12 +95,9 @@ public final class Observer {
    * @throws StoreUnavailableException if the database does not answer: call this again
    */
   synchronized void add(List<ObservedTask> events) {
-    Map<UUID, ObservedTask> tasks = new TreeMap<>();
-    events.forEach(event -> tasks.merge(event.id(), event, ObservedTask::merge));
-    tasks.replaceAll((id, task) -> skipped.containsKey(id) ? skipped.get(id).merge(task) : task);
     List<ObservedTask> unwanted;
     try {
-      unwanted = store.add(tasks.values(), skipped, this::isWanted);
+      unwanted = store.add(events, skipped, this::isWanted);
     } catch (StoreUnavailableException e) {
       throw e;
     } catch (RuntimeException e) { // would fail each time
@@ -108,14 +105,15 @@ public final class Observer {
       dropped.addAndGet(events.size());
       return;
     }
+    Set<UUID> stored = events.stream().map(ObservedTask::id).collect(Collectors.toSet());
     for (ObservedTask task : unwanted) {
+      stored.remove(task.id());
       ObservedTask before = skipped.put(task.id(), brief(task));
       if (isMissing(task) && (before == null || !isMissing(before))) {
         drop();
       }
     }
-    unwanted.forEach(task -> tasks.remove(task.id()));
-    skipped.keySet().removeAll(tasks.keySet());
+    skipped.keySet().removeAll(stored);
   }
 
   /** Whether no later event can store the task. Its name may still come. */

@@ -183,6 +183,19 @@ public abstract class ObserverContract {
   }
 
   @Test
+  void aLateEventOfAnEarlierRunDoesNotHideTheRunThatArrivesWithIt() {
+    UUID id = UUID.randomUUID();
+    Observer observer = observer(10);
+
+    add(observer, List.of(received(id, 20), failed(id, 18)));
+    add(
+        observer,
+        List.of(received(id, 9), event(id, "sent", 21, Map.of("name", "p.a")), succeeded(id, 7)));
+
+    assertThat(store.find(id).orElseThrow().state()).isEqualTo(TaskState.SUCCEEDED);
+  }
+
+  @Test
   void aProbeOfTheSearchForLostTasksIsNoTask() {
     UUID probe = UUID.randomUUID();
     UUID real = UUID.randomUUID();
