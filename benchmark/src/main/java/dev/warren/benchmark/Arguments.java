@@ -30,6 +30,13 @@ record Arguments(Map<String, String> values) {
     return new Arguments(values);
   }
 
+  /** Returns a copy in which one argument has this value. */
+  Arguments with(String name, String value) {
+    Map<String, String> changed = new LinkedHashMap<>(values);
+    changed.put(name, value);
+    return new Arguments(changed);
+  }
+
   @Nullable String text(String name) {
     return values.get(name);
   }

@@ -19,7 +19,7 @@ public final class Benchmark {
       Map.of(
           NothingWorker.ROLE, NothingWorker.class,
           SpringRelay.ROLE, SpringRelay.class,
-          DbSchedulerServer.ROLE, DbSchedulerServer.class);
+          JobsController.ROLE, JobsController.class);
 
   private Benchmark() {}
 
@@ -50,6 +50,7 @@ public final class Benchmark {
               arguments.broker(),
               arguments.text("queue", "raw"),
               arguments.text("type", "classic"));
+      case FloorWorker.ROLE -> FloorWorker.run(arguments);
       case "throughput" -> new ThroughputBenchmark(arguments).run();
       case "flow" -> FlowBenchmark.run(arguments);
       case "pool" -> PoolBenchmark.run(arguments);

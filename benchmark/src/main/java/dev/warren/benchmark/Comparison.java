@@ -3,11 +3,13 @@ package dev.warren.benchmark;
 import static dev.warren.benchmark.Side.APP;
 import static dev.warren.benchmark.Side.DBOS;
 import static dev.warren.benchmark.Side.DB_SCHEDULER;
+import static dev.warren.benchmark.Side.DB_SCHEDULER_REST;
 import static dev.warren.benchmark.Side.FLOOR;
 import static dev.warren.benchmark.Side.FLOOR_BROKER;
 import static dev.warren.benchmark.Side.JAVA;
 import static dev.warren.benchmark.Side.ONE;
 import static dev.warren.benchmark.Side.REST;
+import static dev.warren.benchmark.Side.REST_QUORUM;
 
 import dev.warren.time.Deadline;
 import java.io.IOException;
@@ -32,7 +34,9 @@ final class Comparison {
       "cold,enqueue,rest,steps,transaction,batch,busy,paced,cold-delay,instances,direct,map";
   private static final List<String> WARMED_TOGETHER =
       List.of("enqueue", "rest", "steps", "transaction", "batch");
+  private static final String LOADS = "10kB,100kB,far,quorum,200";
   private static final int CALLERS = 32;
+  private static final int MANY_CALLERS = 200;
   private static final int BATCH_PER_SECOND = 5000;
 
   /** Lets a side that was frozen renew its lease and run its overdue timers. */
@@ -103,8 +107,8 @@ final class Comparison {
       case "cold-delay" -> cold(", with delay", "CALLS+DELAY", DB_SCHEDULER, ONE, APP);
       case "enqueue" ->
           speed("`enqueue`", 1, calls(""), DB_SCHEDULER, ONE, APP, JAVA, FLOOR, FLOOR_BROKER);
-      case "rest" -> speed("over REST", 1, calls(""), Side.DB_SCHEDULER_REST, REST);
-
+      case "rest" -> speed("over REST", 1, calls(""), DB_SCHEDULER_REST, REST, Side.FLOOR_REST);
+      case "untuned" -> untuned();
       case "steps" ->
           speed("three steps", 0.5, calls("+STEPS"), DBOS, ONE, APP, FLOOR, FLOOR_BROKER);
       case "transaction" ->
@@ -149,7 +153,38 @@ final class Comparison {
       case "rabbitmq" -> besideEarlierBuild();
       default ->
           throw new IllegalArgumentException(
-              "no table " + name + "; choose h2, rabbitmq, or from " + TABLES);
+              "no table " + name + "; choose untuned, h2, rabbitmq, or from " + TABLES);
+    }
+  }
+
+  /** Measures variants of the table {@code rest}. Only the quorum queue needs JVMs of its own. */
+  private void untuned() throws IOException {
+    record Variant(String title, List<Order> orders, Side warren) {}
+    List<Order> crowd =
+        List.of(
+            new Order("CALLS", MANY_CALLERS, window),
+            new Order("WAITING", MANY_CALLERS, window.dividedBy(2)));
+    List<Variant> variants =
+        arguments.list("loads", LOADS).stream()
+            .map(load ->
+                switch (load) {
+                  case "10kB" -> new Variant("arguments of 10 kB", calls("+ARGUMENT_10_KB"), REST);
+                  case "100kB" ->
+                      new Variant("arguments of 100 kB", calls("+ARGUMENT_100_KB"), REST);
+                  case "far" -> new Variant("a database 1 ms away", calls("+DELAY"), REST);
+                  case "quorum" -> new Variant("a quorum queue", calls(""), REST_QUORUM);
+                  case "200" -> new Variant("200 callers, also for p50", crowd, REST);
+                  default ->
+                      throw new IllegalArgumentException(
+                          "no load " + load + "; choose from " + LOADS);
+                })
+            .toList();
+    Stream<Side> sides =
+        Stream.concat(Stream.of(DB_SCHEDULER_REST), variants.stream().map(Variant::warren));
+    warmUp(0.8, calls(""), sides.distinct().toArray(Side[]::new));
+    for (Variant variant : variants) {
+      speed(variant.title, 0.15, variant.orders, DB_SCHEDULER_REST, variant.warren);
+      measurePending();
     }
   }
 
@@ -258,7 +293,7 @@ final class Comparison {
       for (Tables.Row row : rows) {
         RunningSides.Turn turn =
             program -> {
-              if (running.freezes() && List.of(APP, JAVA, REST).contains(row.side())) {
+              if (running.freezes() && List.of(APP, JAVA, REST, REST_QUORUM).contains(row.side())) {
                 Thread.sleep(AFTER_THAW.toMillis());
               }
               if (program.isStored()) {

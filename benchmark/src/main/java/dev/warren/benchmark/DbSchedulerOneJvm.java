@@ -115,23 +115,28 @@ final class DbSchedulerOneJvm implements StoredLoad.Jobs {
       tuning = tuning(way);
       scheduler = start();
     }
-    vacuumAndAnalyse(jdbc);
+    vacuumAndAnalyse();
   }
 
   /** With the statistics of an empty table, PostgreSQL would scan all dead rows for each task. */
-  static void vacuumAndAnalyse(JdbcTemplate jdbc) {
+  private void vacuumAndAnalyse() {
     jdbc.execute("vacuum scheduled_tasks");
     CompletableFuture.delayedExecutor(ANALYSE_AFTER_MILLIS, TimeUnit.MILLISECONDS)
         .execute(() -> jdbc.execute("analyze scheduled_tasks"));
   }
 
-  private TaskInstance<String> next() {
-    return task.instance(String.valueOf(ids.incrementAndGet()), WarrenCaller.ARGUMENT);
+  private TaskInstance<String> next(String argument) {
+    return task.instance(String.valueOf(ids.incrementAndGet()), argument);
   }
 
   @Override
   public Callable<long[]> submit(Set<Way> way) {
-    TaskInstance<String> one = next();
+    return submit(way, WarrenCaller.ARGUMENT);
+  }
+
+  @Override
+  public Callable<long[]> submit(Set<Way> way, String argument) {
+    TaskInstance<String> one = next(argument);
     CompletableFuture<long[]> end = new CompletableFuture<>();
     if (Way.waits(way)) {
       awaited.put(one.getId(), end);
@@ -149,7 +154,9 @@ final class DbSchedulerOneJvm implements StoredLoad.Jobs {
   public void submitAll(int tasks) {
     for (int left = tasks; left > 0; left -= BATCH) {
       scheduler.scheduleBatch(
-          Stream.<TaskInstance<?>>generate(this::next).limit(Math.min(left, BATCH)).toList(),
+          Stream.<TaskInstance<?>>generate(() -> next(WarrenCaller.ARGUMENT))
+              .limit(Math.min(left, BATCH))
+              .toList(),
           Instant.now());
     }
   }

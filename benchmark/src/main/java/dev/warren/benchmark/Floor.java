@@ -3,6 +3,7 @@ package dev.warren.benchmark;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.Delivery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -19,11 +20,13 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -35,10 +38,12 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <p>Without a broker, a task that finds a free slot is inserted as started, and any other is
  * claimed later. With one, each task is a persistent message, which is acknowledged after the
- * commit of its end.
+ * commit of its end. A {@link FloorWorker} replies instead, and its reply is acknowledged then.
  */
 final class Floor implements StoredLoad.Jobs {
-  private static final int SLOTS = 32;
+  static final int SLOTS = 32;
+  static final String UNFINISHED = "select 1 from task where state in ('QUEUED', 'STARTED')";
+
   private static final JsonMapper JSON = JsonMapper.shared();
 
   private static final String INSERT =
@@ -76,22 +81,36 @@ final class Floor implements StoredLoad.Jobs {
   private final Writer steps;
   private final Writer ends;
   private final @Nullable Channel out;
-  private final @Nullable Channel in;
-
-  // Only the thread that writes ends uses these two.
-  private final Set<Long> endedTags = new HashSet<>();
-  private long acknowledged;
+  private final @Nullable Inbox in;
 
   private volatile List<String> stepNames = List.of(); // written between rounds
 
-  /** A row of a statement. The tag is that of the task's delivery. */
-  private record Row(UUID id, String value, boolean eager, long tag) {}
+  /** Where tasks run. */
+  enum Mode {
+    /** In this JVM, without a broker. */
+    EMBEDDED,
+    /** In this JVM, behind the broker. */
+    BROKER,
+    /** In a {@link FloorWorker}. */
+    SEPARATE_WORKER
+  }
+
+  /** A row of a statement. The tag is that of the delivery which has brought it. */
+  record Row(UUID id, String value, boolean eager, long tag) {
+    static Row of(Delivery task) {
+      return new Row(
+          UUID.fromString(task.getProperties().getCorrelationId()),
+          new String(task.getBody(), StandardCharsets.UTF_8),
+          false,
+          task.getEnvelope().getDeliveryTag());
+    }
+  }
 
   private interface AfterCommit {
     void accept(List<Row> rows) throws IOException;
   }
 
-  Floor(Arguments arguments, DataSource database) throws Exception {
+  Floor(Arguments arguments, DataSource database, Mode mode) throws Exception {
     queue = arguments.text("store", "");
     for (String table : List.of("task", "task_content", "task_step")) {
       new JdbcTemplate(database)
@@ -103,28 +122,38 @@ final class Floor implements StoredLoad.Jobs {
     claims = new Writer(database, CLAIM, rows -> {});
     steps = new Writer(database, STEP, rows -> {});
     ends = new Writer(database, END, this::ended);
-    if (Boolean.parseBoolean(arguments.text("embedded"))) {
+    if (mode == Mode.EMBEDDED) {
       out = null;
       in = null;
       return;
     }
+    out = publisher(arguments, queue);
+    if (mode == Mode.BROKER) {
+      in = new Inbox(arguments, queue, slots);
+      in.consume(task -> run(Row.of(task)));
+    } else {
+      in = new Inbox(arguments, FloorWorker.replyQueue(queue), slots);
+      in.consume(reply -> {
+        var _ =
+            ends.addAll(FloorWorker.parse(reply.getBody(), reply.getEnvelope().getDeliveryTag()));
+      });
+    }
+  }
+
+  /** Declares a queue, and returns a channel with confirms on a new connection. */
+  static Channel publisher(Arguments arguments, String queue) throws Exception {
+    Channel channel = connect(arguments, queue);
+    channel.confirmSelect();
+    return channel;
+  }
+
+  private static Channel connect(Arguments arguments, String queue) throws Exception {
     ConnectionFactory factory = new ConnectionFactory();
     factory.setUri(arguments.broker());
     factory.setRequestedHeartbeat(0);
-    out = factory.newConnection().createChannel();
-    out.queueDeclare(queue, true, false, false, Map.of());
-    out.confirmSelect();
-    in = factory.newConnection().createChannel();
-    in.basicQos(1000);
-    in.basicConsume(
-        queue,
-        (consumer, message) -> {
-          UUID id = UUID.fromString(message.getProperties().getCorrelationId());
-          String body = new String(message.getBody(), StandardCharsets.UTF_8);
-          slots.execute(
-              () -> run(new Row(id, body, false, message.getEnvelope().getDeliveryTag())));
-        },
-        consumer -> {});
+    Channel channel = factory.newConnection().createChannel();
+    channel.queueDeclare(queue, true, false, false, Map.of());
+    return channel;
   }
 
   @Override
@@ -134,13 +163,16 @@ final class Floor implements StoredLoad.Jobs {
 
   @Override
   public Callable<long[]> submit(Set<Way> way) {
+    return submit(way, WarrenCaller.ARGUMENT);
+  }
+
+  @Override
+  public Callable<long[]> submit(Set<Way> way, String argument) {
     UUID id = new UUID(ids.incrementAndGet(), 1);
     CompletableFuture<String> result = new CompletableFuture<>();
     results.put(id, result);
-    boolean eager = active.incrementAndGet() <= SLOTS && out == null;
-    inserts
-        .add(new Row(id, JSON.writeValueAsString(List.of(WarrenCaller.ARGUMENT)), eager, 0))
-        .join();
+    boolean eager = out == null && active.incrementAndGet() <= SLOTS;
+    inserts.add(new Row(id, JSON.writeValueAsString(List.of(argument)), eager, 0)).join();
     return () -> JSON.readValue(result.get(1, TimeUnit.MINUTES), long[].class);
   }
 
@@ -163,38 +195,75 @@ final class Floor implements StoredLoad.Jobs {
     if (!task.eager && (in == null || !stepNames.isEmpty())) {
       claims.add(new Row(task.id, "{}", false, 0)).join();
     }
+    Row end =
+        execute(
+            task,
+            () -> stepNames.forEach(name -> steps.add(new Row(task.id, name, false, 0)).join()));
+    if (out == null) {
+      active.decrementAndGet();
+    }
+    var _ = ends.add(end);
+  }
+
+  /** Parses a task's arguments, runs its body, and returns the row of its result. */
+  static Row execute(Row task, Runnable body) {
     JSON.readValue(task.value, String[].class);
     long began = NothingWorker.nanosSince1970();
-    for (String name : stepNames) {
-      steps.add(new Row(task.id, name, false, 0)).join();
-    }
+    body.run();
     String result = JSON.writeValueAsString(new long[] {began, NothingWorker.nanosSince1970()});
-    active.decrementAndGet();
-    var _ = ends.add(new Row(task.id, result, false, task.tag));
+    return new Row(task.id, result, false, task.tag);
   }
 
   private void ended(List<Row> rows) throws IOException {
     rows.forEach(row -> Objects.requireNonNull(results.remove(row.id)).complete(row.value));
     if (in != null) {
+      in.acknowledge(rows);
+    }
+  }
+
+  @Override
+  public String unfinished() {
+    return UNFINISHED;
+  }
+
+  @Override
+  public void close() {
+    slots.shutdownNow();
+  }
+
+  /** Consumes a queue, and acknowledges many deliveries with one frame. */
+  static final class Inbox {
+    private final Channel channel;
+    private final String queue;
+    private final Executor handlers;
+
+    // One thread at a time acknowledges, and only it uses these two.
+    private final Set<Long> endedTags = new HashSet<>();
+    private long acknowledged;
+
+    Inbox(Arguments arguments, String queue, Executor handlers) throws Exception {
+      this.channel = connect(arguments, queue);
+      this.queue = queue;
+      this.handlers = handlers;
+    }
+
+    void consume(Consumer<Delivery> handler) throws IOException {
+      channel.basicQos(1000);
+      channel.basicConsume(
+          queue, (_, message) -> handlers.execute(() -> handler.accept(message)), _ -> {});
+    }
+
+    /** Acknowledges the deliveries of these rows, as far as no earlier one is open. */
+    void acknowledge(List<Row> rows) throws IOException {
       rows.forEach(row -> endedTags.add(row.tag));
       long before = acknowledged;
       while (endedTags.remove(acknowledged + 1)) {
         acknowledged++;
       }
       if (acknowledged > before) {
-        in.basicAck(acknowledged, true);
+        channel.basicAck(acknowledged, true);
       }
     }
-  }
-
-  @Override
-  public String unfinished() {
-    return "select 1 from task where state in ('QUEUED', 'STARTED')";
-  }
-
-  @Override
-  public void close() {
-    slots.shutdownNow();
   }
 
   /**
@@ -225,9 +294,14 @@ final class Floor implements StoredLoad.Jobs {
     }
 
     CompletableFuture<Boolean> add(Row row) {
+      return addAll(List.of(row));
+    }
+
+    /** Adds rows to one commit. */
+    CompletableFuture<Boolean> addAll(List<Row> rows) {
       CompletableFuture<Boolean> commit;
       synchronized (this) {
-        waiting.add(row);
+        waiting.addAll(rows);
         commit = nextCommit;
         if (isBusy) {
           return commit;

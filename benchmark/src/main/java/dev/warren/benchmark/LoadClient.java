@@ -40,9 +40,18 @@ final class LoadClient {
       case "rest-group" -> new RestGroupLoad(arguments.text("address", ""));
       case StoredLoad.WARREN -> new StoredLoad(arguments, WarrenJobs::new);
       case "db-scheduler" -> new StoredLoad(arguments, DbSchedulerOneJvm::new);
-      case "db-scheduler-rest" -> new StoredLoad(arguments, DbSchedulerServer::client);
+      case "db-scheduler-rest" ->
+          new StoredLoad(
+              arguments, (_, _) -> JobsController.client(arguments, DbSchedulerOneJvm.UNFINISHED));
+      case "floor-rest" ->
+          new StoredLoad(arguments, (_, _) -> JobsController.client(arguments, Floor.UNFINISHED));
       case "dbos" -> new StoredLoad(arguments, DbosJobs::new);
-      case "floor" -> new StoredLoad(arguments, Floor::new);
+      case "floor" ->
+          new StoredLoad(
+              arguments, (_, database) -> new Floor(arguments, database, Floor.Mode.EMBEDDED));
+      case "floor-broker" ->
+          new StoredLoad(
+              arguments, (_, database) -> new Floor(arguments, database, Floor.Mode.BROKER));
       case DurableLoad.WARREN -> new DurableLoad(arguments);
       case "tuned" -> new CallLoad(new RawRelay.Client(broker));
       case "warren-plain" -> new CallLoad(new WarrenCaller(broker, false));

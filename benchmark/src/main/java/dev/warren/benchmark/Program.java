@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -17,6 +18,8 @@ final class Program {
 
   /** What a round may take beyond its time. */
   private static final Duration GRACE = Duration.ofSeconds(45);
+
+  private static final Path DELAY_SWITCH = RunFolder.resolve("delay");
 
   private final Arguments arguments;
   private final Path log;
@@ -35,7 +38,9 @@ final class Program {
    * @param like the schema whose tables a floor copies
    */
   Program(Arguments arguments, Side side, String name, String like) throws Exception {
-    this.arguments = arguments;
+    this.arguments =
+        arguments.with(
+            "postgres", DelayedSockets.url(arguments.text("postgres", ""), DELAY_SWITCH));
     this.log = RunFolder.resolve(name + ".log");
     this.name = name;
     try {
@@ -57,22 +62,17 @@ final class Program {
     int slots = arguments.number("slots", 32);
     return switch (side) {
       case DB_SCHEDULER, DBOS -> oneJvm(plain, side.option());
-      case DB_SCHEDULER_REST -> {
-        Server server =
+      case DB_SCHEDULER_REST -> behindController(side, like);
+      case FLOOR_REST -> {
+        Path workerLog = RunFolder.resolve(name + "-worker.log");
+        started.add(
             Server.start(
-                RunFolder.resolve(name + "-server.log"),
-                build.benchmark(DbSchedulerServer.ROLE),
-                Map.of(
-                    Server.BROKER,
-                    arguments.broker(),
-                    "warren.worker.enabled",
-                    "false",
-                    "postgres",
-                    arguments.text("postgres", ""),
-                    "store",
-                    name));
-        started.add(server.process());
-        yield oneJvm(plain, side.option(), "--address=" + server.awaitAnswer("/").address());
+                    workerLog,
+                    Workers.JAVA,
+                    build.benchmark(FloorWorker.ROLE),
+                    Map.of("store", name))
+                .process());
+        yield behindController(side, like);
       }
       case ALONE, THREE -> {
         int instances = side == Side.THREE ? 3 : 1;
@@ -86,8 +86,7 @@ final class Program {
         }
         yield oneJvm(whole, StoredLoad.WARREN, options);
       }
-      case FLOOR, FLOOR_BROKER ->
-          oneJvm(plain, "floor", "--like=" + like, "--embedded=" + (side == Side.FLOOR));
+      case FLOOR, FLOOR_BROKER -> oneJvm(plain, side.option(), "--like=" + like);
       case ONE, APP, APP_BEFORE ->
           oneJvm(whole, StoredLoad.WARREN, "--slots=" + slots, "--embedded=" + (side == Side.ONE));
       case H2, H2_BEFORE ->
@@ -97,10 +96,18 @@ final class Program {
               "--slots=" + slots,
               "--embedded=true",
               "--h2=jdbc:h2:" + RunFolder.resolve(name) + ";WRITE_DELAY=0");
-      case JAVA, REST, JAVA_BEFORE, REST_BEFORE -> {
+      case JAVA, REST, REST_QUORUM, JAVA_BEFORE, REST_BEFORE -> {
         StoredStack stack = new StoredStack(arguments, build, name);
-        started.add(stack.addWorker(slots).process());
-        started.add(stack.addEngine(Map.of("warren.producer.allow-clients", "limits")).process());
+        Map<String, String> settings = new HashMap<>();
+        if (side == Side.REST_QUORUM) {
+          settings.put("warren.queues." + StoredStack.queue(name) + ".type", "quorum");
+        }
+        started.add(stack.addWorker(slots, settings).process());
+        settings.put("warren.producer.allow-clients", "limits");
+        started.add(
+            stack
+                .addEngine(settings, DelayedSockets.export(RunFolder.resolve("classes")))
+                .process());
         yield stack.addClient(StoredLoad.WARREN);
       }
       case RELAY -> direct(Workers.Kind.TUNED, "tuned");
@@ -114,17 +121,32 @@ final class Program {
     };
   }
 
+  private RemoteClient behindController(Side side, String like) throws Exception {
+    Map<String, String> settings =
+        Map.ofEntries(
+            Map.entry(Server.BROKER, arguments.broker()),
+            Map.entry("warren.worker.enabled", "false"),
+            Map.entry("postgres", arguments.text("postgres", "")),
+            Map.entry("store", name),
+            Map.entry("side", side.option()),
+            Map.entry("like", like));
+    Build build = arguments.build();
+    Server server =
+        Server.start(
+            RunFolder.resolve(name + "-server.log"),
+            build.benchmark(JobsController.ROLE),
+            settings);
+    started.add(server.process());
+    return oneJvm(
+        build.benchmark(LoadClient.ROLE),
+        side.option(),
+        "--address=" + server.awaitAnswer("/").address());
+  }
+
   private RemoteClient oneJvm(List<String> program, String kind, String... more)
       throws IOException {
     List<String> options = new ArrayList<>(List.of(more));
     arguments.values().forEach((option, value) -> options.add("--" + option + "=" + value));
-    String url = arguments.text("postgres", "");
-    options.add(
-        "--postgres="
-            + url
-            + (url.contains("?") ? "&" : "?")
-            + "socketFactory="
-            + DelayedSockets.class.getName());
     options.add("--store=" + name);
     return RemoteClient.java(
         program, RunFolder.resolve(name + "-" + started.size() + ".log"), kind, options);
@@ -152,6 +174,7 @@ final class Program {
 
   /** Runs a round. Direct tasks have no ways. */
   RemoteClient.Round round(String way, int size, Duration time) throws Exception {
+    DelayedSockets.turn(DELAY_SWITCH, way.contains(Way.DELAY.name()));
     FutureTask<RemoteClient.Round> round =
         new FutureTask<>(() -> client.round(queue == null ? way : queue, size, time));
     new Thread(round).start();

@@ -8,6 +8,8 @@ import java.io.UncheckedIOException;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
+import java.util.Base64;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
@@ -21,10 +23,9 @@ final class RestJobs {
 
   private static final Pattern RESULT = Pattern.compile("\"result\":\\[(\\d+),(\\d+)]");
 
-  private static final byte[] BODY =
-      "{\"task\":\"%s\",\"args\":[\"%s\"]}"
-          .formatted(NothingWorker.TIMED.name(), WarrenCaller.ARGUMENT)
-          .getBytes(UTF_8);
+  private static final byte[] BODY = body(WarrenCaller.ARGUMENT);
+  private static final byte[] BODY_10_KB = body(randomText(10_000));
+  private static final byte[] BODY_100_KB = body(randomText(100_000));
 
   private final URI tasks;
 
@@ -35,7 +36,7 @@ final class RestJobs {
 
   /** See {@link StoredLoad.Jobs#submit}. */
   Callable<long[]> submit(Set<Way> way) {
-    String answer = post(Way.waits(way) ? URI.create(tasks + "?wait=30s") : tasks);
+    String answer = post(Way.waits(way) ? URI.create(tasks + "?wait=30s") : tasks, body(way));
     return () -> {
       Matcher result = RESULT.matcher(answer);
       if (!result.find()) {
@@ -45,14 +46,34 @@ final class RestJobs {
     };
   }
 
+  private static byte[] body(Set<Way> way) {
+    if (way.contains(Way.ARGUMENT_100_KB)) {
+      return BODY_100_KB;
+    }
+    return way.contains(Way.ARGUMENT_10_KB) ? BODY_10_KB : BODY;
+  }
+
+  private static byte[] body(String argument) {
+    return "{\"task\":\"%s\",\"args\":[\"%s\"]}"
+        .formatted(NothingWorker.TIMED.name(), argument)
+        .getBytes(UTF_8);
+  }
+
+  /** Returns text that PostgreSQL cannot compress, the same in every process. */
+  private static String randomText(int length) {
+    byte[] bytes = new byte[length];
+    new Random(length).nextBytes(bytes);
+    return Base64.getUrlEncoder().encodeToString(bytes).substring(0, length);
+  }
+
   /** By the JDK's older client, which takes less of the processors that the servers need. */
-  private static String post(URI address) {
+  private static String post(URI address, byte[] json) {
     try {
       URLConnection request = address.toURL().openConnection(Proxy.NO_PROXY);
       request.setDoOutput(true);
       request.setRequestProperty("Content-Type", "application/json");
       request.setRequestProperty("Accept", "application/json");
-      request.getOutputStream().write(BODY);
+      request.getOutputStream().write(json);
       try (InputStream body = request.getInputStream()) { // throws at a status of 400 or more
         return new String(body.readAllBytes(), UTF_8);
       }

@@ -64,7 +64,12 @@ final class RunningSides {
   private Program program(Side side) throws Exception {
     Program program = programs.get(side);
     if (program == null) {
-      String like = side == Side.FLOOR || side == Side.FLOOR_BROKER ? program(Side.ONE).name() : "";
+      String like =
+          switch (side) {
+            case FLOOR, FLOOR_BROKER -> program(Side.ONE).name();
+            case FLOOR_REST -> program(Side.JAVA).name();
+            default -> "";
+          };
       String name = side.name().toLowerCase(Locale.ROOT) + "_" + Instant.now().getEpochSecond();
       program = new Program(arguments, side, name, like);
       programs.put(side, program);

@@ -12,10 +12,12 @@ enum Side {
   JAVA("Warren, three JVMs, from Java", 1.3),
   /** Shares the processes of {@link #JAVA}. */
   REST("Warren, three JVMs, over REST", 1.3),
+  REST_QUORUM("Warren, three JVMs, over REST", 1.3),
   ALONE("one instance", 1),
   THREE("Warren, three instances", 1),
   FLOOR("floor, one process", 0.2),
   FLOOR_BROKER("floor on RabbitMQ", 0.2),
+  FLOOR_REST("floor, three JVMs, over REST", 0.7),
   RELAY("tuned AMQP client", 0.4),
   PYTHON("CPython's pool", 0),
   DIRECT("Warren", 1),
@@ -48,7 +50,7 @@ enum Side {
   }
 
   boolean isRest() {
-    return this == REST || this == REST_BEFORE;
+    return this == REST || this == REST_QUORUM || this == REST_BEFORE;
   }
 
   /** Returns the side whose processes it uses. */

@@ -55,6 +55,11 @@ final class StoredLoad implements Load {
      */
     Callable<long[]> submit(Set<Way> way);
 
+    /** Submits a task with the argument of a request to the {@link JobsController}. */
+    default Callable<long[]> submit(Set<Way> way, String argument) {
+      throw new UnsupportedOperationException();
+    }
+
     default void submitAll(int tasks) {
       throw new UnsupportedOperationException();
     }
@@ -118,7 +123,6 @@ final class StoredLoad implements Load {
   @Override
   public RemoteClient.Round round(String names, int size, Duration time) throws Exception {
     Set<Way> way = Way.parse(names);
-    DelayedSockets.isOn = way.contains(Way.DELAY);
     if (way.contains(Way.VACUUM)) {
       vacuum();
       return new RemoteClient.Round(0, 0, 0, 0, 0);

@@ -69,13 +69,14 @@ final class StoredStack implements AutoCloseable {
   }
 
   /** Starts a producer with room for any backlog, and waits for it. */
-  Server addEngine(Map<String, String> more) throws IOException, InterruptedException {
+  Server addEngine(Map<String, String> more, String... jvmOptions)
+      throws IOException, InterruptedException {
     Map<String, String> settings = new HashMap<>(settings(arguments, name));
     settings.putAll(Build.postgres(arguments.text("postgres", ""), name));
     settings.put("warren.producer.max-tasks", "5000000");
     settings.putAll(more);
-    Server engine =
-        Server.start(log("engine" + engines.size()), Workers.JAVA, build.producer(), settings);
+    List<String> java = Stream.concat(Workers.JAVA.stream(), Stream.of(jvmOptions)).toList();
+    Server engine = Server.start(log("engine" + engines.size()), java, build.producer(), settings);
     engines.add(engine);
     return engine.awaitAnswer("/api/v1/queues");
   }

@@ -31,6 +31,10 @@ enum Way {
   /** The caller's transaction has one insert beside the task. */
   TRANSACTION,
   REST,
+  /** Over REST, the argument is 10,000 random characters. */
+  ARGUMENT_10_KB,
+  /** Over REST, the argument is 100,000 random characters. */
+  ARGUMENT_100_KB,
   /** See {@link DelayedSockets}. */
   DELAY;
 
