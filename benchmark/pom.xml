@@ -18,7 +18,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <db-scheduler.version>16.12.0</db-scheduler.version>
-    <jobrunr.version>9.0.1</jobrunr.version>
+    <jobrunr.version>9.1.1</jobrunr.version>
     <dbos.version>1.1.0-m6</dbos.version>
   </properties>
 
