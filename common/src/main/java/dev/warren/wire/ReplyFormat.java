@@ -43,10 +43,10 @@ final class ReplyFormat {
   static final String LOG = "warren_log";
 
   /** See {@link ReplyExtras#isDecided}. */
-  private static final String DECIDED = "warren_decided";
+  static final String DECIDED = "warren_decided";
 
-  private static final String TICKET = "warren_ticket";
-  private static final String LINEAGE = "warren_lineage";
+  static final String TICKET = "warren_ticket";
+  static final String LINEAGE = "warren_lineage";
 
   /** The Java name of a failure that has another name in Python. */
   private static final String JAVA_TYPE = "warren_type";

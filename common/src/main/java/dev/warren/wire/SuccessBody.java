@@ -1,5 +1,6 @@
 package dev.warren.wire;
 
+import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.WireMessage;
@@ -25,6 +26,9 @@ final class SuccessBody {
   private int attempt;
   private @Nullable String startedAt;
   private @Nullable String doneAt;
+  private @Nullable Long ticket;
+  private @Nullable Long life;
+  private @Nullable String lineage;
   private boolean isFromJava;
   private boolean odd;
 
@@ -69,7 +73,7 @@ final class SuccessBody {
         null,
         worker,
         attempt,
-        ReplyExtras.NONE,
+        ReplyExtras.NONE.about(ticket, life, lineage),
         ReplyTime.unparsed(startedAt),
         ReplyTime.unparsed(doneAt));
   }
@@ -86,7 +90,10 @@ final class SuccessBody {
         startedAt = timestamp();
       }
       case "date_done" -> doneAt = timestamp();
-      case ReplyFormat.DUE, ReplyFormat.LOG -> odd = true;
+      case ReplyFormat.TICKET -> ticket = number();
+      case CustomHeaders.LIFE -> life = number();
+      case ReplyFormat.LINEAGE -> lineage = text();
+      case ReplyFormat.DUE, ReplyFormat.LOG, ReplyFormat.DECIDED -> odd = true;
       default -> pass();
     }
   }
@@ -106,6 +113,11 @@ final class SuccessBody {
     }
     odd = true;
     return 0;
+  }
+
+  private long number() {
+    odd |= parser.currentToken() != JsonToken.VALUE_NUMBER_INT;
+    return odd ? 0 : parser.getLongValue();
   }
 
   private @Nullable String timestamp() {
