@@ -39,19 +39,40 @@ public final class TaskFormat {
   }
 
   WireMessage write(TaskMessage task) {
-    Map<String, @Nullable Object> headers = TaskHeaders.of(task);
+    return message(task, body(task));
+  }
+
+  WireMessage write(TaskMessage task, String args, String kwargs) {
+    byte[] body =
+        json.write(
+            what(task),
+            out -> {
+              out.writeStartArray();
+              out.writeRawValue(args);
+              out.writeRawValue(kwargs);
+              writeEmbed(task, TypeHints.NONE, out);
+              out.writeEndArray();
+            });
+    return message(task, withHintsBeside(body, what(task)));
+  }
+
+  private static WireMessage message(TaskMessage task, byte[] body) {
     return new WireMessage(
         Json.CONTENT_TYPE,
         "utf-8",
         task.correlationId(),
         task.replyTo(),
-        headers,
-        body(task),
+        TaskHeaders.of(task),
+        body,
         task.priority());
   }
 
+  private static String what(TaskMessage task) {
+    return "the arguments of task " + task.task();
+  }
+
   private byte[] body(TaskMessage task) {
-    String what = "the arguments of task " + task.task();
+    String what = what(task);
     UnwrappedBody bare =
         task.canvas().isFollowed() ? null : UnwrappedBody.of(task.args(), task.kwargs());
     if (bare != null) {
@@ -61,8 +82,7 @@ public final class TaskFormat {
         return body;
       }
     }
-    byte[] body = json.write(what, out -> writeBody(task, TypeHints.NONE, out));
-    return HintedJson.mayBeIn(body) ? withHintsBeside(body, what) : body;
+    return withHintsBeside(json.write(what, out -> writeBody(task, TypeHints.NONE, out)), what);
   }
 
   /**
@@ -70,6 +90,9 @@ public final class TaskFormat {
    * know.
    */
   private byte[] withHintsBeside(byte[] body, String what) {
+    if (!HintedJson.mayBeIn(body)) {
+      return body;
+    }
     JsonNode tree = json.mapper().readTree(body);
     TypeHints hints = HintedJson.hints(tree);
     JsonNode plain = HintedJson.plain(tree);
@@ -109,13 +132,17 @@ public final class TaskFormat {
     json.writeStartObject();
     task.kwargs().forEach(json::writePOJOProperty);
     json.writeEndObject();
+    writeEmbed(task, beside, json);
+    json.writeEndArray();
+  }
+
+  private static void writeEmbed(TaskMessage task, TypeHints beside, JsonGenerator json) {
     json.writeStartObject();
     CanvasFormat.writeMembers(task.canvas(), json);
     if (!beside.isEmpty()) {
       json.writePOJOProperty(HintedJson.BESIDE, beside.json());
     }
     json.writeEndObject();
-    json.writeEndArray();
   }
 
   Decoded<TaskMessage> read(WireMessage message) {

@@ -182,6 +182,17 @@ public final class WireFormat {
     return tasks.write(task);
   }
 
+  /**
+   * As {@link #writeTask(TaskMessage)}, with arguments that are JSON already, in place of the
+   * task's own. They are copied unparsed.
+   *
+   * @param args a valid array
+   * @param kwargs a valid object
+   */
+  public WireMessage writeTask(TaskMessage task, String args, String kwargs) {
+    return tasks.write(task, args, kwargs);
+  }
+
   /** As {@link #writeTask}, also for a task that has lost attempts, or whose items are packed. */
   public WireMessage writeAttempt(TaskMessage task) {
     ChunkItems packed = ChunkItems.in(task);

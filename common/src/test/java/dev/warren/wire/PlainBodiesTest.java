@@ -12,6 +12,9 @@ import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What is read in one pass is what is read through a tree, errors and all. */
 class PlainBodiesTest {
@@ -51,6 +54,8 @@ class PlainBodiesTest {
           "{\"task_id\": \"i\", \"status\": \"SUCCESS\", \"retries\": 99999999999, \"result\": 1}",
           "{\"task_id\": 1, \"status\": \"SUCCESS\", \"retries\": \"1\", \"result\": 1}",
           "{\"task_id\": \"i\", \"status\": \"SUCCESS\"}",
+          "{\"task_id\": \"i\", \"status\": \"SUCCESS\", \"result\": 1, \"warren_decided\": true,"
+              + " \"warren_life\": 12345678901, \"warren_ticket\": 7, \"warren_lineage\": \"a\"}",
           "{\"task_id\": \"i\", \"status\": \"FAILURE\", \"result\": {\"exc_type\": \"E\","
               + " \"exc_message\": [\"m\"]}, \"traceback\": \"t\", \"warren_partial\": [1]}",
           "{\"task_id\": \"i\", \"status\": \"SUCCESS\", \"result\": 1, \"warren_due\":"
@@ -102,6 +107,34 @@ class PlainBodiesTest {
 
     assertThat(TaskBody.of(json, wire.writeTask(task))).isNotNull();
     assertThat(SuccessBody.of(json, wire.writeReply(reply, "i"))).isNotNull();
+    ReplyExtras ofStored = ReplyExtras.NONE.about(7L, 12345678901L, "a");
+    ReplyMessage stored =
+        new ReplyMessage("i", TaskStatus.SUCCESS, 1, null, "w", 1, null, null, ofStored);
+    assertThat(SuccessBody.of(json, wire.writeReply(stored, "i"))).isNotNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "null",
+        "[1.50, 123456789012345678901, {\"a\": []}]",
+        "\"\u00e9\\n\\\" \ud83d\ude00 \\ud83d\"",
+        "{\"__warren_value__\": 7, \"types\": \"java.lang.Long\"}"
+      })
+  void argumentsThatAreCopiedAsTextArriveAsThoseOfATree(String value) {
+    JsonNode tree = wire.mapper().readTree(value);
+    WireMessage written =
+        wire.writeTask(TaskMessage.of("i", "t", List.of(tree), Map.of("k", tree)));
+
+    WireMessage copied =
+        wire.writeTask(
+            TaskMessage.of("i", "t", List.of(), Map.of()),
+            "[" + value + "]",
+            "{\"k\":" + value + "}");
+
+    assertThat(copied.headers()).isEqualTo(written.headers());
+    assertThat(wire.mapper().readTree(copied.body()))
+        .isEqualTo(wire.mapper().readTree(written.body()));
   }
 
   private static WireMessage message(String contentType, byte[] body) {

@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -69,10 +68,15 @@ public record TaskMessages(
   public WireMessage of(Claim claim) {
     StoredTask task = claim.task();
     TaskOptions options = task.options();
-    TaskMessage call =
-        call(task, claim.args(), claim.kwargs(), task.attempts(), wire.mapper()::readTree);
+    GroupPart part = task.part();
+    TaskMessage bare =
+        part == null
+            ? TaskMessage.of(task.id().toString(), task.task(), List.of(), Map.of())
+            : PartMessage.of(task, part, wire.mapper().readTree(claim.args()));
+    TaskMessage call = withOptions(bare, task, task.attempts()).trackingStart().bundlingReplies();
     int losses = call.lostAttempts();
-    WireMessage written = wire.writeTask(call.trackingStart().bundlingReplies());
+    WireMessage written =
+        part == null ? wire.writeTask(call, claim.args(), claim.kwargs()) : wire.writeTask(call);
     Map<String, Object> more = new LinkedHashMap<>();
     if (options.eta() != null && task.attempts() == 0) {
       // lets the worker measure how long the task waits from now on
@@ -183,8 +187,18 @@ public record TaskMessages(
    * @param earlier how many attempts came before this one
    */
   public TaskMessage call(StoredTask task, String args, String kwargs, int earlier) {
-    TaskMessage call =
-        call(task, args, kwargs, earlier, text -> TypedJson.read(wire.mapper(), text));
+    JsonNode values = TypedJson.read(wire.mapper(), args);
+    TaskMessage bare =
+        task.part() == null
+            ? TaskMessage.of(
+                task.id().toString(),
+                task.task(),
+                List.copyOf(values.values()),
+                kwargs.equals("{}")
+                    ? Map.of()
+                    : Json.members(TypedJson.read(wire.mapper(), kwargs)))
+            : PartMessage.of(task, task.part(), values);
+    TaskMessage call = withOptions(bare, task, earlier);
     Map<String, @Nullable Object> route =
         Map.of(
             "exchange",
@@ -199,16 +213,8 @@ public record TaskMessages(
         .deliveredAs(Map.of("delivery_info", route));
   }
 
-  private TaskMessage call(
-      StoredTask task, String args, String kwargs, int earlier, Function<String, JsonNode> json) {
-    TaskMessage message =
-        task.part() == null
-            ? TaskMessage.of(
-                task.id().toString(),
-                task.task(),
-                List.copyOf(json.apply(args).values()),
-                kwargs.equals("{}") ? Map.of() : Json.members(json.apply(kwargs)))
-            : PartMessage.of(task, task.part(), json.apply(args));
+  private TaskMessage withOptions(TaskMessage bare, StoredTask task, int earlier) {
+    TaskMessage message = bare;
     Map<String, @Nullable Object> headers = headers(task);
     if (headers.remove(FollowUp.PARENT) instanceof String failed) {
       message = message.in(new Canvas(failed, failed, null, null, List.of(), List.of(), List.of()));
