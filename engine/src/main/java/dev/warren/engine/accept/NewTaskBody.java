@@ -5,7 +5,6 @@ import dev.warren.wire.OptionRules;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.AdditionalPropertiesValue;
 import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +14,8 @@ import tools.jackson.databind.JsonNode;
 @Schema(name = "NewTask", additionalProperties = AdditionalPropertiesValue.FALSE)
 public record NewTaskBody(
     @NotNull(message = "is required")
-        @Pattern(regexp = OptionRules.NAME)
         @ErrorDetail(OptionRules.NAME_RULE)
-        @Schema(example = "text.word_count")
+        @Schema(example = "text.word_count", pattern = OptionRules.NAME)
         @Nullable String task,
     @Schema(description = "positional arguments") @Nullable List<JsonNode> args,
     @Schema(description = "keyword arguments") @Nullable Map<String, JsonNode> kwargs,

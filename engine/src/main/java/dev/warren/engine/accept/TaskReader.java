@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -48,6 +49,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class TaskReader implements Destinations {
 
   private static final String OWN = ChordMessage.TASK;
+  private static final Pattern NAME = Pattern.compile(OptionRules.NAME);
 
   /** Celery's tasks that run another task for each of many items. */
   private static final Set<String> CHUNKS = Set.of("celery.map", "celery.starmap");
@@ -315,6 +317,10 @@ public final class TaskReader implements Destinations {
   }
 
   private static String name(@Nullable String name, FieldErrors errors) {
+    if (name != null && !NAME.matcher(name).matches()) { // Bean Validation would cost each task
+      errors.add("/task", OptionRules.NAME_RULE);
+      return "";
+    }
     if (OWN.equals(name) || PlanFormat.ERASE.equals(name)) {
       errors.add("/task", "must not be '" + name + "': that task is Warren's own");
     }

@@ -186,6 +186,9 @@ public final class RequestBinder {
 
   private record Shape(Constructor<?> constructor, List<Member> members, Set<String> names) {}
 
+  /**
+   * @param isConstrained whether a value that is present has to be validated
+   */
   private record Member(
       Class<?> owner,
       String name,
@@ -205,7 +208,8 @@ public final class RequestBinder {
           component.getType(),
           expected == null ? EXPECTED.getOrDefault(component.getType(), OBJECT) : expected.value(),
           accessor.isAnnotationPresent(NotNull.class),
-          MergedAnnotations.from(accessor).isPresent(Constraint.class),
+          MergedAnnotations.from(accessor).stream(Constraint.class)
+              .anyMatch(constraint -> constraint.getRoot().getType() != NotNull.class),
           setter != null && setter.nulls() == Nulls.SKIP);
     }
   }
