@@ -34,9 +34,9 @@ import org.springframework.web.context.request.async.DeferredResult;
 /**
  * Answers to callers who submit a task. Thread-safe.
  *
- * <p>An asynchronous answer passes through all filters and Spring MVC a second time. So up to
- * {@value #MOST_HELD} requests keep their threads for {@link #HOLD}, in which most outcomes arrive.
- * All other requests wait without a thread.
+ * <p>An asynchronous answer passes through all filters and Spring MVC a second time. So a request
+ * keeps its thread for {@link #HOLD}, in which most outcomes arrive, and then waits without one. Of
+ * an application's platform threads, at most {@value #MOST_HELD} are kept.
  */
 @Component
 final class SubmitAnswers {
@@ -108,7 +108,8 @@ final class SubmitAnswers {
 
   /** The accepted task; null if its outcome is still open. */
   private @Nullable Submitted awaitBriefly(String queue, CompletableFuture<Submitted> submitted) {
-    if (!held.tryAcquire()) {
+    int permits = Thread.currentThread().isVirtual() ? 0 : 1;
+    if (!held.tryAcquire(permits)) {
       return null;
     }
     try {
@@ -121,7 +122,7 @@ final class SubmitAnswers {
       Thread.currentThread().interrupt();
       return null;
     } finally {
-      held.release();
+      held.release(permits);
     }
   }
 
