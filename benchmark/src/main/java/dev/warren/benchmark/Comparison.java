@@ -179,13 +179,15 @@ final class Comparison {
                           "no load " + load + "; choose from " + LOADS);
                 })
             .toList();
-    Stream<Side> sides =
-        Stream.concat(Stream.of(DB_SCHEDULER_REST), variants.stream().map(Variant::warren));
+    Side peer = arguments.text("before") == null ? DB_SCHEDULER_REST : Side.REST_BEFORE;
+    running.freezes(peer == DB_SCHEDULER_REST);
+    Stream<Side> sides = Stream.concat(Stream.of(peer), variants.stream().map(Variant::warren));
     warmUp(0.8, calls(""), sides.distinct().toArray(Side[]::new));
     for (Variant variant : variants) {
-      speed(variant.title, 0.15, variant.orders, DB_SCHEDULER_REST, variant.warren);
+      speed(variant.title, 0.15, variant.orders, peer, variant.warren);
       measurePending();
     }
+    running.freezes(true);
   }
 
   private void besideEarlierBuild() throws IOException {

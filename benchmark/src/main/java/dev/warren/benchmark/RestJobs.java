@@ -9,9 +9,11 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -48,9 +50,18 @@ final class RestJobs {
 
   private static byte[] body(Set<Way> way) {
     if (way.contains(Way.ARGUMENT_100_KB)) {
-      return BODY_100_KB;
+      return varied(BODY_100_KB);
     }
-    return way.contains(Way.ARGUMENT_10_KB) ? BODY_10_KB : BODY;
+    return way.contains(Way.ARGUMENT_10_KB) ? varied(BODY_10_KB) : BODY;
+  }
+
+  /** Changes a few letters, because Warren sends an argument once if a whole batch has it. */
+  private static byte[] varied(byte[] body) {
+    byte[] copy = body.clone();
+    byte[] letters =
+        HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()).getBytes(UTF_8);
+    System.arraycopy(letters, 0, copy, copy.length / 2, letters.length);
+    return copy;
   }
 
   private static byte[] body(String argument) {
