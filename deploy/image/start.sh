@@ -7,19 +7,34 @@ set -eu
 # Java 25.0.3 takes classes from a cache even if their jar has changed. So the cache is named after the
 # content of the jars, and an image with another jar starts without it.
 cache=classes-$(cat ./*.jar lib/*.jar | cksum | tr ' ' -).aot
+# Not in JAVA_TOOL_OPTIONS, which stays free for the users of the image.
+options='-XX:MaxRAMPercentage=75 -XX:+ExitOnOutOfMemoryError'
 # A cache would also hold machine code that only the builder's processor may know (JDK-8388703).
-options='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching -Xlog:aot*=off'
+options="$options -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching"
+set -f
+
+# Prints why a JVM refuses the cache, and nothing if it takes it. The application's own JVM would log
+# five lines without a remedy, and with -Xshare:off would not start.
+refusal() { # JAR
+  # shellcheck disable=SC2086
+  output=$(java $options -XX:AOTCache="$cache" -XX:AOTMode=on -cp "$1" -version 2>&1) && return
+  printf '%s\n' "$output" | sed -E 's/^(\[[^]]*\])+ *//; s/\.$//' |
+    grep -Ev -m 1 '^(NOTE: )?Picked up |^Unable to use |^(An error has|Error) occurred' || echo 'no cause given'
+}
 
 if [ "$1" = --make-cache ]; then
   shift
-  options="$options -XX:AOTCacheOutput=$cache -Dspring.context.exit=onRefresh"
-elif [ -f "$cache" ]; then
-  options="$options -XX:AOTCache=$cache"
+  # A large builder would choose a heap without compressed pointers, and usual containers would refuse its cache.
+  options="$options -Xmx512m -Xlog:aot*=off -XX:AOTCacheOutput=$cache -Dspring.context.exit=onRefresh"
 else
-  echo "The jars have changed since the image's class cache was made, so this start is slower." \
-    "To make a new cache, build with: RUN sh start.sh --make-cache $1" >&2
+  cause='the jars have changed'
+  [ ! -f "$cache" ] || cause=$(refusal "$1")
+  if [ -z "$cause" ]; then
+    options="$options -Xlog:aot*=off -XX:AOTCache=$cache"
+  else
+    echo "This start is slower, because the image's AOT cache does not fit: $cause. Undo that change," \
+      "or build an image with the same JAVA_TOOL_OPTIONS and: RUN sh start.sh --make-cache $1" >&2
+  fi
 fi
-# Not in JAVA_TOOL_OPTIONS, which stays free for the users of the image.
-set -f
 # shellcheck disable=SC2086
-exec java -XX:MaxRAMPercentage=75 -XX:+ExitOnOutOfMemoryError $options -jar "$@"
+exec java $options -jar "$@"
