@@ -194,7 +194,11 @@ final class Applications {
   private StackProcess start(
       String name, ExtractedJar code, List<String> arguments, ApplicationLog its) {
     List<String> command = new ArrayList<>(List.of(Machine.java(), "-XX:+ExitOnOutOfMemoryError"));
-    command.addAll(code.jvmOptions());
+    List<String> archiveOptions = code.jvmOptions();
+    if (!archiveOptions.isEmpty()) {
+      command.addAll(archiveOptions);
+      command.add(ArchiveWarning.JVM_OPTION);
+    }
     command.addAll(options.jvmOptions());
     // The producer's jar comes first, so that its archive of classes still fits.
     command.addAll(
@@ -203,8 +207,9 @@ final class Applications {
             : List.of("-jar", code.jar().toString()));
     command.addAll(List.of("--spring.main.banner-mode=off", "--spring.output.ansi.enabled=never"));
     command.addAll(arguments);
+    ArchiveWarning warning = new ArchiveWarning(name, code.archive(), text -> log.say("%s", text));
     return StackProcess.start(
-        name, new Launch(command, environment, false), line -> output(its, line));
+        name, new Launch(command, environment, false), warning.andThen(line -> output(its, line)));
   }
 
   private void output(ApplicationLog its, String line) {
