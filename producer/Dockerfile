@@ -30,10 +30,9 @@ COPY --from=build /app/dependencies/ ./
 COPY --from=build /app/spring-boot-loader/ ./
 COPY --from=build /app/snapshot-dependencies/ ./
 COPY --from=build /app/application/ ./
-COPY deploy/image/start.sh ./
-# A trial start leaves a cache of loaded classes, with which a start takes half the processor time.
-RUN sh start.sh --make-cache warren-producer-app.jar \
-      --server.address=127.0.0.1 --warren.producer.trust-localhost=true --warren.producer.data=/tmp/data && rm -r /tmp/data
+COPY deploy/image/start.sh deploy/image/train.sh ./
+# A training run leaves a cache of classes and method profiles: a new producer is ready and fast sooner.
+RUN sh start.sh --make-cache warren-producer-app.jar
 # For the database file of a producer that is given no database: mount a volume here.
 RUN mkdir -m 700 /var/lib/warren && chown 10001:10001 /var/lib/warren
 USER 10001:10001

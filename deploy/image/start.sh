@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Starts an image's application from its AOT cache, or makes that cache in a trial start.
+# Starts an image's application from its AOT cache, or makes that cache: in a trial start, or under
+# the load of train.sh if the image has one.
 #
 #   sh start.sh [--make-cache] JAR [ARGUMENT...]
 set -eu
@@ -25,16 +26,25 @@ refusal() { # JAR
 if [ "$1" = --make-cache ]; then
   shift
   # A large builder would choose a heap without compressed pointers, and usual containers would refuse its cache.
-  options="$options -Xmx512m -Xlog:aot*=off -XX:AOTCacheOutput=$cache -Dspring.context.exit=onRefresh"
+  options="$options -Xmx512m -Xlog:aot*=off -XX:AOTCacheOutput=$cache"
+  trial='java -Dspring.context.exit=onRefresh'
+  [ ! -f train.sh ] || trial='bash train.sh'
+  rm -f "$cache"
+  # shellcheck disable=SC2086
+  $trial $options -jar "$@"
+  [ ! -s "$cache" ] || exit 0
+  echo "The JVM wrote no AOT cache. This user must be able to write to $PWD; in a Dockerfile, use USER root." >&2
+  exit 1
+fi
+
+cause='the jars have changed'
+[ ! -f "$cache" ] || cause=$(refusal "$1")
+if [ -z "$cause" ]; then
+  options="$options -Xlog:aot*=off -XX:AOTCache=$cache"
 else
-  cause='the jars have changed'
-  [ ! -f "$cache" ] || cause=$(refusal "$1")
-  if [ -z "$cause" ]; then
-    options="$options -Xlog:aot*=off -XX:AOTCache=$cache"
-  else
-    echo "This start is slower, because the image's AOT cache does not fit: $cause. Undo that change," \
-      "or build an image with the same JAVA_TOOL_OPTIONS and: RUN sh start.sh --make-cache $1" >&2
-  fi
+  echo "This start is slower, because the image's AOT cache does not fit: $cause. Undo that change," \
+    "or build an image with the same JAVA_TOOL_OPTIONS and 'RUN sh start.sh --make-cache $1':" \
+    "see docs/how-to/deploy.md." >&2
 fi
 # shellcheck disable=SC2086
 exec java $options -jar "$@"
