@@ -27,11 +27,19 @@ if [ "$1" = --make-cache ]; then
   shift
   # A large builder would choose a heap without compressed pointers, and usual containers would refuse its cache.
   options="$options -Xmx512m -Xlog:aot*=off -XX:AOTCacheOutput=$cache"
-  trial='java -Dspring.context.exit=onRefresh'
+  # An image's settings may name a real broker or database. So the trial reads no variable, system
+  # property or external file. It gets only the options that decide whether a cache fits.
+  kept=-XX:-UsePerfData
+  for option in ${JAVA_TOOL_OPTIONS-}; do
+    case $option in -X* | --*) kept="$kept $option" ;; esac
+  done
+  # A worker connects before the trial ends, by default to localhost. No broker listens on port 1.
+  trial='java -Dspring.context.exit=onRefresh -Dspring.config.location=optional:classpath:/'
+  trial="$trial -Dspring.rabbitmq.addresses=amqp://127.0.0.1:1"
   [ ! -f train.sh ] || trial='bash train.sh'
   rm -f "$cache"
   # shellcheck disable=SC2086
-  $trial $options -jar "$@"
+  env -i PATH="$PATH" LANG="${LANG-}" JAVA_TOOL_OPTIONS="$kept" $trial $options -jar "$@"
   [ ! -s "$cache" ] || exit 0
   echo "The JVM wrote no AOT cache. This user must be able to write to $PWD; in a Dockerfile, use USER root." >&2
   exit 1

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Runs a producer and submits tasks to it, so that its AOT cache holds method profiles (JEP 515).
-# start.sh --make-cache calls it. The producer has no broker, and a database in a temporary folder.
+# start.sh --make-cache calls it, without the image's variables. The producer has no broker, and a
+# database in a temporary folder.
 #
 #   bash train.sh JAVA_ARGUMENT...
 set -euf -o pipefail
@@ -17,15 +18,9 @@ main() {
   [ "$accepted" = $wanted ] || fail "the producer accepted $accepted of $wanted tasks"
 }
 
-# An image's settings may name a real broker or database. So the producer reads no variable, system
-# property or file of settings. It gets only the options that decide whether a cache fits.
 start_producer() {
-  local option options=-XX:-UsePerfData
-  for option in ${JAVA_TOOL_OPTIONS-}; do
-    case $option in -X* | --*) options+=" $option" ;; esac
-  done
   touch "$data/log"
-  env -i PATH="$PATH" LANG="${LANG-}" JAVA_TOOL_OPTIONS="$options" java -Djava.io.tmpdir="$data" "$@" \
+  java -Djava.io.tmpdir="$data" "$@" \
     --spring.config.location="optional:file:$data/" --warren.embedded=true --warren.producer.data="$data/store" \
     --server.address=127.0.0.1 --server.port=0 --management.server.port=0 \
     --warren.producer.api-keys.training.hash="$(printf %s "$key" | sha256sum | cut -c -64)" \
