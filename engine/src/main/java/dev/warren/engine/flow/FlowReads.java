@@ -280,7 +280,7 @@ public final class FlowReads {
               }
             });
       }
-      for (Lane lane : resting(now, mostKeys)) {
+      for (Lane lane : behindZero(mostKeys)) {
         gates.of(lane.limits, lane.key).stream()
             .filter(gate -> gate.block() == Gate.Block.PAUSED)
             .map(gate -> gate.id().limit())
@@ -292,13 +292,18 @@ public final class FlowReads {
   }
 
   /**
-   * The lane of a paused key rests for a day at a time, and so is among those that rest longest.
+   * Returns the lanes of keys that have a number of 0. A lane itself does not show its pause,
+   * because the admission skips the lanes of a stopped queue.
    */
-  private List<Lane> resting(Instant now, int most) {
+  private List<Lane> behindZero(int most) {
+    List<String> pauses = KeyLimits.pauses(database);
+    if (pauses.isEmpty()) {
+      return List.of();
+    }
     return database
         .sql(
-            "select * from lane where not_before > :now and waiting > 0 order by not_before desc limit :most")
-        .param("now", SqlValues.time(now))
+            "select * from lane where waiting > 0 and lane_key in (select limit_key from key_limit where definition in (:pauses)) limit :most")
+        .param("pauses", pauses)
         .param("most", most)
         .query(LaneRows::lane)
         .list();

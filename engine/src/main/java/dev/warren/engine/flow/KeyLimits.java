@@ -7,9 +7,11 @@ import dev.warren.engine.task.TaskRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -111,6 +113,20 @@ public record KeyLimits(Database database, AfterCommit after) {
                   rules.put(new Gate.Id(name, TaskRows.text(row, "limit_key")), rule(row));
                 }));
     return rules;
+  }
+
+  /** Returns the stored definitions whose concurrency or rate is 0. */
+  static List<String> pauses(Database database) {
+    List<String> pauses = new ArrayList<>();
+    database
+        .sql("select distinct definition from key_limit")
+        .query(row -> {
+          Limit.Rule rule = rule(row);
+          if (Objects.equals(rule.concurrent(), 0) || rule.perSecond() == 0) {
+            pauses.add(TaskRows.text(row, "definition"));
+          }
+        });
+    return pauses;
   }
 
   private static Limit.Rule rule(ResultSet row) throws SQLException {

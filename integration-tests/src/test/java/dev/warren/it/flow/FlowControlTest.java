@@ -319,6 +319,26 @@ class FlowControlTest {
     assertThat(journal.order).hasSize(keyOnly ? 1 : 0);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"concurrent\":0}", "{\"rate\":\"0/s\"}"})
+  void aPausedKeyIsAProblemAlsoWhileItsQueueHasNoWorker(String rule) {
+    limit("{}");
+    rest.put("/api/v1/limits/%1$s/keys?key=%1$s".formatted(tag), rule);
+    TaskId<Integer> id = notes(1, call -> call.key(tag).limits(tag).onQueue("spare")).getFirst();
+
+    Deadline.await(
+        "the overview names the key",
+        Deadline.TASK,
+        () ->
+            rest.get("/api/v1/overview")
+                .json()
+                .path("problems")
+                .valueStream()
+                .filter(problem -> problem.path("code").asString().equals("key-paused"))
+                .anyMatch(problem -> problem.path("name").asString().equals(tag)));
+    tasks.cancel(id);
+  }
+
   @Test
   void aCallThatWasRefusedForItsLimitHoldsNoKeyAndKeepsThatLimitForARetry() {
     TaskCall<Integer> call =
