@@ -134,6 +134,7 @@ final class Program {
     Server server =
         Server.start(
             RunFolder.resolve(name + "-server.log"),
+            Workers.JAVA,
             build.benchmark(JobsController.ROLE),
             settings);
     started.add(server.process());

@@ -5,19 +5,19 @@ import java.util.Locale;
 /** A row in the tables of {@link Comparison}. */
 enum Side {
   DB_SCHEDULER("db-scheduler", 0.5),
-  DB_SCHEDULER_REST("db-scheduler behind a controller", 0.7),
+  DB_SCHEDULER_REST("db-scheduler behind a controller", 2),
   DBOS("DBOS", 1.2),
   ONE("Warren, one process", 1),
   APP("Warren, one application on RabbitMQ", 1),
   JAVA("Warren, three JVMs, from Java", 1.3),
   /** Shares the processes of {@link #JAVA}. */
   REST("Warren, three JVMs, over REST", 1.3),
-  REST_QUORUM("Warren, three JVMs, over REST", 1.3),
+  REST_QUORUM("Warren, three JVMs, over REST", 3),
   ALONE("one instance", 1),
   THREE("Warren, three instances", 1),
   FLOOR("floor, one process", 0.2),
   FLOOR_BROKER("floor on RabbitMQ", 0.2),
-  FLOOR_REST("floor, three JVMs, over REST", 0.7),
+  FLOOR_REST("floor, three JVMs, over REST", 1.5),
   RELAY("tuned AMQP client", 0.4),
   PYTHON("CPython's pool", 0),
   DIRECT("Warren", 1),
