@@ -8,6 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +29,22 @@ public final class Gathering {
   private static final int MOST = 100;
 
   private final Duration longest;
+  private final DoubleSupplier factor;
 
   private int expected = 1;
   private @Nullable ScheduledFuture<?> wait;
 
   /** Begins without a wait. */
   public Gathering(Duration longest) {
+    this(longest, () -> 1);
+  }
+
+  /**
+   * @param factor stretches each wait, also the longest one
+   */
+  public Gathering(Duration longest, DoubleSupplier factor) {
     this.longest = longest;
+    this.factor = factor;
   }
 
   /** Notes how many items a batch had that has just ended, and how many wait behind it. */
@@ -43,7 +53,8 @@ public final class Gathering {
   }
 
   private long patienceNanos(int waiting) {
-    return Math.min(longest.toNanos(), FOR_EACH.toNanos() * (expected - waiting));
+    long usual = Math.min(longest.toNanos(), FOR_EACH.toNanos() * (expected - waiting));
+    return usual <= 0 ? 0 : (long) (usual * factor.getAsDouble());
   }
 
   /** Whether to send the items that wait now. If not, the timer will run {@code askAgain}. */

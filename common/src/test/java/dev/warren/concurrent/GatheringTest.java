@@ -2,6 +2,7 @@ package dev.warren.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class GatheringTest {
 
   private final Gathering gathering = new Gathering(Gathering.FOR_CALLERS);
-  private final List<Runnable> planned = new ArrayList<>();
+  private final List<Duration> planned = new ArrayList<>();
 
   /** Its jobs are never due. */
   @AutoClose("shutdownNow")
@@ -25,7 +26,7 @@ class GatheringTest {
       new ScheduledThreadPoolExecutor(1) {
         @Override
         public ScheduledFuture<?> schedule(Runnable job, long delay, TimeUnit unit) {
-          planned.add(job);
+          planned.add(Duration.of(delay, unit.toChronoUnit()));
           return super.schedule(job, 1, TimeUnit.DAYS);
         }
       };
@@ -64,6 +65,15 @@ class GatheringTest {
     } finally {
       timer.shutdownNow();
     }
+  }
+
+  @Test
+  void aFactorStretchesEvenTheLongestWait() {
+    Gathering stretched = new Gathering(Duration.ofMillis(5), () -> 10);
+    stretched.ended(50, 0);
+
+    assertThat(stretched.isEnough(1, stopped, () -> {})).isFalse();
+    assertThat(planned).containsExactly(Duration.ofMillis(50));
   }
 
   @Test

@@ -94,7 +94,7 @@ public final class OwnedTasks implements AutoCloseable {
             "warren-claims-end",
             MAX_AT_ONCE,
             ReplyMessage::size,
-            Gathering.FOR_CALLERS,
+            new Gathering(Gathering.FOR_CALLERS),
             replies -> record(recorder, replies));
     this.returns =
         new GroupCommit<>(

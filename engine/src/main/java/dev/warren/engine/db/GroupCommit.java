@@ -54,23 +54,23 @@ public final class GroupCommit<T, R> implements AutoCloseable {
    * @param work performs requests, and returns the outcome of each in the same order
    */
   public GroupCommit(String name, int most, Function<List<T>, List<R>> work) {
-    this(name, most, request -> 0, Gathering.FOR_CALLERS, work);
+    this(name, most, request -> 0, new Gathering(Gathering.FOR_CALLERS), work);
   }
 
   /**
    * As above, for requests that carry values.
    *
    * @param bytes the size of a request
-   * @param linger the longest time for which a request waits for others
+   * @param gathering decides how long a request waits for others
    */
   public GroupCommit(
       String name,
       int most,
       ToLongFunction<T> bytes,
-      Duration linger,
+      Gathering gathering,
       Function<List<T>, List<R>> work) {
     this.bytes = bytes;
-    this.gathering = new Gathering(linger);
+    this.gathering = gathering;
     this.name = name;
     this.most = most;
     this.work = work;

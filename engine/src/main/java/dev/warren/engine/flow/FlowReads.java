@@ -1,7 +1,6 @@
 package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.StoredTask;

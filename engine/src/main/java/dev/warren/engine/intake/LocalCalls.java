@@ -88,7 +88,7 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
             "warren-own-intake",
             MAX_CALLS,
             batch -> batch.calls.stream().mapToLong(call -> call.entry().length).sum(),
-            hasFallback ? Duration.ZERO : Gathering.FOR_CALLERS,
+            new Gathering(hasFallback ? Duration.ZERO : Gathering.FOR_CALLERS),
             this::commit);
   }
 

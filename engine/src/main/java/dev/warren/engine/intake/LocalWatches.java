@@ -1,5 +1,6 @@
 package dev.warren.engine.intake;
 
+import dev.warren.concurrent.Gathering;
 import dev.warren.concurrent.Threads;
 import dev.warren.engine.api.QueriesApi;
 import dev.warren.engine.db.GroupCommit;
@@ -50,7 +51,8 @@ final class LocalWatches implements AutoCloseable {
   private final TaskCache cache;
   private final IntakeFormat format;
   private final GroupCommit<Handle, Boolean> lookups =
-      new GroupCommit<>("warren-handles", MAX_LOOKUPS, handle -> 0, Duration.ZERO, this::lookUp);
+      new GroupCommit<>(
+          "warren-handles", MAX_LOOKUPS, handle -> 0, new Gathering(Duration.ZERO), this::lookUp);
 
   LocalWatches(
       QueriesApi store, StatusReports reports, TaskWatch tasks, TaskCache cache, WireFormat wire) {

@@ -1,6 +1,7 @@
 package dev.warren.engine.intake;
 
 import dev.warren.WarrenException.TaskRefusedException;
+import dev.warren.concurrent.Gathering;
 import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.result.ResultConsumer;
 import dev.warren.transport.LocalEngine;
@@ -76,7 +77,7 @@ final class OwnDoor implements OwnEngine.Door, SmartLifecycle, AutoCloseable {
         name,
         most,
         bytes,
-        Duration.ZERO,
+        new Gathering(Duration.ZERO),
         all -> {
           work.accept(all);
           return Collections.nCopies(all.size(), true);

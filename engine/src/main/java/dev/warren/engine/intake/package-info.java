@@ -33,7 +33,8 @@
  *       restart of the broker would delay a backlog and run finished tasks again.
  *   <li>Senders wait briefly for a batch ({@code Gathering}), because each message to an engine
  *       costs a transaction: up to 5 ms for calls and requests, and 2 ms for replies. A lone item
- *       does not wait, nor does a step beside its engine.
+ *       does not wait, nor does a step beside its engine. Tasks over REST wait up to 50 ms while
+ *       the processors are busy ({@code ProcessorLoad}).
  *   <li>The change of a schedule is an entry of the intake, so it joins a transaction and keeps its
  *       order as a task does. {@code IntakeWriter} applies it and stores no row: each change may be
  *       repeated, and the last one wins.

@@ -116,7 +116,7 @@ public final class StoredSubmissions implements Submissions, AutoCloseable {
             "warren-store-add",
             BATCH,
             call -> (long) call.row().args().length() + call.row().kwargs().length(),
-            Gathering.FOR_CALLERS,
+            new Gathering(Gathering.FOR_CALLERS, new ProcessorLoad()::waitFactor),
             calls -> store.acceptor.accept(calls));
     this.json = json;
     this.clock = clock;

@@ -2,6 +2,7 @@ package dev.warren.engine.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.concurrent.Gathering;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +34,7 @@ class GroupCommitTest {
             "batch",
             100,
             bytes -> bytes,
-            Duration.ZERO,
+            new Gathering(Duration.ZERO),
             batch ->
                 allWait.join() ? Collections.nCopies(batch.size(), batch.size()) : List.of())) {
       List<CompletableFuture<Integer>> outcomes =
@@ -54,7 +55,7 @@ class GroupCommitTest {
             "batch",
             100,
             bytes -> bytes,
-            Duration.ZERO,
+            new Gathering(Duration.ZERO),
             batch -> works.join() ? batch : List.of())) {
       CompletableFuture<Long> large = writes.add(GroupCommit.MAX_WAITING_BYTES + 1);
 
