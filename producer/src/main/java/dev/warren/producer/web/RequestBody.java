@@ -131,7 +131,8 @@ public final class RequestBody {
   private ProblemException tooLarge() {
     return new ProblemException(
             Problem.PAYLOAD_TOO_LARGE,
-            "the body has more than %d bytes (warren.max-message-bytes)".formatted(maxBytes))
+            "the body has more than %d bytes (warren.max-message-bytes); send less, or raise it in all processes"
+                .formatted(maxBytes))
         .with("maxBytes", maxBytes)
         .closingConnection();
   }
