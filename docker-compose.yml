@@ -42,7 +42,7 @@ x-application: &application
   <<: *service
   read_only: true
   tmpfs: [/tmp]
-  mem_limit: 512m # the JVM takes three quarters of it as heap
+  mem_limit: 512m # about 200 MB of it are heap: see docs/how-to/deploy.md
 
 x-settings: &settings
   SPRING_RABBITMQ_ADDRESSES: rabbitmq:5672
