@@ -10,6 +10,7 @@ import dev.warren.engine.accept.RequestFixture;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Claim;
@@ -113,13 +114,25 @@ public abstract class FlowFixture {
             _ -> canRecall);
     List<Claim> claims = new ArrayList<>();
     for (int round = 0; round < 100; round++) {
-      AdmissionRound.Admitted admitted = rounds.run(clock, queues);
+      AdmissionRound.Admitted admitted = round(queues);
       claims.addAll(admitted.claims());
       if (admitted.next().isAfter(clock.instant())) {
         return claims;
       }
     }
     throw new AssertionError("the rounds do not end");
+  }
+
+  /**
+   * PostgreSQL ends a round whose JVM stands still for 1.5 s, as on a crowded machine. The engine
+   * then runs it again, and so does this.
+   */
+  private AdmissionRound.Admitted round(AdmissionRound.Queues queues) {
+    try {
+      return rounds.run(clock, queues);
+    } catch (StoreUnavailableException _) {
+      return rounds.run(clock, queues);
+    }
   }
 
   /** Returns the tasks that go to their queue now. */

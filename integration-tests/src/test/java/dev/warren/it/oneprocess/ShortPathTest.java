@@ -175,12 +175,14 @@ class ShortPathTest {
         onward.send(frame);
       });
 
-      // The handle's read runs beside the task, and may end after it.
-      assertThat(statements(run(one, PLAIN))).isBetween(2, 3);
       Deadline.awaitAsserted(
           "the replies stay off the broker, also after a slow commit",
           Deadline.TASK,
-          () -> assertThat(cost(messages::get, run(one, PLAIN))).isEqualTo(1));
+          () -> {
+            assertThat(cost(messages::get, run(one, PLAIN))).isEqualTo(1);
+            // The handle's read runs beside the task, and may end after it.
+            assertThat(statements(run(one, PLAIN))).isBetween(2, 3);
+          });
     }
   }
 
