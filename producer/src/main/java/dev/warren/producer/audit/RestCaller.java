@@ -2,7 +2,6 @@ package dev.warren.producer.audit;
 
 import dev.warren.engine.api.ApiCaller;
 import dev.warren.producer.security.Scope;
-import dev.warren.producer.web.RequiredScope;
 import dev.warren.wire.Precondition;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
@@ -35,7 +34,7 @@ public record RestCaller(HttpServletRequest request) implements ApiCaller {
 
   @Override
   public void requireArguments() {
-    RequiredScope.require(Scope.READ_ARGS);
+    Scope.READ_ARGS.require();
   }
 
   /**

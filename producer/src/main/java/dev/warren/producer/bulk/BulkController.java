@@ -15,7 +15,6 @@ import dev.warren.producer.web.ObjectBody;
 import dev.warren.producer.web.Parameters;
 import dev.warren.producer.web.QueryParam;
 import dev.warren.producer.web.ReadLimiter;
-import dev.warren.producer.web.RequiredScope;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -58,12 +57,13 @@ public record BulkController(BulkApi bulk, ReadLimiter readLimiter, ObjectBody b
       content = @Content(schema = @Schema(implementation = BulkView.class)))
   ResponseEntity<?> post(HttpServletRequest request) {
     BulkBody wanted = body.bind(request, BulkBody.class);
-    RequiredScope.require(
+    Scope needed =
         switch (wanted.action()) {
           case "retry" -> Scope.SUBMIT;
           case "resume" -> Scope.OPERATE;
           default -> Scope.CANCEL;
-        });
+        };
+    needed.require();
     if (wanted.dryRun()) {
       AuditNote.unchanged(request);
       return ResponseEntity.ok(

@@ -2,7 +2,7 @@ package dev.warren.producer.console;
 
 import dev.warren.engine.Standalone;
 import dev.warren.engine.request.FieldErrors;
-import dev.warren.producer.security.RefusedException;
+import dev.warren.producer.security.SecurityProblems;
 import dev.warren.producer.security.SessionFilter;
 import dev.warren.producer.security.Sessions;
 import dev.warren.producer.web.BasePath;
@@ -15,7 +15,6 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -28,8 +27,6 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseCookie;
 import org.springframework.security.core.AuthenticationException;
-import org.springframework.security.web.AuthenticationEntryPoint;
-import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -43,26 +40,10 @@ import org.springframework.web.util.WebUtils;
 @Standalone
 @RestController
 @RequestMapping(path = "/api/v1/session", produces = MediaType.APPLICATION_JSON_VALUE)
-public final class SessionController {
+public record SessionController(Sessions sessions, ObjectBody body) {
 
   /** Strangers may send a body here, so it is small. */
   private static final int LONGEST_BODY = 16 * 1024;
-
-  private final Sessions sessions;
-  private final ObjectBody body;
-  private final AuthenticationEntryPoint stranger;
-  private final AccessDeniedHandler refusal;
-
-  SessionController(
-      Sessions sessions,
-      ObjectBody body,
-      AuthenticationEntryPoint stranger,
-      AccessDeniedHandler refusal) {
-    this.sessions = sessions;
-    this.body = body;
-    this.stranger = stranger;
-    this.refusal = refusal;
-  }
 
   /** Has exactly one of both members. */
   record CredentialsBody(
@@ -77,8 +58,7 @@ public final class SessionController {
       responseCode = "204",
       description = "The browser is signed in",
       headers = @Header(name = HttpHeaders.SET_COOKIE, schema = @Schema(type = "string")))
-  void signIn(HttpServletRequest request, HttpServletResponse response)
-      throws IOException, ServletException {
+  void signIn(HttpServletRequest request, HttpServletResponse response) throws IOException {
     CredentialsBody credentials = credentials(request);
     Sessions.Opened session;
     try {
@@ -88,10 +68,7 @@ public final class SessionController {
               ? sessions.openWithKey(credentials.key(), address)
               : sessions.openWithToken(Objects.requireNonNull(credentials.token()), address);
     } catch (AuthenticationException e) {
-      stranger.commence(request, response, e);
-      return;
-    } catch (RefusedException e) {
-      refusal.handle(request, response, e);
+      SecurityProblems.unauthenticated(request, response, e);
       return;
     }
     answer(request, response, session.value(), session.lifetime());

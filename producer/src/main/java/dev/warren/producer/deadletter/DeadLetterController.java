@@ -19,7 +19,6 @@ import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemAdvice;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.QueryParam;
-import dev.warren.producer.web.RequiredScope;
 import dev.warren.transport.DeadLetter;
 import dev.warren.transport.DeadLetters;
 import dev.warren.transport.Queues;
@@ -191,7 +190,7 @@ public final class DeadLetterController {
       @PathVariable String queue, @PathVariable String key, HttpServletRequest request) {
     JsonNode change = body.read(request, CallBody.class);
     if (!change.isEmpty() && !Scope.ADMIN.isGranted()) {
-      RequiredScope.require(Scope.SUBMIT); // another call is another task
+      Scope.SUBMIT.require(); // another call is another task
     }
     WireMessage letter = find(queue, key, change.isEmpty() ? 0 : Integer.MAX_VALUE).message();
     WireMessage changed = change.isEmpty() ? null : stored.change(letter, change);

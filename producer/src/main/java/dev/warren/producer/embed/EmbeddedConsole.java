@@ -29,7 +29,6 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.web.SecurityFilterChain;
-import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.security.web.authentication.AbstractAuthenticationProcessingFilter;
 import org.springframework.security.web.authentication.preauth.AbstractPreAuthenticatedProcessingFilter;
 import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
@@ -112,8 +111,7 @@ final class EmbeddedConsole
         context.getBean(KeyAccess.class),
         hasSpringSecurity,
         application.getEnvironment(),
-        security,
-        context.getBean(AccessDeniedHandler.class));
+        security);
   }
 
   /** Returns whether a chain identifies the user of a browser in one of Spring Security's ways. */

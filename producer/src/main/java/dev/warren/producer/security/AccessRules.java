@@ -1,6 +1,5 @@
 package dev.warren.producer.security;
 
-import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.util.List;
@@ -10,8 +9,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.server.PathContainer;
-import org.springframework.security.config.annotation.web.builders.HttpSecurity;
-import org.springframework.security.config.annotation.web.configurers.AuthorizeHttpRequestsConfigurer;
 import org.springframework.web.util.ServletRequestPathUtils;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
@@ -91,19 +88,18 @@ public final class AccessRules {
   private AccessRules() {}
 
   /** Whether a request changes what a read-only producer protects. New tasks are accepted. */
-  static boolean isProtected(HttpMethod method, String path) {
-    return !isReading(method) && scopes(method, path).stream().anyMatch(CHANGING::contains);
+  static boolean isProtected(HttpServletRequest request) {
+    return !isReading(request)
+        && scopes(method(request), path(request)).stream().anyMatch(CHANGING::contains);
   }
 
   /** Whether a stranger may send a request. */
   static boolean isPublic(HttpServletRequest request) {
-    HttpMethod method = HttpMethod.valueOf(request.getMethod());
-    String path = ServletRequestPathUtils.parse(request).pathWithinApplication().value();
-    return OPEN.stream().anyMatch(rule -> rule.fits(method, path));
+    return first(OPEN, method(request), path(request)).isPresent();
   }
 
-  static boolean isReading(HttpMethod method) {
-    return READING.contains(method);
+  static boolean isReading(HttpServletRequest request) {
+    return READING.contains(method(request));
   }
 
   /**
@@ -111,50 +107,35 @@ public final class AccessRules {
    * one of several is enough, the first.
    */
   public static List<Scope> scopes(HttpMethod method, String path) {
-    return RULES.stream()
-        .filter(rule -> rule.fits(method, path))
-        .findFirst()
+    return first(RULES, method, path)
         .map(rule -> rule.isAnyEnough ? rule.scopes.subList(0, 1) : rule.scopes)
         .orElse(List.of());
   }
 
-  /** The scopes that a request needs, as above. */
-  public static List<Scope> scopes(HttpServletRequest request) {
-    return scopes(
-        HttpMethod.valueOf(request.getMethod()),
-        ServletRequestPathUtils.parse(request).pathWithinApplication().value());
-  }
-
   /** The first scope that a caller lacks for a request; empty if the caller may send it. */
-  static Optional<Scope> lacking(HttpServletRequest request, Principal caller) {
-    HttpMethod method = HttpMethod.valueOf(request.getMethod());
-    String path = ServletRequestPathUtils.parse(request).pathWithinApplication().value();
-    return RULES.stream()
-        .filter(rule -> !path.equals(ME) && rule.fits(method, path))
-        .findFirst()
+  static Optional<Scope> lacking(HttpServletRequest request, @Nullable Principal caller) {
+    String path = path(request);
+    return first(RULES, method(request), path)
         .filter(
             rule -> !rule.isAnyEnough || rule.scopes.stream().noneMatch(s -> s.isGrantedTo(caller)))
-        .flatMap(rule -> rule.scopes.stream().filter(s -> !s.isGrantedTo(caller)).findFirst());
+        .flatMap(rule -> rule.scopes.stream().filter(s -> !s.isGrantedTo(caller)).findFirst())
+        .filter(_ -> !path.equals(ME) && !isPublic(request));
   }
 
-  static void apply(
-      AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry
-          requests) {
-    // These dispatches belong to the answer of a request that was authorized before.
-    requests.dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR).permitAll();
-    OPEN.forEach(
-        rule -> requests.requestMatchers(rule.method, rule.pattern.getPatternString()).permitAll());
-    requests.requestMatchers(ME).authenticated();
-    for (Rule rule : RULES) {
-      var matching = requests.requestMatchers(rule.method, rule.pattern.getPatternString());
-      String[] needed = rule.scopes.stream().map(Scope::authority).toArray(String[]::new);
-      if (rule.isAnyEnough) {
-        matching.hasAnyAuthority(needed);
-      } else {
-        matching.hasAllAuthorities(needed);
-      }
-    }
-    requests.anyRequest().authenticated();
+  static String path(HttpServletRequest request) {
+    return ServletRequestPathUtils.parse(request).pathWithinApplication().value();
+  }
+
+  private static HttpMethod method(HttpServletRequest request) {
+    return HttpMethod.valueOf(request.getMethod());
+  }
+
+  private static Optional<Rule> first(List<Rule> rules, HttpMethod method, String path) {
+    PathContainer parsed = PathContainer.parsePath(path);
+    return rules.stream()
+        .filter(rule ->
+            (rule.method == null || rule.method.equals(method)) && rule.pattern.matches(parsed))
+        .findFirst();
   }
 
   /**
@@ -172,12 +153,6 @@ public final class AccessRules {
     static Rule ofAny(@Nullable HttpMethod method, String pattern, Scope... scopes) {
       return new Rule(
           method, PathPatternParser.defaultInstance.parse(pattern), List.of(scopes), true);
-    }
-
-    boolean fits(HttpMethod asked, String path) {
-
-      return (method == null || method.equals(asked))
-          && pattern.matches(PathContainer.parsePath(path));
     }
   }
 }

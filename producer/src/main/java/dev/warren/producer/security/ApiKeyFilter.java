@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.authentication.BadCredentialsException;
-import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -26,11 +25,9 @@ final class ApiKeyFilter extends OncePerRequestFilter {
   private static final String BEARER = "bearer ";
 
   private final ApiKeys keys;
-  private final AuthenticationEntryPoint refusal;
 
-  ApiKeyFilter(ApiKeys keys, AuthenticationEntryPoint refusal) {
+  ApiKeyFilter(ApiKeys keys) {
     this.keys = keys;
-    this.refusal = refusal;
   }
 
   @Override
@@ -44,7 +41,8 @@ final class ApiKeyFilter extends OncePerRequestFilter {
     }
     Optional<Caller> caller = shown.size() == 1 ? keys.callerWith(shown.get(0)) : Optional.empty();
     if (caller.isEmpty()) {
-      refusal.commence(request, response, new BadCredentialsException("no such key"));
+      SecurityProblems.unauthenticated(
+          request, response, new BadCredentialsException("no such key"));
       return;
     }
     Callers.remember(caller.get(), request, response);

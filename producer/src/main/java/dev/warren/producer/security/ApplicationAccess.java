@@ -1,7 +1,9 @@
 package dev.warren.producer.security;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.producer.web.ProblemException;
 import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -13,24 +15,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMethod;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
-import org.springframework.security.authorization.AuthorityAuthorizationDecision;
-import org.springframework.security.authorization.AuthorizationDeniedException;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.security.web.csrf.CsrfToken;
-import org.springframework.web.filter.CompositeFilter;
-import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Decides who may use a console inside an application. An API key gives its scopes. With Spring
@@ -45,8 +39,7 @@ public final class ApplicationAccess {
   private final KeyAccess keys;
   private final boolean hasSpringSecurity;
   private final @Nullable String forwarding;
-  private final AccessDeniedHandler refusal;
-  private final CompositeFilter limits = new CompositeFilter();
+  private final Filter checks;
 
   /**
    * @param roles the names of scopes by role or authority; empty for the default roles
@@ -58,24 +51,15 @@ public final class ApplicationAccess {
       KeyAccess keys,
       boolean hasSpringSecurity,
       Environment environment,
-      SecuritySettings settings,
-      AccessDeniedHandler refusal) {
+      SecuritySettings settings) {
     this.keys = keys;
     this.hasSpringSecurity = hasSpringSecurity;
     this.forwarding = LoopbackFilter.forwarding(environment);
-    this.refusal = refusal;
     (roles.isEmpty()
             ? Map.of("WARREN_ADMIN", Scope.names(), "WARREN_VIEWER", List.of("read"))
             : roles)
         .forEach(this::grant);
-    List<OncePerRequestFilter> filters = new ArrayList<>();
-    if (settings.rateLimit() > 0) {
-      filters.add(new RateLimitFilter(settings.rateLimit(), refusal));
-    }
-    if (settings.readOnly()) {
-      filters.add(new ReadOnlyFilter(refusal));
-    }
-    limits.setFilters(filters);
+    this.checks = AccessFilter.of(settings);
   }
 
   private void grant(String role, List<String> scopes) {
@@ -110,29 +94,21 @@ public final class ApplicationAccess {
               : !hasSpringSecurity && keys.trustsLocalhost()
                   ? thisMachine(request)
                   : keys.identify(request, response, chain);
-    } catch (RefusedException e) {
-      refusal.handle(request, response, e);
+    } catch (ProblemException e) {
+      SecurityProblems.write(response, e);
       return;
     }
     if (caller == null) {
       return;
     }
-    Optional<Scope> lacking = AccessRules.lacking(request, caller);
-    if (lacking.isPresent()) {
-      var decision =
-          new AuthorityAuthorizationDecision(
-              false, AuthorityUtils.createAuthorityList(lacking.get().authority()));
-      refusal.handle(request, response, new AuthorizationDeniedException("no scope", decision));
-      return;
-    }
     describe(request, response);
     request.setAttribute(CALLER, caller);
-    as(caller, request, response, (asked, answer) -> limits.doFilter(asked, answer, chain));
+    as(caller, request, response, (asked, answer) -> checks.doFilter(asked, answer, chain));
   }
 
   private Caller thisMachine(HttpServletRequest request) {
     if (forwarding != null) {
-      throw RefusedException.forGood(
+      throw SecurityProblems.forbidden(
           "%s cannot tell where a request comes from, because %s lets a proxy say so; configure %s"
               .formatted(UNSECURED, forwarding, REMEDY));
     }
@@ -141,7 +117,7 @@ public final class ApplicationAccess {
             ? LoopbackFilter.fault(request, UNSECURED, REMEDY)
             : UNSECURED + " answers only this machine; configure " + REMEDY;
     if (fault != null) {
-      throw RefusedException.forGood(fault);
+      throw SecurityProblems.forbidden(fault);
     }
     return Caller.loopback();
   }
@@ -149,7 +125,7 @@ public final class ApplicationAccess {
   private Caller user(HttpServletRequest request) {
     Authentication user = SecurityContextHolder.getContext().getAuthentication();
     if (user == null) {
-      throw RefusedException.forGood(
+      throw SecurityProblems.forbidden(
           "the application's Spring Security has identified nobody; let one of its filter chains"
               + " cover warren.console.path");
     }
@@ -161,12 +137,12 @@ public final class ApplicationAccess {
     if (scopes.isEmpty()) {
       throw user instanceof AnonymousAuthenticationToken
           ? new AccessDeniedException("Warren needs a user who has signed in")
-          : RefusedException.forGood(
+          : SecurityProblems.forbidden(
               "this user has none of the roles in warren.console.roles, which are WARREN_ADMIN and"
                   + " WARREN_VIEWER by default");
     }
-    if (!AccessRules.isReading(HttpMethod.valueOf(request.getMethod())) && isForeign(request)) {
-      throw RefusedException.forGood("only the application's own pages may make changes here");
+    if (!AccessRules.isReading(request) && isForeign(request)) {
+      throw SecurityProblems.forbidden("only the application's own pages may make changes here");
     }
     return new Caller(user.getName(), Scope.authorities(scopes));
   }

@@ -10,8 +10,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
-import org.springframework.security.web.AuthenticationEntryPoint;
-import org.springframework.security.web.access.AccessDeniedHandler;
 
 /**
  * How callers are identified: by API keys, by OAuth2 tokens, by both, or not at all.
@@ -86,19 +84,15 @@ public final class AuthenticationMode {
   }
 
   /** Adds the filters that identify callers. */
-  void apply(
-      HttpSecurity http,
-      AuthenticationEntryPoint stranger,
-      AccessDeniedHandler refusal,
-      Class<? extends Filter> before) {
+  void apply(HttpSecurity http, Class<? extends Filter> before) {
     if (!needsCredentials()) {
-      http.addFilterBefore(new LoopbackFilter(refusal), before);
+      http.addFilterBefore(new LoopbackFilter(), before);
     }
     if (!keys.isEmpty()) {
-      http.addFilterBefore(new ApiKeyFilter(keys, stranger), before);
+      http.addFilterBefore(new ApiKeyFilter(keys), before);
     }
     if (tokens != null) {
-      Tokens.apply(http, stranger);
+      Tokens.apply(http);
     }
   }
 }

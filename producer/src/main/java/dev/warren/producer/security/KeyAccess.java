@@ -13,31 +13,18 @@ import org.springframework.core.env.Environment;
 import org.springframework.security.authentication.InsufficientAuthenticationException;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.web.AuthenticationEntryPoint;
-import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.web.filter.CompositeFilter;
 
 /** The producer's API keys and sessions, for a console in an application. Thread-safe. */
 public final class KeyAccess {
   private final ApiKeys keys;
   private final Sessions sessions;
-  private final AuthenticationEntryPoint stranger;
   private final CompositeFilter filters = new CompositeFilter();
 
-  KeyAccess(
-      SecuritySettings settings,
-      Environment environment,
-      SessionStore store,
-      Clock clock,
-      AuthenticationEntryPoint stranger,
-      AccessDeniedHandler refusal) {
+  KeyAccess(SecuritySettings settings, Environment environment, SessionStore store, Clock clock) {
     this.keys = ApiKeys.of(settings, settings.trustLocalhost(), KeyFile.of(environment));
     this.sessions = new Sessions(store, keys, null, clock, System::nanoTime);
-    this.stranger = stranger;
-    filters.setFilters(
-        List.of(
-            new ApiKeyFilter(keys, stranger),
-            new SessionFilter(this::sessions, stranger, refusal)));
+    filters.setFilters(List.of(new ApiKeyFilter(keys), new SessionFilter(this::sessions)));
   }
 
   public Sessions sessions() {
@@ -75,7 +62,7 @@ public final class KeyAccess {
             if (AccessRules.isPublic(request)) {
               forAll.doFilter(asked, answer);
             } else {
-              stranger.commence(
+              SecurityProblems.unauthenticated(
                   request, response, new InsufficientAuthenticationException("no key"));
             }
           });

@@ -17,7 +17,6 @@ import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
-import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -52,12 +51,6 @@ final class LoopbackFilter extends OncePerRequestFilter {
   private static final String SITE = "Sec-Fetch-Site";
   private static final Set<String> OWN_SITE = Set.of("same-origin", "none");
 
-  private final AccessDeniedHandler refusal;
-
-  LoopbackFilter(AccessDeniedHandler refusal) {
-    this.refusal = refusal;
-  }
-
   @Override
   protected void doFilterInternal(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
@@ -68,7 +61,7 @@ final class LoopbackFilter extends OncePerRequestFilter {
     }
     String fault = fault(request, "without API keys this producer", "warren.producer.api-keys");
     if (fault != null) {
-      refusal.handle(request, response, RefusedException.forGood(fault));
+      SecurityProblems.write(response, SecurityProblems.forbidden(fault));
       return;
     }
     Callers.remember(Caller.loopback(), request, response);

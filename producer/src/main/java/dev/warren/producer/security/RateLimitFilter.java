@@ -1,6 +1,8 @@
 package dev.warren.producer.security;
 
 import dev.warren.collection.BoundedMaps;
+import dev.warren.producer.web.Problem;
+import dev.warren.producer.web.ProblemException;
 import dev.warren.time.TokenBucket;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -12,7 +14,6 @@ import java.util.Map;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -28,13 +29,11 @@ final class RateLimitFilter extends OncePerRequestFilter {
   private static final int MAX_CALLERS = 10_000;
 
   private final int perSecond;
-  private final AccessDeniedHandler refusal;
   private final Map<String, TokenBucket> buckets = // guarded by itself
       BoundedMaps.lru(MAX_CALLERS);
 
-  RateLimitFilter(int perSecond, AccessDeniedHandler refusal) {
+  RateLimitFilter(int perSecond) {
     this.perSecond = perSecond;
-    this.refusal = refusal;
   }
 
   @Override
@@ -45,7 +44,7 @@ final class RateLimitFilter extends OncePerRequestFilter {
     if (caller != null && !(caller instanceof AnonymousAuthenticationToken)) {
       Duration wait = bucket(caller.getName()).take(System.nanoTime());
       if (!wait.isZero()) {
-        refusal.handle(request, response, tooOften(wait));
+        SecurityProblems.write(response, tooOften(wait));
         return;
       }
     }
@@ -58,8 +57,10 @@ final class RateLimitFilter extends OncePerRequestFilter {
     }
   }
 
-  private RefusedException tooOften(Duration wait) {
-    return RefusedException.tooOften(
-        "more than %d requests per second (warren.producer.rate-limit)".formatted(perSecond), wait);
+  private ProblemException tooOften(Duration wait) {
+    return new ProblemException(
+            Problem.RATE_LIMITED,
+            "more than %d requests per second (warren.producer.rate-limit)".formatted(perSecond))
+        .retryAfter(wait);
   }
 }

@@ -1,5 +1,6 @@
 package dev.warren.producer.security;
 
+import dev.warren.producer.web.ProblemException;
 import java.security.Principal;
 import java.util.Arrays;
 import java.util.List;
@@ -57,8 +58,25 @@ public enum Scope {
     return isGrantedTo(SecurityContextHolder.getContext().getAuthentication());
   }
 
+  /**
+   * Refuses the request of this thread if its caller lacks this scope. Use it where the scope
+   * depends on what a request contains, not only on its path.
+   *
+   * @throws ProblemException {@code forbidden}
+   */
+  public void require() {
+    if (!isGranted()) {
+      throw missing();
+    }
+  }
+
+  ProblemException missing() {
+    return SecurityProblems.forbidden("this needs the scope '%s'".formatted(this))
+        .with("scope", toString());
+  }
+
   /** The scope of an authority of Spring Security; empty if it is another authority. */
-  public static Optional<Scope> ofAuthority(String authority) {
+  static Optional<Scope> ofAuthority(String authority) {
     return Arrays.stream(values()).filter(s -> s.authority().equals(authority)).findFirst();
   }
 

@@ -2,6 +2,7 @@ package dev.warren.producer.security;
 
 import dev.warren.engine.Standalone;
 import dev.warren.engine.console.SessionStore;
+import jakarta.servlet.DispatcherType;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -17,9 +18,7 @@ import org.springframework.security.config.annotation.web.configurers.HeadersCon
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.config.observation.SecurityObservationSettings;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
-import org.springframework.security.web.AuthenticationEntryPoint;
 import org.springframework.security.web.SecurityFilterChain;
-import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.firewall.HttpFirewall;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
@@ -81,17 +80,13 @@ class SecurityConfiguration {
    */
   @Bean
   @Order(0)
-  SecurityFilterChain managementChain(
-      HttpSecurity http,
-      AuthenticationMode authentication,
-      AuthenticationEntryPoint stranger,
-      AccessDeniedHandler refusal) {
+  SecurityFilterChain managementChain(HttpSecurity http, AuthenticationMode authentication) {
     RequestMatcher endpoints = EndpointRequest.toAnyEndpoint(); // looks up a class at each request
     http.securityMatcher(request ->
             !request.getServletPath().startsWith(AccessRules.API + "/tasks")
                 && endpoints.matches(request))
         .authorizeHttpRequests(rules -> rules.anyRequest().permitAll());
-    return secured(http, authentication, stranger, refusal);
+    return secured(http, authentication);
   }
 
   @Bean
@@ -100,23 +95,22 @@ class SecurityConfiguration {
       HttpSecurity http,
       AuthenticationMode authentication,
       SecuritySettings settings,
-      ObjectProvider<Sessions> sessions,
-      AuthenticationEntryPoint stranger,
-      AccessDeniedHandler refusal) {
+      ObjectProvider<Sessions> sessions) {
     if (authentication.needsCredentials()) {
       http.addFilterBefore(
-          new SessionFilter(sessions::getObject, stranger, refusal),
-          SecurityContextHolderAwareRequestFilter.class);
+          new SessionFilter(sessions::getObject), SecurityContextHolderAwareRequestFilter.class);
     }
-    if (settings.rateLimit() > 0) {
-      http.addFilterBefore(
-          new RateLimitFilter(settings.rateLimit(), refusal), AuthorizationFilter.class);
-    }
-    if (settings.readOnly()) {
-      http.addFilterAfter(new ReadOnlyFilter(refusal), AuthorizationFilter.class);
-    }
-    http.authorizeHttpRequests(AccessRules::apply);
-    return secured(http, authentication, stranger, refusal);
+    http.authorizeHttpRequests(requests ->
+        requests
+            // These dispatches belong to the answer of a request that was authorized before.
+            .dispatcherTypeMatchers(DispatcherType.ASYNC, DispatcherType.ERROR)
+            .permitAll()
+            .requestMatchers(AccessRules::isPublic)
+            .permitAll()
+            .anyRequest()
+            .authenticated());
+    http.addFilterAfter(AccessFilter.of(settings), AuthorizationFilter.class);
+    return secured(http, authentication);
   }
 
   @Bean
@@ -124,11 +118,7 @@ class SecurityConfiguration {
     return new PathFirewall();
   }
 
-  private static SecurityFilterChain secured(
-      HttpSecurity http,
-      AuthenticationMode authentication,
-      AuthenticationEntryPoint stranger,
-      AccessDeniedHandler refusal) {
+  private static SecurityFilterChain secured(HttpSecurity http, AuthenticationMode authentication) {
     // SessionFilter refuses changes that another site makes with the console's cookie.
     http.csrf(AbstractHttpConfigurer::disable)
         .formLogin(AbstractHttpConfigurer::disable)
@@ -138,9 +128,9 @@ class SecurityConfiguration {
         .sessionManagement(
             session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
         .exceptionHandling(
-            failures -> failures.authenticationEntryPoint(stranger).accessDeniedHandler(refusal))
+            failures -> failures.authenticationEntryPoint(SecurityProblems::unauthenticated))
         .headers(SecurityConfiguration::headers);
-    authentication.apply(http, stranger, refusal, SecurityContextHolderAwareRequestFilter.class);
+    authentication.apply(http, SecurityContextHolderAwareRequestFilter.class);
     return http.build();
   }
 

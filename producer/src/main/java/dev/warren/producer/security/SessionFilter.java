@@ -10,12 +10,8 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMethod;
 import org.springframework.security.authentication.AuthenticationServiceException;
-import org.springframework.security.web.AuthenticationEntryPoint;
-import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.web.filter.OncePerRequestFilter;
-import org.springframework.web.util.ServletRequestPathUtils;
 import org.springframework.web.util.WebUtils;
 
 /**
@@ -31,24 +27,19 @@ public final class SessionFilter extends OncePerRequestFilter {
   private static final String SITE = "Sec-Fetch-Site";
 
   private final Supplier<Sessions> sessions;
-  private final AuthenticationEntryPoint stranger;
-  private final AccessDeniedHandler refusal;
 
   /**
    * @param sessions called with the first cookie, because the database may not be ready before
    */
-  SessionFilter(
-      Supplier<Sessions> sessions, AuthenticationEntryPoint stranger, AccessDeniedHandler refusal) {
+  SessionFilter(Supplier<Sessions> sessions) {
     this.sessions = sessions;
-    this.stranger = stranger;
-    this.refusal = refusal;
   }
 
   /** The console's own files are public, also while the database is unavailable. */
   @Override
   protected boolean shouldNotFilter(HttpServletRequest request) {
-    String path = ServletRequestPathUtils.parse(request).pathWithinApplication().value();
-    return !path.startsWith(AccessRules.API + "/") || ApiKeyFilter.showsCredentials(request);
+    return !AccessRules.path(request).startsWith(AccessRules.API + "/")
+        || ApiKeyFilter.showsCredentials(request);
   }
 
   @Override
@@ -60,13 +51,13 @@ public final class SessionFilter extends OncePerRequestFilter {
     try {
       caller = cookie == null ? Optional.empty() : sessions.get().callerWith(cookie.getValue());
     } catch (StoreUnavailableException e) {
-      stranger.commence(
+      SecurityProblems.unauthenticated(
           request, response, new AuthenticationServiceException("the database is unavailable", e));
       return;
     }
     if (caller.isPresent()) {
-      if (!AccessRules.isReading(HttpMethod.valueOf(request.getMethod())) && !isOwnPage(request)) {
-        refusal.handle(request, response, RefusedException.forGood(foreign(request)));
+      if (!AccessRules.isReading(request) && !isOwnPage(request)) {
+        SecurityProblems.write(response, SecurityProblems.forbidden(foreign(request)));
         return;
       }
       Callers.remember(caller.get(), request, response);

@@ -2,6 +2,7 @@ package dev.warren.producer.security;
 
 import dev.warren.engine.console.SessionStore;
 import dev.warren.engine.db.StoreUnavailableException;
+import dev.warren.producer.web.ProblemException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -109,7 +110,7 @@ public final class Sessions {
    *
    * @param address the caller's address, whose failures are counted
    * @throws AuthenticationException if the producer does not have the key
-   * @throws RefusedException if too many attempts from this address have failed
+   * @throws ProblemException if too many attempts from this address have failed
    */
   public Opened openWithKey(String key, String address) {
     SignInAttempts attempts = attempt(address);

@@ -1,5 +1,7 @@
 package dev.warren.producer.security;
 
+import dev.warren.producer.web.Problem;
+import dev.warren.producer.web.ProblemException;
 import dev.warren.time.TokenBucket;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -20,14 +22,16 @@ final class SignInAttempts {
    * Counts an attempt as a failure, until it succeeds. So attempts at the same time count, too.
    *
    * @param now the time in nanoseconds, of a monotonic clock
-   * @throws RefusedException if too many attempts have failed
+   * @throws ProblemException {@code rate-limited} if too many attempts have failed
    */
   synchronized void begin(long now) {
     failures.removeIf(at -> now - at >= MINUTE);
     if (failures.size() == MOST) {
-      throw RefusedException.tooOften(
-          "%d attempts to sign in from your address have failed within a minute".formatted(MOST),
-          Duration.ofNanos(failures.getFirst() + MINUTE - now));
+      throw new ProblemException(
+              Problem.RATE_LIMITED,
+              "%d attempts to sign in from your address have failed within a minute"
+                  .formatted(MOST))
+          .retryAfter(Duration.ofNanos(failures.getFirst() + MINUTE - now));
     }
     failures.addLast(now);
   }

@@ -25,7 +25,6 @@ import org.springframework.security.oauth2.server.resource.authentication.JwtAut
 import org.springframework.security.oauth2.server.resource.web.BearerTokenResolver;
 import org.springframework.security.oauth2.server.resource.web.DefaultBearerTokenResolver;
 import org.springframework.security.oauth2.server.resource.web.authentication.BearerTokenAuthenticationFilter;
-import org.springframework.security.web.AuthenticationEntryPoint;
 
 /**
  * Authenticates callers by OAuth2 tokens (JWT), which Spring Boot verifies: {@code
@@ -84,12 +83,12 @@ class Tokens {
     };
   }
 
-  static void apply(HttpSecurity http, AuthenticationEntryPoint stranger) {
+  static void apply(HttpSecurity http) {
     http.oauth2ResourceServer(server ->
         server
-            .authenticationEntryPoint(stranger)
+            .authenticationEntryPoint(SecurityProblems::unauthenticated)
             .bearerTokenResolver(notKeys())
-            .withObjectPostProcessor(answering(stranger))
+            .withObjectPostProcessor(answering())
             .jwt(jwt -> jwt.jwtAuthenticationConverter(Tokens::caller)));
   }
 
@@ -104,12 +103,11 @@ class Tokens {
   }
 
   /** Answers as well if a token cannot be verified, where Spring would throw. */
-  private static ObjectPostProcessor<BearerTokenAuthenticationFilter> answering(
-      AuthenticationEntryPoint stranger) {
+  private static ObjectPostProcessor<BearerTokenAuthenticationFilter> answering() {
     return new ObjectPostProcessor<>() {
       @Override
       public <F extends BearerTokenAuthenticationFilter> F postProcess(F filter) {
-        filter.setAuthenticationFailureHandler(stranger::commence);
+        filter.setAuthenticationFailureHandler(SecurityProblems::unauthenticated);
         return filter;
       }
     };

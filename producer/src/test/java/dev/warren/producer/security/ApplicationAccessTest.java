@@ -23,7 +23,6 @@ import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.web.access.AccessDeniedHandler;
 
 class ApplicationAccessTest {
   private static final String ADMITTED = "admitted as ";
@@ -79,11 +78,11 @@ class ApplicationAccessTest {
             new SecuritySettings.Key(HexFormat.of().formatHex(ApiKey.hash(key)), List.of("read")));
     Authentication applications = signIn("ROLE_WARREN_ADMIN");
 
-    assertThat(decide(false, request("GET", "/api/v1/tasks"))).isEqualTo("stranger");
+    assertThat(decide(false, request("GET", "/api/v1/tasks"))).contains("problem:unauthenticated");
     assertThat(decide(false, request("GET", "/api/v1/tasks", "X-API-Key", key)))
         .isEqualTo(ADMITTED + "reader");
     assertThat(decide(false, request("POST", "/api/v1/tasks", "X-API-Key", key)))
-        .isEqualTo("no scope");
+        .contains("needs the scope");
     assertThat(SecurityContextHolder.getContext().getAuthentication()).isSameAs(applications);
   }
 
@@ -92,8 +91,9 @@ class ApplicationAccessTest {
     Authentication viewer = signIn("ROLE_WARREN_VIEWER");
     assertThat(decide(true, request("GET", "/api/v1/tasks"))).isEqualTo(ADMITTED + "ann");
     assertThat(SecurityContextHolder.getContext().getAuthentication()).isSameAs(viewer);
-    assertThat(decide(true, request("POST", "/api/v1/tasks"))).isEqualTo("no scope");
-    assertThat(decide(true, request("GET", "/api/v1/tasks/7/arguments"))).isEqualTo("no scope");
+    assertThat(decide(true, request("POST", "/api/v1/tasks"))).contains("needs the scope");
+    assertThat(decide(true, request("GET", "/api/v1/tasks/7/arguments")))
+        .contains("needs the scope");
 
     signIn("ROLE_WARREN_ADMIN");
     assertThat(decide(true, request("POST", "/api/v1/workers/a/commands"))).startsWith(ADMITTED);
@@ -102,7 +102,7 @@ class ApplicationAccessTest {
     assertThat(decide(true, request("GET", "/ui/"))).contains("none of the roles");
     signIn("ROLE_SUPPORT");
     assertThat(decide(true, request("GET", "/api/v1/dead-letters/a"))).startsWith(ADMITTED);
-    assertThat(decide(true, request("PUT", "/api/v1/schedules/a"))).isEqualTo("no scope");
+    assertThat(decide(true, request("PUT", "/api/v1/schedules/a"))).contains("needs the scope");
   }
 
   @Test
@@ -162,23 +162,20 @@ class ApplicationAccessTest {
   private String decide(boolean isSecured, MockHttpServletRequest request) throws Exception {
     StringBuilder decision = new StringBuilder();
     SecuritySettings settings = new SecuritySettings(keys, true, null, isReadOnly);
-    AccessDeniedHandler refusal =
-        (refused, response, reason) -> decision.append(reason.getMessage());
+    MockHttpServletResponse answer = new MockHttpServletResponse();
     KeyAccess withKeys =
         new KeyAccess(
             settings,
             environment,
             new ConsoleSessions(new Database(new DriverManagerDataSource())),
-            Clock.systemUTC(),
-            (refused, response, reason) -> decision.append("stranger"),
-            refusal);
-    new ApplicationAccess(roles, withKeys, isSecured, environment, settings, refusal)
+            Clock.systemUTC());
+    new ApplicationAccess(roles, withKeys, isSecured, environment, settings)
         .admit(
             request,
-            new MockHttpServletResponse(),
+            answer,
             (admitted, response) ->
                 decision.append(
                     ADMITTED + SecurityContextHolder.getContext().getAuthentication().getName()));
-    return decision.toString();
+    return decision + answer.getContentAsString();
   }
 }

@@ -18,8 +18,8 @@ import org.springframework.security.core.context.SecurityContextHolder;
 
 class LoopbackFilterTest {
 
-  private final Refusals refusals = new Refusals();
-  private final LoopbackFilter filter = new LoopbackFilter(refusals);
+  private final MockHttpServletResponse answer = new MockHttpServletResponse();
+  private final LoopbackFilter filter = new LoopbackFilter();
   private final MockHttpServletRequest request =
       new MockHttpServletRequest("POST", "/api/v1/tasks");
 
@@ -61,7 +61,7 @@ class LoopbackFilterTest {
     request.addHeader(header, "203.0.113.7");
 
     assertThat(admitted()).isFalse();
-    assertThat(refusals.all.get(0)).hasMessageContaining(header).hasMessageContaining("api-keys");
+    assertThat(answer.getContentAsString()).contains(header, "api-keys");
   }
 
   @Test
@@ -92,7 +92,7 @@ class LoopbackFilterTest {
     host(host);
 
     assertThat(admitted()).isFalse();
-    assertThat(refusals.all).singleElement().isInstanceOf(RefusedException.class);
+    assertThat(answer.getStatus()).isEqualTo(403);
     assertThat(SecurityContextHolder.getContext().getAuthentication()).isNull();
   }
 
@@ -140,7 +140,7 @@ class LoopbackFilterTest {
 
   private boolean admitted() throws ServletException, IOException {
     MockFilterChain chain = new MockFilterChain();
-    filter.doFilter(request, new MockHttpServletResponse(), chain);
+    filter.doFilter(request, answer, chain);
     return chain.getRequest() != null;
   }
 }

@@ -16,8 +16,8 @@ import org.springframework.security.core.context.SecurityContextHolder;
 
 class RateLimitFilterTest {
 
-  private final Refusals refusals = new Refusals();
-  private final RateLimitFilter filter = new RateLimitFilter(1, refusals);
+  private final MockHttpServletResponse answer = new MockHttpServletResponse();
+  private final RateLimitFilter filter = new RateLimitFilter(1);
 
   @AfterEach
   void forget() {
@@ -29,10 +29,8 @@ class RateLimitFilterTest {
     assertThat(passes("ci")).isTrue();
     assertThat(passes("ci")).isFalse();
 
-    assertThat(refusals.all)
-        .singleElement()
-        .isInstanceOfSatisfying(
-            RefusedException.class, refused -> assertThat(refused.retryAfter()).isPositive());
+    assertThat(answer.getStatus()).isEqualTo(429);
+    assertThat(answer.getHeader("Retry-After")).isEqualTo("1");
   }
 
   @Test
@@ -60,7 +58,7 @@ class RateLimitFilterTest {
 
   private boolean passes() throws ServletException, IOException {
     MockFilterChain chain = new MockFilterChain();
-    filter.doFilter(new MockHttpServletRequest("GET", "/"), new MockHttpServletResponse(), chain);
+    filter.doFilter(new MockHttpServletRequest("GET", "/"), answer, chain);
     return chain.getRequest() != null;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.console.SessionStore;
 import dev.warren.producer.security.SecuritySettings.Key;
+import dev.warren.producer.web.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,12 +121,14 @@ class SessionsTest {
 
     assertThatThrownBy(() -> sessions.openWithKey(KEY, ADDRESS))
         .isInstanceOfSatisfying(
-            RefusedException.class,
-            refused -> assertThat(refused.retryAfter()).isEqualTo(Duration.ofMinutes(1)));
+            ProblemException.class,
+            refused ->
+                assertThat(refused.response().getHeaders().getFirst("Retry-After"))
+                    .isEqualTo("60"));
     assertThat(sessions.openWithKey(KEY, "192.0.2.2")).isNotNull();
     nanos += Duration.ofSeconds(59).toNanos();
     assertThatThrownBy(() -> sessions.openWithKey(KEY, ADDRESS))
-        .isInstanceOf(RefusedException.class);
+        .isInstanceOf(ProblemException.class);
     nanos += Duration.ofSeconds(1).toNanos();
     assertThat(sessions.openWithKey(KEY, ADDRESS)).isNotNull();
   }
