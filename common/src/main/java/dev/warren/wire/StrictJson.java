@@ -151,7 +151,8 @@ public final class StrictJson {
   public RefusalException tooLong(TokenStreamLocation at) {
     return located(
             Refusal.PAYLOAD_TOO_LARGE,
-            "a value of more than %d characters (warren.max-message-bytes)".formatted(maxChars),
+            "a value of more than %d characters (warren.max-message-bytes; send less, or raise it in all processes)"
+                .formatted(maxChars),
             at.getLineNr(),
             at.getColumnNr())
         .with("maxBytes", maxChars);

@@ -203,7 +203,7 @@ public final class GroupReader {
       if (begun.items() >= GroupsApi.MAX_ITEMS) {
         throw new ProblemException(
                 Problem.PAYLOAD_TOO_LARGE,
-                "a group has at most %d items".formatted(GroupsApi.MAX_ITEMS))
+                "a group has at most %d items; send several groups".formatted(GroupsApi.MAX_ITEMS))
             .with("maxItems", GroupsApi.MAX_ITEMS);
       }
       if (star && !item.isArray()) {

@@ -7,6 +7,7 @@ import dev.warren.engine.task.Idempotency;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.producer.web.BasePath;
 import dev.warren.producer.web.IdempotencyKey;
+import dev.warren.producer.web.LimitedBody;
 import dev.warren.producer.web.Problem;
 import dev.warren.producer.web.ProblemException;
 import dev.warren.producer.web.RequestBody;
@@ -16,8 +17,10 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.Charset;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +42,16 @@ final class GroupSubmitController {
 
   private final GroupProperties properties;
   private final Semaphore uploads;
+  private final LimitedBody.Limit limit;
 
   GroupSubmitController(GroupReader reader, GroupProperties properties) {
     this.reader = reader;
 
     this.properties = properties;
+    this.limit =
+        new LimitedBody.Limit(
+            properties.maxGroupBytes().toBytes(),
+            "(warren.producer.max-group-bytes); send smaller groups, or raise it");
     this.uploads = new Semaphore(properties.maxGroupUploads());
   }
 
@@ -72,10 +80,7 @@ final class GroupSubmitController {
   ResponseEntity<GroupView> submit(HttpServletRequest request) throws IOException {
     IdempotencyKey key = IdempotencyKey.of(request);
     Charset declared = RequestBody.requirePlain(request);
-    long maxBytes = properties.maxGroupBytes().toBytes();
-    if (request.getContentLengthLong() > maxBytes) {
-      throw GroupBody.tooLarge(maxBytes);
-    }
+    limit.require(request.getContentLengthLong());
     if (!uploads.tryAcquire()) {
       throw new ProblemException(
               Problem.OVERLOADED,
@@ -84,17 +89,19 @@ final class GroupSubmitController {
           .closingConnection();
     }
     try {
-      return accepted(BasePath.of(request), take(request, declared, key, maxBytes));
+      return accepted(BasePath.of(request), take(request, declared, key));
     } finally {
       uploads.release();
     }
   }
 
   private GroupUpload.Taken take(
-      HttpServletRequest request, Charset declared, @Nullable IdempotencyKey key, long maxBytes)
+      HttpServletRequest request, Charset declared, @Nullable IdempotencyKey key)
       throws IOException {
     MessageDigest digest = IdempotencyKey.digest(request);
-    GroupBody body = new GroupBody(request.getInputStream(), maxBytes, digest, System::nanoTime);
+    InputStream body =
+        new DigestInputStream(
+            new LimitedBody(request.getInputStream(), limit, System::nanoTime), digest);
     try (GroupUpload upload = reader.read(body, declared, isLines(request))) {
       Idempotency idempotency = key == null ? null : key.of(digest, NOTHING);
       return upload.seal(idempotency);

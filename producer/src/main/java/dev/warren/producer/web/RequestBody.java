@@ -6,14 +6,13 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.SocketTimeoutException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
-import java.time.Duration;
 import java.util.Objects;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.InvalidMediaTypeException;
@@ -27,13 +26,15 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RequestBody {
 
-  private static final Duration DEADLINE = Duration.ofSeconds(30);
   private static final int CHUNK = 8 * 1024;
 
-  private final int maxBytes;
+  private final LimitedBody.Limit limit;
 
   RequestBody(WarrenSettings settings) {
-    this.maxBytes = settings.maxMessageBytes();
+    this.limit =
+        new LimitedBody.Limit(
+            settings.maxMessageBytes(),
+            "(warren.max-message-bytes); send less, or raise it in all processes");
   }
 
   /**
@@ -54,40 +55,26 @@ public final class RequestBody {
                   .decode(ByteBuffer.wrap(sent))
                   .toString()
                   .getBytes(StandardCharsets.UTF_8);
-      if (text.length > maxBytes) {
-        throw tooLarge();
-      }
+      limit.require(text.length);
       if (text.length > sent.length) {
         memory.grow(text.length - sent.length);
       }
       return text;
     } catch (CharacterCodingException e) {
       throw new ProblemException(Problem.MALFORMED_JSON, StrictJson.UNDECODABLE);
-    } catch (SocketTimeoutException e) {
-      throw late();
     } catch (IOException e) {
-      throw broken();
+      throw new UncheckedIOException(e);
     }
   }
 
   private byte[] bytes(HttpServletRequest request, InflightBytes.Share memory) throws IOException {
-    long announced = request.getContentLengthLong();
-    if (announced > maxBytes) {
-      throw tooLarge();
-    }
-    long deadline = System.nanoTime() + DEADLINE.toNanos();
+    limit.require(request.getContentLengthLong());
     ByteArrayOutputStream body = new ByteArrayOutputStream(CHUNK);
     byte[] chunk = new byte[CHUNK];
-    InputStream in = request.getInputStream();
+    InputStream in = new LimitedBody(request.getInputStream(), limit, System::nanoTime);
     for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
       memory.grow(read);
       body.write(chunk, 0, read);
-      if (body.size() > maxBytes) {
-        throw tooLarge();
-      }
-      if (System.nanoTime() - deadline > 0) {
-        throw late();
-      }
     }
     return body.toByteArray();
   }
@@ -113,27 +100,5 @@ public final class RequestBody {
           Problem.UNSUPPORTED_MEDIA_TYPE,
           "Content-Type is invalid, or names an unknown charset; send UTF-8");
     }
-  }
-
-  public static ProblemException broken() {
-    return new ProblemException(
-            Problem.BAD_REQUEST, "the body ends early, or has invalid HTTP framing")
-        .closingConnection();
-  }
-
-  private static ProblemException late() {
-    return new ProblemException(
-            Problem.REQUEST_TIMEOUT,
-            "the body did not arrive within %d s, or stopped".formatted(DEADLINE.toSeconds()))
-        .closingConnection();
-  }
-
-  private ProblemException tooLarge() {
-    return new ProblemException(
-            Problem.PAYLOAD_TOO_LARGE,
-            "the body has more than %d bytes (warren.max-message-bytes); send less, or raise it in all processes"
-                .formatted(maxBytes))
-        .with("maxBytes", maxBytes)
-        .closingConnection();
   }
 }

@@ -256,7 +256,9 @@ class RestApiTest {
                 .path("maxBytes")
                 .asInt())
         .isEqualTo(4096);
-    http.send(chunked).isProblem(413, "payload-too-large");
+    assertThat(
+            http.send(chunked).isProblem(413, "payload-too-large").json().path("detail").asString())
+        .contains("max-message-bytes", "send less");
   }
 
   @Test

@@ -1,42 +1,52 @@
-package dev.warren.producer.group;
+package dev.warren.producer.web;
 
-import dev.warren.producer.web.Problem;
-import dev.warren.producer.web.ProblemException;
-import dev.warren.producer.web.RequestBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The body of a posted group, read as a stream. It limits the size and the time, and updates a
- * digest. Not thread-safe.
+ * The body of a request, read as a stream. It limits the size and the time. Not thread-safe.
  *
  * <p>Only the time that the client takes counts, not that of the database. A client has {@link
  * #TIMEOUT}, and a second more for each {@value #BYTES_A_SECOND} bytes that have arrived.
  */
-final class GroupBody extends InputStream {
+public final class LimitedBody extends InputStream {
 
   static final Duration TIMEOUT = Duration.ofSeconds(30);
   static final int BYTES_A_SECOND = 32 * 1024;
 
+  /**
+   * The largest body.
+   *
+   * @param advice names the setting, and says what to do with a larger body
+   */
+  public record Limit(long maxBytes, String advice) {
+    /** Throws the problem {@code payload-too-large} if a body has too many bytes. */
+    public void require(long bytes) {
+      if (bytes > maxBytes) {
+        throw new ProblemException(
+                Problem.PAYLOAD_TOO_LARGE,
+                "the body has more than %d bytes %s".formatted(maxBytes, advice))
+            .with("maxBytes", maxBytes)
+            .closingConnection();
+      }
+    }
+  }
+
   private final InputStream in;
-  private final long maxBytes;
-  private final MessageDigest digest;
+  private final Limit limit;
   private final LongSupplier nanoTime;
   private long bytes;
   private long waited;
 
   /**
-   * @param digest is updated with all bytes
    * @param nanoTime as {@link System#nanoTime}
    */
-  GroupBody(InputStream in, long maxBytes, MessageDigest digest, LongSupplier nanoTime) {
+  public LimitedBody(InputStream in, Limit limit, LongSupplier nanoTime) {
     this.in = in;
-    this.maxBytes = maxBytes;
-    this.digest = digest;
+    this.limit = limit;
     this.nanoTime = nanoTime;
   }
 
@@ -49,10 +59,7 @@ final class GroupBody extends InputStream {
     int read = waitFor(to, from, length);
     if (read > 0) {
       bytes += read;
-      if (bytes > maxBytes) {
-        throw tooLarge(maxBytes);
-      }
-      digest.update(to, from, read);
+      limit.require(bytes);
     }
     return read;
   }
@@ -75,16 +82,10 @@ final class GroupBody extends InputStream {
     } catch (SocketTimeoutException e) {
       throw late();
     } catch (IOException e) {
-      throw RequestBody.broken();
+      throw new ProblemException(
+              Problem.BAD_REQUEST, "the body ends early, or has invalid HTTP framing")
+          .closingConnection();
     }
-  }
-
-  static ProblemException tooLarge(long maxBytes) {
-    return new ProblemException(
-            Problem.PAYLOAD_TOO_LARGE,
-            "the body has more than %d bytes (warren.producer.max-group-bytes)".formatted(maxBytes))
-        .with("maxBytes", maxBytes)
-        .closingConnection();
   }
 
   private static ProblemException late() {
