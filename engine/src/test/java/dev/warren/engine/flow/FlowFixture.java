@@ -22,6 +22,8 @@ import dev.warren.wire.Precondition;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.TurnNote;
+import dev.warren.wire.codec.Causes;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -130,9 +132,18 @@ public abstract class FlowFixture {
   private AdmissionRound.Admitted round(AdmissionRound.Queues queues) {
     try {
       return rounds.run(clock, queues);
-    } catch (StoreUnavailableException _) {
+    } catch (StoreUnavailableException e) {
+      if (Causes.of(e).stream().noneMatch(FlowFixture::isIdleTimeout)) {
+        throw e;
+      }
       return rounds.run(clock, queues);
     }
+  }
+
+  /** The driver sees either the server's last error, or only that the connection is closed. */
+  private static boolean isIdleTimeout(Throwable cause) {
+    return cause instanceof SQLException sql
+        && List.of("25P03", "08006").contains(String.valueOf(sql.getSQLState()));
   }
 
   /** Returns the tasks that go to their queue now. */
