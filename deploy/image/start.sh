@@ -9,14 +9,16 @@ set -eu
 # content of the jars, and an image with another jar starts without it.
 cache=classes-$(cat ./*.jar lib/*.jar | cksum | tr ' ' -).aot
 # Not in JAVA_TOOL_OPTIONS, which stays free for the users of the image. Their -Xms and -Xmx take precedence.
-options='-XX:+ExitOnOutOfMemoryError -XX:MaxRAMPercentage=75'
+options=-XX:+ExitOnOutOfMemoryError
+share=75
 # A busy JVM needs up to 320 MB beside its heap, which is more than a quarter of a small container.
 # There, the JVM's usual first heap is also too small for the objects in the cache.
 limit=$(cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null | head -n 1)
 if [ "${limit:-max}" != max ] && [ $((limit >> 20)) -lt 1280 ]; then
   share=$((100 - 32000 / (limit >> 20)))
-  options="$options -XX:MaxRAMPercentage=$((share < 35 ? 35 : share)) -XX:InitialRAMPercentage=15"
+  options="$options -XX:InitialRAMPercentage=15"
 fi
+options="$options -XX:MaxRAMPercentage=$((share < 35 ? 35 : share))"
 # A cache would also hold machine code that only the builder's processor may know (JDK-8388703).
 options="$options -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching"
 set -f
