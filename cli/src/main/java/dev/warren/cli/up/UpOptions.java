@@ -28,7 +28,7 @@ final class UpOptions {
   @Option(
       names = "--concurrency",
       paramLabel = "N",
-      description = "Tasks that each worker runs at once, 1 to 1000. Default: one per processor")
+      description = "Tasks that each worker runs at once, 1 to 100000. Default: one per processor")
   @Nullable Integer concurrency;
 
   @Option(
