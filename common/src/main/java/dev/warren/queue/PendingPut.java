@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,7 @@ final class PendingPut {
                 queue.name(),
                 true,
                 channel::redeclare,
-                publishTimeout(),
+                broker.settings().publishTimeout(),
                 new Backoff(FIRST_PAUSE, LONGEST_PAUSE)),
             Duration.ZERO);
   }
@@ -78,10 +77,11 @@ final class PendingPut {
       PublishOutcome outcome = null;
       WarrenException failure = null;
       try {
-        outcome = answer();
+        outcome = Waits.get(begin()); // the publisher sets the limit
       } catch (WarrenException e) {
         failure = e;
       }
+      published = null;
       if (outcome == PublishOutcome.ACCEPTED) {
         return true;
       }
@@ -121,24 +121,10 @@ final class PendingPut {
     return body.length;
   }
 
-  private PublishOutcome answer() throws InterruptedException {
-    CompletableFuture<PublishOutcome> answer = begin();
-    try {
-      PublishOutcome outcome = Waits.get(answer, Deadline.NEVER); // the publisher sets the limit
-      published = null;
-      return outcome;
-    } catch (TimeoutException e) {
-      throw new AssertionError("a wait without a limit has timed out", e);
-    } catch (WarrenException e) {
-      published = null;
-      throw e;
-    }
-  }
-
   /** Returns false, or throws if this very item may be in the queue and fill it. */
   private boolean full() {
     if (maybePut) {
-      throw unknown();
+      throw new OutcomeUnknownException(queue.name(), broker.settings().publishTimeout());
     }
     return false;
   }
@@ -154,13 +140,5 @@ final class PendingPut {
     if (closed.getCount() == 0) {
       throw new QueueClosedException(queue.name());
     }
-  }
-
-  private OutcomeUnknownException unknown() {
-    return new OutcomeUnknownException(queue.name(), publishTimeout());
-  }
-
-  private Duration publishTimeout() {
-    return broker.settings().publishTimeout();
   }
 }

@@ -115,10 +115,6 @@ final class PendingTake<T> implements PendingCall {
 
   /** Waits for the result of a call that another party has claimed. The result follows at once. */
   @Nullable Taken<T> end() throws InterruptedException {
-    try {
-      return Waits.get(answer, Deadline.NEVER);
-    } catch (TimeoutException e) {
-      throw new AssertionError("a wait without a limit has timed out", e);
-    }
+    return Waits.get(answer);
   }
 }

@@ -17,6 +17,7 @@ import dev.warren.time.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
@@ -82,7 +83,7 @@ final class QueueChannel implements AutoCloseable {
   /** Declares the queue. Waits for the broker, and throws if the queue cannot be declared now. */
   void declare() {
     Deadline once = Deadline.in(Duration.ZERO);
-    Waits.uninterruptibly(ask(this::declareNow, once, Broker.DECLARE_TIMEOUT)::await);
+    Waits.uninterruptibly(ask(this::declareNow, once, Broker.DECLARE_TIMEOUT));
   }
 
   /** Declares the missing queue again, soon. */
@@ -95,12 +96,22 @@ final class QueueChannel implements AutoCloseable {
    *
    * @param tries the deadline for retries
    * @param timeout how long the caller waits
+   * @return the wait for the answer; can be run again after an interrupt
    */
-  <R> PendingQuery<R> ask(Question<R> work, Deadline tries, Duration timeout) {
-    PendingQuery<R> query = new PendingQuery<>(work, tries, timeout, this::unregister);
-    register(query);
-    post(() -> answer(query));
-    return query;
+  <R> Waits.Wait<R> ask(Question<R> work, Deadline tries, Duration timeout) {
+    Deadline end = Deadline.in(timeout);
+    CompletableFuture<R> answer = new CompletableFuture<>();
+    PendingCall call = answer::completeExceptionally;
+    var _ = answer.whenComplete((found, failure) -> unregister(call));
+    register(call);
+    post(() -> answer(work, tries, answer));
+    return () -> {
+      try {
+        return Waits.get(answer, end);
+      } catch (TimeoutException e) {
+        throw new BrokerUnavailableException("the broker did not answer within " + timeout, e);
+      }
+    };
   }
 
   /** Makes a call fail if this is closed before the call is unregistered. */
@@ -183,25 +194,25 @@ final class QueueChannel implements AutoCloseable {
     }
   }
 
-  private void answer(PendingQuery<?> query) {
-    if (query.isAnswered()) {
+  private <R> void answer(Question<R> work, Deadline tries, CompletableFuture<R> answer) {
+    if (answer.isDone()) {
       return;
     }
-    Exception failure = attempt(query::attempt);
+    Exception failure = attempt(() -> answer.complete(work.ask()));
     if (failure == null) {
       return;
     }
     WarrenException refusal = refusal(failure);
     if (refusal != null) {
-      query.fail(refusal);
-    } else if (query.isLastTry()) {
-      query.fail(
+      answer.completeExceptionally(refusal);
+    } else if (tries.hasPassed()) {
+      answer.completeExceptionally(
           new BrokerUnavailableException(
               "the broker did not answer for queue '%s': %s"
                   .formatted(queue, ErrorText.of(failure)),
               failure));
     } else {
-      in(PAUSE, () -> answer(query));
+      in(PAUSE, () -> answer(work, tries, answer));
     }
   }
 

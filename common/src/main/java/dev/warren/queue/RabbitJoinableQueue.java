@@ -36,9 +36,9 @@ public final class RabbitJoinableQueue<T> extends RabbitQueue<T> implements Join
     requireOpen();
     Thread caller = Thread.currentThread();
     Deadline once = Deadline.in(Duration.ZERO);
-    PendingQuery<Boolean> done =
+    Waits.Wait<Boolean> done =
         intake.channel().ask(() -> intake.done(caller), once, Broker.DECLARE_TIMEOUT);
-    if (!Waits.uninterruptibly(done::await)) {
+    if (!Waits.uninterruptibly(done)) {
       throw new IllegalStateException("taskDone() called too many times");
     }
   }
@@ -76,10 +76,10 @@ public final class RabbitJoinableQueue<T> extends RabbitQueue<T> implements Join
 
   private boolean isAllDone() throws InterruptedException {
     requireOpen();
-    PendingQuery<Boolean> check =
+    Waits.Wait<Boolean> check =
         intake.channel().ask(intake::isAllDone, Deadline.in(Duration.ZERO), LOOK);
     try {
-      return check.await();
+      return check.run();
     } catch (BrokerUnavailableException e) {
       return false; // unknown
     }

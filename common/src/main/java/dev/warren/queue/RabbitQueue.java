@@ -182,8 +182,8 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
   public int size() {
     requireOpen();
     Duration timeout = broker.settings().publishTimeout();
-    PendingQuery<Long> ready = intake.channel().ask(this::ready, Deadline.in(timeout), timeout);
-    return (int) Math.min(Integer.MAX_VALUE, Waits.uninterruptibly(ready::await));
+    Waits.Wait<Long> ready = intake.channel().ask(this::ready, Deadline.in(timeout), timeout);
+    return (int) Math.min(Integer.MAX_VALUE, Waits.uninterruptibly(ready));
   }
 
   private long ready() throws IOException, TimeoutException {

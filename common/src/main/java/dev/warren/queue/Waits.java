@@ -48,4 +48,14 @@ final class Waits {
           : new WarrenException("the call failed: " + e.getCause(), e.getCause());
     }
   }
+
+  /** As above, without a limit. */
+  static <R extends @Nullable Object> R get(CompletableFuture<R> answer)
+      throws InterruptedException {
+    try {
+      return get(answer, Deadline.NEVER);
+    } catch (TimeoutException e) {
+      throw new AssertionError("a wait without a limit has timed out", e);
+    }
+  }
 }
