@@ -10,11 +10,13 @@ import dev.warren.client.result.Revoker;
 import dev.warren.client.stored.ClientStoredTasks;
 import dev.warren.event.SentEvents;
 import dev.warren.memory.LocalTransport;
+import dev.warren.process.LocalWorkers;
 import dev.warren.process.TaskPort;
 import dev.warren.queue.ItemQueues;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedWarren extends WarrenClient {
 
   private final LocalTransport transport;
-  private final ItemQueues queues;
-  private final SentEvents events;
   private final ClientStoredTasks stored;
   private final StoredTasks storedForCallers;
   private volatile @Nullable TaskPort port; // set once, under this lock
@@ -37,10 +37,13 @@ public final class EmbeddedWarren extends WarrenClient {
       WireFormat wire,
       WarrenTelemetry telemetry,
       UnaryOperator<StoredTasks> around) {
-    super(transport.settings(), wire, telemetry.on(transport::node));
+    super(
+        transport.settings(),
+        wire,
+        telemetry.on(transport::node),
+        new SentEvents(transport.settings(), wire, () -> transport.openBus().eventOutlet()),
+        ItemQueues.on(transport::items, LocalWorkers.format(wire)));
     this.transport = transport;
-    this.queues = ItemQueues.on(transport::items, localWire(), this::requireOpen);
-    this.events = new SentEvents(settings(), wire, () -> transport.openBus().eventOutlet());
     this.stored = new ClientStoredTasks(this, transport);
     this.storedForCallers = around.apply(stored);
   }
@@ -91,25 +94,10 @@ public final class EmbeddedWarren extends WarrenClient {
   }
 
   @Override
-  public SentEvents events() {
-    return events;
-  }
-
-  @Override
-  ItemQueues queues() {
-    return queues;
-  }
-
-  @Override
   QueueStatus status(String queue) {
     return transport.isInChild() || Topology.isPoolQueue(queue)
         ? portTo(queue).status(queue)
         : transport.queueStatus(queue);
-  }
-
-  @Override
-  boolean isOneMachine() {
-    return true;
   }
 
   @Override
@@ -118,7 +106,7 @@ public final class EmbeddedWarren extends WarrenClient {
       queues.close();
       stored.close();
       endCalls(transport.isInChild() ? "it may still run" : "it is dropped");
-      events.close();
+      Objects.requireNonNull(events()).close();
       Optional.ofNullable(port).ifPresent(TaskPort::close);
     }
   }

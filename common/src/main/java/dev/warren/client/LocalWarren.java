@@ -9,6 +9,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.client.result.Revoker;
 import dev.warren.concurrent.TaskWaits;
+import dev.warren.concurrent.Threads;
 import dev.warren.process.LocalWorkers;
 import dev.warren.process.TaskPort;
 import dev.warren.queue.ItemQueues;
@@ -29,13 +30,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalWarren extends WarrenClient {
   private static final Logger log = LoggerFactory.getLogger(LocalWarren.class);
-  private static final long POLL_MILLIS = 2;
+  private static final Duration POLL = Duration.ofMillis(2);
 
   /** How long all tasks may wait on queues of items before {@link #close} ends their waits. */
   private static final Duration MAX_STANDSTILL = Duration.ofSeconds(1);
 
   private final MemoryQueues items;
-  private final ItemQueues queues;
   private final AtomicInteger unserved = new AtomicInteger(); // tasks that close() has dropped
 
   private final LocalWorkers.@Nullable Parent parent;
@@ -44,10 +44,15 @@ public final class LocalWarren extends WarrenClient {
 
   private LocalWarren(
       WarrenSettings settings, WireFormat wire, LocalWorkers.@Nullable Parent parent) {
-    super(settings, wire, WarrenTelemetry.NONE);
+    MemoryQueues items = new MemoryQueues(settings.queues()::containsKey);
+    super(
+        settings,
+        wire,
+        WarrenTelemetry.NONE,
+        null,
+        ItemQueues.on(() -> parent == null ? items : parent, wire));
     this.parent = parent;
-    this.items = new MemoryQueues(settings.queues()::containsKey);
-    this.queues = ItemQueues.on(() -> parent == null ? items : parent, wire, this::requireOpen);
+    this.items = items;
   }
 
   /** See {@link Warren#local(WarrenSettings, Object...)}. */
@@ -143,18 +148,8 @@ public final class LocalWarren extends WarrenClient {
   }
 
   @Override
-  ItemQueues queues() {
-    return queues;
-  }
-
-  @Override
   QueueStatus status(String queue) {
     return port().status(queue);
-  }
-
-  @Override
-  boolean isOneMachine() {
-    return true;
   }
 
   @Override
@@ -216,10 +211,7 @@ public final class LocalWarren extends WarrenClient {
       } else if (standstill.hasPassed()) {
         items.closeHandles(); // only the thread that closes could have served those tasks
       }
-      try {
-        Thread.sleep(POLL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      if (!Threads.sleep(POLL)) {
         return false;
       }
     }

@@ -20,7 +20,6 @@ import dev.warren.client.result.PendingResult;
 import dev.warren.client.submit.ChainSender;
 import dev.warren.client.submit.ChordQueues;
 import dev.warren.client.submit.ChordSender;
-import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.Messages;
 import dev.warren.client.submit.PoolLifecycle;
 import dev.warren.client.submit.PoolTasks;
@@ -197,7 +196,7 @@ class QueuePool implements WorkerPool {
   public <R> AsyncResult<R> applyAsync(Chord<R> chord) {
     chord.group().calls().forEach(tasks::admit);
     tasks.admit(chord.callback());
-    ChordQueues queues = tasks.isLocal() ? null : new ChordQueues((ClientContext) warren, queue);
+    ChordQueues queues = tasks.isLocal() ? null : new ChordQueues(warren, queue);
     return begun(new ChordSender<>(tasks, queues, warren.interceptors().apply(chord)).start());
   }
 

@@ -13,7 +13,6 @@ import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
 import dev.warren.client.result.Revoker;
 import dev.warren.client.stored.ClientStoredTasks;
-import dev.warren.client.submit.ClientContext;
 import dev.warren.client.submit.PoolProcesses;
 import dev.warren.control.ControlSender;
 import dev.warren.control.LostTaskDetector;
@@ -34,6 +33,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
@@ -45,15 +45,13 @@ import org.slf4j.LoggerFactory;
  * The implementation of {@link Warren} on a {@link Broker}. All pools share the connections and one
  * reply queue.
  */
-public final class RabbitWarren extends WarrenClient implements ClientContext {
+public final class RabbitWarren extends WarrenClient {
 
   private static final Logger log = LoggerFactory.getLogger(RabbitWarren.class);
 
   private final Broker broker;
   private final boolean ownsBroker;
   private final ControlSender control;
-  private final ItemQueues queues;
-  private final SentEvents events;
 
   /** Whether the queues of earlier pools are replicated, by name. */
   private final Map<String, Boolean> replicatedQueues = new ConcurrentHashMap<>();
@@ -69,12 +67,15 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
       WarrenTelemetry telemetry,
       boolean ownsBroker,
       UnaryOperator<StoredTasks> around) {
-    super(broker.settings(), wire, telemetry.on(broker::node));
+    super(
+        broker.settings(),
+        wire,
+        telemetry.on(broker::node),
+        new SentEvents(broker.settings(), wire, () -> new EventPublisher(broker)),
+        ItemQueues.on(broker, wire));
     this.broker = broker;
     this.ownsBroker = ownsBroker;
     this.control = new ControlSender(broker, wire);
-    this.events = new SentEvents(broker.settings(), wire, () -> new EventPublisher(broker));
-    this.queues = ItemQueues.on(broker, wire, this::requireOpen);
     this.stored = new ClientStoredTasks(this, broker);
     this.storedForCallers = around.apply(stored);
   }
@@ -185,11 +186,6 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
   }
 
   @Override
-  ItemQueues queues() {
-    return queues;
-  }
-
-  @Override
   QueueStatus status(String queue) {
     return broker.queueStatus(queue);
   }
@@ -251,7 +247,7 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
     stored.close();
     endCalls("it may still run");
     control.close();
-    events.close();
+    Objects.requireNonNull(events()).close();
     if (listener != null) {
       listener.close();
     }
@@ -268,10 +264,5 @@ public final class RabbitWarren extends WarrenClient implements ClientContext {
   @Override
   public Revoker revoker() {
     return control::revoke;
-  }
-
-  @Override
-  public SentEvents events() {
-    return events;
   }
 }

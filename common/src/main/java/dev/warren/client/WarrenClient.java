@@ -13,15 +13,9 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenSettings;
 import dev.warren.WorkerPool;
-import dev.warren.client.result.CallbackRunner;
-import dev.warren.client.result.PendingResults;
-import dev.warren.client.result.ResultReader;
-import dev.warren.client.submit.Acceptances;
-import dev.warren.client.submit.InputFeeders;
-import dev.warren.client.submit.Interceptors;
 import dev.warren.client.submit.PoolContext;
 import dev.warren.client.submit.PoolProcesses;
-import dev.warren.concurrent.Threads;
+import dev.warren.event.SentEvents;
 import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
 import dev.warren.process.TaskPort;
@@ -29,43 +23,31 @@ import dev.warren.queue.ItemQueues;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
 /** What a Warren is made of, with a broker or without: handles, pools and queues. Thread-safe. */
-public abstract class WarrenClient implements Warren, PoolContext {
+public abstract class WarrenClient extends PoolContext implements Warren {
 
-  private final WarrenSettings settings;
-  private final WireFormat wire;
-  private final WireFormat localWire;
-  private final WarrenTelemetry telemetry;
-  private final PendingResults pending;
-  private final ResultReader results;
-  private final InputFeeders feeders;
-  private final CallbackRunner callbacks = new CallbackRunner(CallbackRunner.LIMIT);
-  private final ScheduledExecutorService timer = Threads.scheduler("warren-retry");
-  private final Acceptances acceptances = new Acceptances(timer);
-  private final Interceptors interceptors = new Interceptors();
+  final ItemQueues queues;
   private final OwnedPools owned = new OwnedPools();
   private volatile boolean closed;
-  private volatile boolean measuresChunks = true; // written before the first map
 
   /** Written by Spring, before the application gets this client. */
   private volatile ProcessOrders application = new ProcessOrders(Map.of(), Map.of(), List.of());
 
-  WarrenClient(WarrenSettings settings, WireFormat wire, WarrenTelemetry telemetry) {
-    this.settings = settings;
-    this.wire = wire;
-    this.localWire = wire.limitedTo(LocalWorkers.maxBytes(wire.maxMessageBytes()));
-    this.telemetry = telemetry;
-    this.pending = new PendingResults(settings.maxPending());
-    this.results = new ResultReader(wire);
-    this.feeders = new InputFeeders(settings.publishTimeout(), telemetry);
+  WarrenClient(
+      WarrenSettings settings,
+      WireFormat wire,
+      WarrenTelemetry telemetry,
+      @Nullable SentEvents events,
+      ItemQueues queues) {
+    super(settings, wire, telemetry, events);
+    this.queues = queues;
   }
-
-  abstract ItemQueues queues();
 
   /** Returns a pool with its own processes, on a new queue. */
   abstract QueuePool ownPool(String queue, ProcessPoolSettings processes);
@@ -74,11 +56,13 @@ public abstract class WarrenClient implements Warren, PoolContext {
   abstract QueueStatus status(String queue);
 
   /** Returns whether all workers are on this machine. */
-  abstract boolean isOneMachine();
+  boolean isOneMachine() {
+    return true;
+  }
 
   @Override
   public WorkerPool pool() {
-    return pool(settings.defaultQueue());
+    return pool(settings().defaultQueue());
   }
 
   @Override
@@ -111,16 +95,6 @@ public abstract class WarrenClient implements Warren, PoolContext {
   /** Sets what the processes of pools inherit from this client's application. */
   public final void belongTo(ProcessOrders settings) {
     application = settings;
-  }
-
-  /** Lets maps keep the size of their chunks, because a test decides when tasks run. */
-  public final void fixChunks() {
-    measuresChunks = false;
-  }
-
-  @Override
-  public boolean measuresChunks() {
-    return measuresChunks;
   }
 
   final ProcessOrders application() {
@@ -157,40 +131,46 @@ public abstract class WarrenClient implements Warren, PoolContext {
 
   @Override
   public Warren intercept(CallInterceptor interceptor) {
-    interceptors.add(interceptor);
+    interceptors().add(interceptor);
     return this;
   }
 
   @Override
   public Warren codec(PayloadCodec codec) {
-    wire.payloads().add(codec);
+    wire().payloads().add(codec);
     return this;
   }
 
   @Override
   public long unacceptedTasks() {
-    return acceptances.unaccepted();
+    return acceptances().unaccepted();
   }
 
   @Override
   public <T> BoundedQueue<T> queue(String name, int maxSize, Class<T> type) {
-    return queues().open(name, QueueSettings.bounded(maxSize), wire.mapper().constructType(type));
+    return open(name, QueueSettings.bounded(maxSize), type, false);
   }
 
   @Override
   public <T> BoundedQueue<T> queue(String name, QueueSettings its, TypeReference<T> type) {
-    return queues().open(name, its, wire.mapper().getTypeFactory().constructType(type));
+    return open(name, its, type.getType(), false);
   }
 
   @Override
   public <T> JoinableQueue<T> joinableQueue(String name, int maxSize, Class<T> type) {
-    return queues()
-        .openJoinable(name, QueueSettings.bounded(maxSize), wire.mapper().constructType(type));
+    return (JoinableQueue<T>) this.<T>open(name, QueueSettings.bounded(maxSize), type, true);
   }
 
   @Override
   public <T> JoinableQueue<T> joinableQueue(String name, QueueSettings its, TypeReference<T> type) {
-    return queues().openJoinable(name, its, wire.mapper().getTypeFactory().constructType(type));
+    return (JoinableQueue<T>) this.<T>open(name, its, type.getType(), true);
+  }
+
+  private <T> BoundedQueue<T> open(String name, QueueSettings its, Type type, boolean isJoinable) {
+    requireOpen();
+    BoundedQueue<T> queue = queues.open(name, its, wire().mapper().constructType(type), isJoinable);
+    requireOpen();
+    return queue;
   }
 
   /** Admits no more calls. Returns whether this is the first time. */
@@ -206,15 +186,16 @@ public abstract class WarrenClient implements Warren, PoolContext {
    * @param fate what becomes of the tasks of those handles
    */
   final void endCalls(String fate) {
-    timer.shutdownNow();
-    feeders.endAll();
-    pending.failAll(
-        id -> new PoolClosedException("closed before task " + id + " had a result; " + fate));
-    acceptances.report();
-    feeders.close();
+    timer().shutdownNow();
+    feeders().endAll();
+    pending()
+        .failAll(
+            id -> new PoolClosedException("closed before task " + id + " had a result; " + fate));
+    acceptances().report();
+    feeders().close();
     owned.endAll();
-    callbacks.close();
-    results.close();
+    callbacks().close();
+    results().close();
   }
 
   @Override
@@ -230,60 +211,5 @@ public abstract class WarrenClient implements Warren, PoolContext {
 
   final OwnedPools owned() {
     return owned;
-  }
-
-  @Override
-  public WarrenSettings settings() {
-    return settings;
-  }
-
-  @Override
-  public WireFormat wire() {
-    return wire;
-  }
-
-  @Override
-  public WireFormat localWire() {
-    return localWire;
-  }
-
-  @Override
-  public PendingResults pending() {
-    return pending;
-  }
-
-  @Override
-  public CallbackRunner callbacks() {
-    return callbacks;
-  }
-
-  @Override
-  public ResultReader results() {
-    return results;
-  }
-
-  @Override
-  public Interceptors interceptors() {
-    return interceptors;
-  }
-
-  @Override
-  public Acceptances acceptances() {
-    return acceptances;
-  }
-
-  @Override
-  public InputFeeders feeders() {
-    return feeders;
-  }
-
-  @Override
-  public WarrenTelemetry telemetry() {
-    return telemetry;
-  }
-
-  @Override
-  public ScheduledExecutorService timer() {
-    return timer;
   }
 }

@@ -50,7 +50,7 @@ public class LocalTransport implements Transport, LocalWorkers.Host {
   /** In a child of such an application, the tasks and items are those of its parent. */
   public LocalTransport(WarrenSettings settings, WireFormat wire) {
     this.settings = settings;
-    this.wire = wire.limitedTo(LocalWorkers.maxBytes(wire.maxMessageBytes()));
+    this.wire = LocalWorkers.format(wire);
     this.parent =
         System.getProperty(LocalWorkers.PARENT) == null
             ? null

@@ -38,6 +38,11 @@ public interface LocalWorkers extends TaskPorts {
         : maxMessageBytes;
   }
 
+  /** Returns a format with the limit of {@link #maxBytes}. */
+  static WireFormat format(WireFormat wire) {
+    return wire.limitedTo(maxBytes(wire.maxMessageBytes()));
+  }
+
   /**
    * What a client gives its workers.
    *

@@ -21,40 +21,30 @@ public final class ItemQueues {
   }
 
   private final Opener opener;
-  private final Runnable requireOpen;
 
   /** A closed handle removes itself. */
   private final Set<BoundedQueue<?>> open = ConcurrentHashMap.newKeySet();
 
   private volatile boolean closed;
 
-  private ItemQueues(Opener opener, Runnable requireOpen) {
+  private ItemQueues(Opener opener) {
     this.opener = opener;
-    this.requireOpen = requireOpen;
   }
 
-  /**
-   * Returns the handles of queues on RabbitMQ.
-   *
-   * @param requireOpen throws if the Warren is closed
-   */
-  public static ItemQueues on(Broker broker, WireFormat wire, Runnable requireOpen) {
-    return new ItemQueues(
-        (queue, isJoinable, whenClosed) ->
-            isJoinable
-                ? new RabbitJoinableQueue<>(
-                    broker, wire, new HoldingItemConsumer<>(broker, queue, wire), whenClosed)
-                : new RabbitQueue<>(
-                    broker, wire, new PushItemConsumer<>(broker, queue, wire), whenClosed),
-        requireOpen);
+  /** Returns the handles of queues on RabbitMQ. */
+  public static ItemQueues on(Broker broker, WireFormat wire) {
+    return new ItemQueues((queue, isJoinable, whenClosed) ->
+        isJoinable
+            ? new RabbitJoinableQueue<>(
+                broker, wire, new HoldingItemConsumer<>(broker, queue, wire), whenClosed)
+            : new RabbitQueue<>(
+                broker, wire, new PushItemConsumer<>(broker, queue, wire), whenClosed));
   }
 
   /** As above, for queues that need no broker. */
-  public static ItemQueues on(Supplier<ItemPort> port, WireFormat wire, Runnable requireOpen) {
-    return new ItemQueues(
-        (queue, isJoinable, whenClosed) ->
-            new LocalQueue<>(queue, port.get(), wire, isJoinable, whenClosed),
-        requireOpen);
+  public static ItemQueues on(Supplier<ItemPort> port, WireFormat wire) {
+    return new ItemQueues((queue, isJoinable, whenClosed) ->
+        new LocalQueue<>(queue, port.get(), wire, isJoinable, whenClosed));
   }
 
   /** Closes all handles, including those that are just being opened. */
@@ -66,22 +56,13 @@ public final class ItemQueues {
   /**
    * Opens an end of a queue; declares the queue if it does not exist, and blocks for that.
    *
+   * @param isJoinable whether the end is a {@link JoinableQueue}
    * @throws WarrenException.TopologyMismatchException if the queue exists with other arguments
    * @throws WarrenException.BrokerUnavailableException if the broker is unavailable
    */
-  public <T> BoundedQueue<T> open(String name, QueueSettings settings, JavaType type) {
-    return open(name, settings, type, false);
-  }
-
-  /** Opens an end of a joinable queue, as {@link #open(String, QueueSettings, JavaType)}. */
-  public <T> JoinableQueue<T> openJoinable(String name, QueueSettings settings, JavaType type) {
-    return (JoinableQueue<T>) this.<T>open(name, settings, type, true);
-  }
-
   @SuppressWarnings("unchecked") // its items are bound to the type
-  private <T> BoundedQueue<T> open(
+  public <T> BoundedQueue<T> open(
       String name, QueueSettings settings, JavaType type, boolean isJoinable) {
-    requireOpen.run();
     WarrenSettings.requireQueueName("a queue of items", name);
     BoundedQueue<?> queue =
         opener.open(new ItemQueue(name, settings, type), isJoinable, open::remove);
@@ -89,7 +70,6 @@ public final class ItemQueues {
     if (closed) {
       queue.close();
     }
-    requireOpen.run();
     return (BoundedQueue<T>) queue;
   }
 }

@@ -24,13 +24,13 @@ public final class ChordQueues {
   private static final Logger log = LoggerFactory.getLogger(ChordQueues.class);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  private final ClientContext warren;
+  private final PoolContext warren;
   private final String queue;
 
   /**
    * @param queue the pool's queue, whose configured type the new queues get
    */
-  public ChordQueues(ClientContext warren, String queue) {
+  public ChordQueues(PoolContext warren, String queue) {
     this.warren = warren;
     this.queue = queue;
   }

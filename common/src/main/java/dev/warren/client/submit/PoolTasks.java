@@ -363,10 +363,9 @@ public final class PoolTasks {
 
   private void submitToBroker(
       PendingResult<?> handle, String target, WireMessage message, boolean waitForRoom) {
-    ClientContext client = (ClientContext) warren;
     boolean isOwnQueue = target.equals(queue);
-    TaskSender sender = new TaskSender(client.broker(), client.wire());
-    new Submission(client, sender, target, isOwnQueue, handle, message, waitForRoom).publish();
+    TaskSender sender = new TaskSender(warren.broker(), warren.wire());
+    new Submission(warren, sender, target, isOwnQueue, handle, message, waitForRoom).publish();
   }
 
   /** Registers a handle for its reply. Blocks while this client has too many unfinished tasks. */

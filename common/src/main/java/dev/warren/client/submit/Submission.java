@@ -12,6 +12,7 @@ import dev.warren.rabbit.publish.RetryingPublish;
 import dev.warren.time.Backoff;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -30,7 +31,7 @@ final class Submission extends RetryingPublish {
   private final boolean mayDeclare;
   private final WireMessage message;
   private final boolean waitForRoom;
-  private final ClientContext warren;
+  private final PoolContext warren;
   private final TaskSender sender;
 
   /**
@@ -39,7 +40,7 @@ final class Submission extends RetryingPublish {
    *     the handle
    */
   Submission(
-      ClientContext warren,
+      PoolContext warren,
       TaskSender sender,
       String queue,
       boolean mayDeclare,
@@ -85,7 +86,7 @@ final class Submission extends RetryingPublish {
   @Override
   protected void accepted() {
     handle.acceptedBy(queue);
-    warren.events().sent(queue, message, age());
+    Objects.requireNonNull(warren.events()).sent(queue, message, age());
   }
 
   @Override

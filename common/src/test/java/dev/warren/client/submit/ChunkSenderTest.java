@@ -2,6 +2,9 @@ package dev.warren.client.submit;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.spy;
 
 import dev.warren.QueueStatus;
 import dev.warren.TaskRef;
@@ -10,7 +13,6 @@ import dev.warren.WarrenException;
 import dev.warren.client.result.ItemResults;
 import dev.warren.process.TaskPort;
 import dev.warren.wire.TaskMessage;
-import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -61,17 +63,8 @@ class ChunkSenderTest {
   @Test
   void theTimerGoesOnWhileAStalledStreamAsksForTheBacklog() throws Exception {
     try (Warren warren = Warren.local()) {
-      PoolContext client =
-          (PoolContext)
-              Proxy.newProxyInstance(
-                  getClass().getClassLoader(),
-                  new Class<?>[] {PoolContext.class},
-                  (proxy, method, arguments) ->
-                      switch (method.getName()) {
-                        case "portTo" -> new SlowParent();
-                        case "wireOf" -> ((PoolContext) warren).localWire();
-                        default -> method.invoke(warren, arguments);
-                      });
+      PoolContext client = spy((PoolContext) warren);
+      doReturn(new SlowParent()).when(client).portTo(anyString());
       PoolTasks tasks =
           new PoolTasks(client, "q", () -> "replies", new PoolLifecycle("q"), null, null);
       ChunkSender sender =

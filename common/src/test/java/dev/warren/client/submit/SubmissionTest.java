@@ -48,7 +48,7 @@ class SubmissionTest {
 
   @AutoClose private final CallbackRunner runner = new CallbackRunner(Duration.ofSeconds(10));
 
-  private final ClientContext warren = mock(ClientContext.class);
+  private final PoolContext warren = mock(PoolContext.class);
   private final Broker broker = mock(Broker.class);
   private final TaskSender sender = mock(TaskSender.class);
   private final ScheduledExecutorService timer = mock(ScheduledExecutorService.class);
