@@ -13,7 +13,6 @@ import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.time.Deadline;
 import dev.warren.time.RetryLoop;
 import java.time.Duration;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,22 +49,22 @@ public final class ChordQueues {
 
   /** Deletes the queue for a chord's replies in the background, with the same retries. */
   void delete(String replies) {
-    try {
-      warren
-          .feeders()
-          .tryRun(() -> {
-            try {
-              attempt(
-                  "not deleted within %s: %s",
-                  () -> true, connection -> Channels.delete(connection, replies));
-            } catch (WarrenException e) {
-              log.info("queue '{}' stays until it expires: {}", replies, e.getMessage());
-            } catch (InterruptedException e) {
-              log.info("queue '{}' stays until it expires: this Warren is closed", replies);
-            }
-          });
-    } catch (RejectedExecutionException e) {
-      log.info("queue '{}' stays until it expires: this Warren is closed", replies);
+    Runnable closed =
+        () -> log.info("queue '{}' stays until it expires: this Warren is closed", replies);
+    Runnable deletion =
+        () -> {
+          try {
+            attempt(
+                "not deleted within %s: %s",
+                () -> true, connection -> Channels.delete(connection, replies));
+          } catch (WarrenException e) {
+            log.info("queue '{}' stays until it expires: {}", replies, e.getMessage());
+          } catch (InterruptedException e) {
+            closed.run();
+          }
+        };
+    if (!warren.feeders().tryRun(deletion)) {
+      closed.run();
     }
   }
 
