@@ -94,7 +94,7 @@ public non-sealed interface WorkerPool extends MethodCalls {
    */
   default <R> @Nullable R apply(TaskRef<R> task, @Nullable Object... args)
       throws InterruptedException {
-    return applyAsync(task, args).get();
+    return apply(task.with(args));
   }
 
   /**

@@ -221,12 +221,6 @@ class QueuePool implements WorkerPool {
   }
 
   @Override
-  public <R> @Nullable R apply(TaskRef<R> task, @Nullable Object... args)
-      throws InterruptedException {
-    return await(applyAsync(task, args));
-  }
-
-  @Override
   public <R> @Nullable R apply(TaskCall<R> call) throws InterruptedException {
     return await(applyAsync(call));
   }

@@ -20,13 +20,10 @@ import dev.warren.wire.codec.ValueReader;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -326,18 +323,6 @@ public final class PendingResult<R> extends FutureResult<R> {
       revoker.revoke(List.of(id()));
     }
     return first;
-  }
-
-  /** Fails the handles that have not ended, and returns their ids. */
-  public static List<String> failAll(
-      Collection<PendingResult<?>> handles, Function<PendingResult<?>, WarrenException> why) {
-    List<String> failed = new ArrayList<>();
-    for (PendingResult<?> handle : handles) {
-      if (handle.fail(why.apply(handle))) {
-        failed.add(handle.id());
-      }
-    }
-    return failed;
   }
 
   @Override

@@ -80,7 +80,9 @@ public final class ChainSender {
     List<Signature> rest = new ArrayList<>();
     for (int i = 1; i < links.size(); i++) {
       Chain.Link link = links.get(i);
-      rest.add(Messages.following(ids.get(i), link, queue(link), tasks.replyQueue()));
+      rest.add(
+          Messages.following(
+              ids.get(i), link, tasks.target(link.call().queue()), tasks.replyQueue()));
     }
     Collections.reverse(rest);
     TaskMessage first = Messages.of(ids.get(0), links.get(0).call());
@@ -115,13 +117,8 @@ public final class ChainSender {
 
   private void accepted(List<Chain.Link> links) {
     for (int i = 0; i < handles.size(); i++) {
-      handles.get(i).acceptedBy(queue(links.get(i)));
+      handles.get(i).acceptedBy(tasks.target(links.get(i).call().queue()));
     }
-  }
-
-  private String queue(Chain.Link link) {
-    String queue = link.call().queue();
-    return queue == null ? tasks.queueName() : queue;
   }
 
   private void failAll(WarrenException why) {

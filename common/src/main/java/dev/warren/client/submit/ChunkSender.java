@@ -168,10 +168,7 @@ public final class ChunkSender implements MapResult.Sender {
       buffers.clear();
       handles = sent.stream().<PendingResult<?>>map(SentChunk::handle).toList();
     }
-    List<String> ids = PendingResult.failAll(handles, handle -> why);
-    if (!ids.isEmpty()) {
-      tasks.revoke(ids);
-    }
+    tasks.giveUp(handles, why);
   }
 
   // --- the pump ----------------------------------------------------------------------------------

@@ -100,10 +100,7 @@ public final class GroupSender<R> implements MapResult.Sender {
 
   @Override
   public void cancel(WarrenException why) {
-    List<String> ids = PendingResult.failAll(running, handle -> why);
-    if (!ids.isEmpty()) {
-      tasks.revoke(ids);
-    }
+    tasks.giveUp(running, why);
   }
 
   @Override

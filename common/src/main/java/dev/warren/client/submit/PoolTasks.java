@@ -24,6 +24,7 @@ import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.PackedValues;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -181,8 +182,20 @@ public final class PoolTasks {
 
   /** Fails all handles that have not ended, and revokes their tasks. Returns their number. */
   public int giveUp(WarrenException why) {
-    List<String> ids = PendingResult.failAll(handles, handle -> why);
-    revoke(ids);
+    return giveUp(handles, why);
+  }
+
+  /** As above, for some of the handles. */
+  int giveUp(Collection<PendingResult<?>> some, WarrenException why) {
+    List<String> ids = new ArrayList<>();
+    for (PendingResult<?> handle : some) {
+      if (handle.fail(why)) {
+        ids.add(handle.id());
+      }
+    }
+    if (!ids.isEmpty()) {
+      revoke(ids);
+    }
     return ids.size();
   }
 
