@@ -341,7 +341,7 @@ public final class ClientStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public Limits limits() {
-    return new ClientLimits(management);
+    return new ClientLimits(management, call -> {});
   }
 
   @Override

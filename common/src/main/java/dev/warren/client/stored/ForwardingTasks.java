@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,19 @@ public abstract class ForwardingTasks implements StoredTasks {
   }
 
   private <R> StoredMap<R> guarded(StoredMap<R> map) {
-    return new GuardedChanges.OfMap<>(map, this::requireNoTransaction);
+    return new GuardedMap<>(map, this::requireNoTransaction);
+  }
+
+  private <T> T change(String call, TaskId<?> id, Supplier<T> change) {
+    requireNoTransaction(call);
+    requireStored(id);
+    return changed(change.get());
+  }
+
+  private BulkResult changeAll(String call, Supplier<BulkResult> change) {
+    requireNoTransaction(call);
+    beforeQuery(true);
+    return changed(change.get());
   }
 
   private <T> T changed(T outcome) {
@@ -132,37 +145,27 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public BulkResult cancelAll(TaskQuery query) {
-    requireNoTransaction("cancelAll");
-    beforeQuery(true);
-    return changed(others().cancelAll(query));
+    return changeAll("cancelAll", () -> others().cancelAll(query));
   }
 
   @Override
   public BulkResult retryAll(TaskQuery query) {
-    requireNoTransaction("retryAll");
-    beforeQuery(true);
-    return changed(others().retryAll(query));
+    return changeAll("retryAll", () -> others().retryAll(query));
   }
 
   @Override
   public BulkResult deleteAll(TaskQuery query) {
-    requireNoTransaction("deleteAll");
-    beforeQuery(true);
-    return changed(others().deleteAll(query));
+    return changeAll("deleteAll", () -> others().deleteAll(query));
   }
 
   @Override
   public BulkResult resumeAll(TaskQuery query) {
-    requireNoTransaction("resumeAll");
-    beforeQuery(true);
-    return changed(others().resumeAll(query));
+    return changeAll("resumeAll", () -> others().resumeAll(query));
   }
 
   @Override
   public BulkResult resumeAll(TaskQuery query, RepairChoice choice) {
-    requireNoTransaction("resumeAll");
-    beforeQuery(true);
-    return changed(others().resumeAll(query, choice));
+    return changeAll("resumeAll", () -> others().resumeAll(query, choice));
   }
 
   @Override
@@ -180,7 +183,10 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public Limits limits() {
-    return new GuardedChanges.OfLimits(others().limits(), this::requireNoTransaction);
+    Limits its = others().limits();
+    return its instanceof ClientLimits(Management engine, Consumer<String> guard)
+        ? new ClientLimits(engine, guard.andThen(this::requireNoTransaction))
+        : its;
   }
 
   @Override
@@ -196,23 +202,17 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public boolean cancel(TaskId<?> id) {
-    requireNoTransaction("cancel");
-    requireStored(id);
-    return changed(others().cancel(id));
+    return change("cancel", id, () -> others().cancel(id));
   }
 
   @Override
   public <R> TaskId<R> retry(TaskId<R> id) {
-    requireNoTransaction("retry");
-    requireStored(id);
-    return changed(others().retry(id));
+    return change("retry", id, () -> others().retry(id));
   }
 
   @Override
   public <R> Optional<TaskId<R>> retryUnlessRetried(TaskId<R> id) {
-    requireNoTransaction("retryUnlessRetried");
-    requireStored(id);
-    return changed(others().retryUnlessRetried(id));
+    return change("retryUnlessRetried", id, () -> others().retryUnlessRetried(id));
   }
 
   @Override
@@ -239,23 +239,17 @@ public abstract class ForwardingTasks implements StoredTasks {
 
   @Override
   public boolean resume(TaskId<?> id) {
-    requireNoTransaction("resume");
-    requireStored(id);
-    return changed(others().resume(id));
+    return change("resume", id, () -> others().resume(id));
   }
 
   @Override
   public boolean resume(TaskId<?> id, RepairChoice choice) {
-    requireNoTransaction("resume");
-    requireStored(id);
-    return changed(others().resume(id, choice));
+    return change("resume", id, () -> others().resume(id, choice));
   }
 
   @Override
   public boolean fail(TaskId<?> id, boolean undo) {
-    requireNoTransaction("fail");
-    requireStored(id);
-    return changed(others().fail(id, undo));
+    return change("fail", id, () -> others().fail(id, undo));
   }
 
   @Override
