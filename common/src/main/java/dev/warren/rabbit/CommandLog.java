@@ -3,8 +3,6 @@ package dev.warren.rabbit;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.DefaultConsumer;
-import com.rabbitmq.client.Envelope;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
@@ -160,25 +158,21 @@ public final class CommandLog {
         stream,
         false,
         Map.of("x-stream-offset", from == null ? "first" : from),
-        new DefaultConsumer(channel) {
-          @Override
-          public void handleDelivery(
-              String consumerTag, Envelope envelope, BasicProperties properties, byte[] body)
-              throws IOException {
-            if (isRead.getCount() == 0) {
-              return; // this worker also receives later commands directly
-            }
-            Object mark = AmqpMessages.header(properties, MARKER);
-            if (mark != null && marker.equals(mark.toString())) {
-              isRead.countDown(); // the channel may be closed from now on
-              return;
-            }
-            if (mark == null) {
-              take(properties, body);
-            }
-            getChannel().basicAck(envelope.getDeliveryTag(), false);
+        (tag, message) -> {
+          if (isRead.getCount() == 0) {
+            return; // this worker also receives later commands directly
           }
-        });
+          Object mark = AmqpMessages.header(message.getProperties(), MARKER);
+          if (mark != null && marker.equals(mark.toString())) {
+            isRead.countDown(); // the channel may be closed from now on
+            return;
+          }
+          if (mark == null) {
+            take(message.getProperties(), message.getBody());
+          }
+          channel.basicAck(message.getEnvelope().getDeliveryTag(), false);
+        },
+        tag -> {});
     if (!isRead.await(LONGEST.toMillis(), TimeUnit.MILLISECONDS)) {
       throw new TimeoutException("the stream was not read within " + LONGEST);
     }

@@ -1,11 +1,7 @@
 package dev.warren.rabbit.delay;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.DefaultConsumer;
-import com.rabbitmq.client.Envelope;
-import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.concurrent.Threads;
@@ -303,8 +299,25 @@ public final class DelayMover implements AutoCloseable {
         continue;
       }
       fresh.basicQos(level == 0 ? PREFETCH_OF_SHORTEST : PREFETCH);
-      fresh.basicConsume(DelayLevels.queue(level), false, new Arrivals(fresh, level));
+      listen(fresh, level);
     }
+  }
+
+  /** The callbacks run on the channel's own thread. */
+  private void listen(Channel channel, int level) throws IOException {
+    channel.basicConsume(
+        DelayLevels.queue(level),
+        false,
+        (tag, message) -> router.arrived(channel, level, message),
+        tag -> { // a level was deleted, or its node is gone: all of them are opened again
+          Channels.abortQuietly(channel);
+          lost(channel);
+        },
+        (tag, cause) -> {
+          if (!cause.isInitiatedByApplication()) {
+            lost(channel);
+          }
+        });
   }
 
   /** Opens the levels again after their channel has closed. */
@@ -312,37 +325,6 @@ public final class DelayMover implements AutoCloseable {
     messages.lost(closed);
     if (!stopping && channels.contains(closed)) {
       broker.consuming().reopen(opener);
-    }
-  }
-
-  /** Runs on the channel's own thread. */
-  private final class Arrivals extends DefaultConsumer {
-    private final int level;
-
-    Arrivals(Channel channel, int level) {
-      super(channel);
-      this.level = level;
-    }
-
-    @Override
-    public void handleDelivery(
-        String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      router.arrived(getChannel(), level, envelope, properties, body);
-    }
-
-    /** A level was deleted, or its node is gone: all of them are opened again. */
-    @Override
-    public void handleCancel(String consumerTag) {
-      Channel cancelled = getChannel();
-      Channels.abortQuietly(cancelled);
-      lost(cancelled);
-    }
-
-    @Override
-    public void handleShutdownSignal(String consumerTag, ShutdownSignalException cause) {
-      if (!cause.isInitiatedByApplication()) {
-        lost(getChannel());
-      }
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.warren.rabbit.delay;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Delivery;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.time.Deadline;
 import dev.warren.wire.WireFormat;
@@ -18,29 +18,21 @@ final class DelayedMessage {
   final @Nullable String id;
   private final long arrived = System.nanoTime();
   private final AtomicLong heldBytes;
-  private volatile @Nullable BasicProperties properties;
-  private volatile byte @Nullable [] body;
+  private volatile @Nullable Delivery content;
   private volatile boolean moving; // its copy is published, and not confirmed
   private volatile boolean finishing; // written once
 
   /**
    * @param heldBytes counts the bytes of all bodies that are held
    */
-  DelayedMessage(
-      Channel channel,
-      int level,
-      long tag,
-      BasicProperties properties,
-      byte[] body,
-      AtomicLong heldBytes) {
+  DelayedMessage(Channel channel, int level, Delivery content, AtomicLong heldBytes) {
     this.channel = channel;
     this.level = level;
-    this.tag = tag;
-    this.id = WireFormat.taskId(AmqpMessages.read(properties, body));
-    this.properties = properties;
-    this.body = body;
+    this.tag = content.getEnvelope().getDeliveryTag();
+    this.id = WireFormat.taskId(AmqpMessages.read(content.getProperties(), content.getBody()));
+    this.content = content;
     this.heldBytes = heldBytes;
-    heldBytes.addAndGet(body.length);
+    heldBytes.addAndGet(content.getBody().length);
   }
 
   long heldMillis() {
@@ -49,11 +41,10 @@ final class DelayedMessage {
 
   /** Drops the body and the properties, and keeps the tag. */
   synchronized void drop() {
-    byte[] dropped = body;
-    body = null;
-    properties = null;
+    Delivery dropped = content;
+    content = null;
     if (dropped != null) {
-      heldBytes.addAndGet(-dropped.length);
+      heldBytes.addAndGet(-dropped.getBody().length);
     }
   }
 
@@ -75,14 +66,9 @@ final class DelayedMessage {
     notifyAll();
   }
 
-  /** The message's properties; null if they were dropped. */
-  @Nullable BasicProperties properties() {
-    return properties;
-  }
-
-  /** The message's body; null if it was dropped. */
-  byte @Nullable [] body() {
-    return body;
+  /** The message's properties and body; null if they were dropped. */
+  @Nullable Delivery content() {
+    return content;
   }
 
   /** Whether the message's copy is published, and not confirmed. */

@@ -2,7 +2,7 @@ package dev.warren.rabbit.delay;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
-import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.Delivery;
 import dev.warren.concurrent.Threads;
 import dev.warren.logging.OncePerMinute;
 import dev.warren.rabbit.Broker;
@@ -84,12 +84,13 @@ final class DelayedMessageRouter {
   }
 
   /** Takes a message that was delivered. Runs on the channel's own thread. */
-  void arrived(
-      Channel from, int level, Envelope envelope, BasicProperties properties, byte[] body) {
-    DelayedMessage one = held.hold(from, level, envelope.getDeliveryTag(), properties, body);
-    long wait = DelayLevels.waitFor(properties, level, clock.millis());
+  void arrived(Channel from, int level, Delivery content) {
+    DelayedMessage one = held.hold(from, level, content);
+    long wait = DelayLevels.waitFor(content.getProperties(), level, clock.millis());
     boolean isRenewed =
-        envelope.isRedeliver() && wait > LAST_MILLIS && !held.holdsTooManyBytes(); // D6, within D4
+        content.getEnvelope().isRedeliver()
+            && wait > LAST_MILLIS
+            && !held.holdsTooManyBytes(); // D6, within D4
     if (wait > 0 && !isRenewed && !isRevoked(one)) {
       if (held.holdsTooManyBytes() && wait > LAST_MILLIS) {
         one.drop();
@@ -111,7 +112,7 @@ final class DelayedMessageRouter {
         timer,
         millis,
         () -> {
-          if (tooLong || one.body() == null) {
+          if (tooLong || one.content() == null) {
             held.requeue(one);
           } else {
             move(one);
@@ -121,11 +122,12 @@ final class DelayedMessageRouter {
 
   /** Sends a message on. Runs on the timer's thread or the channel's. */
   private void move(DelayedMessage one) {
-    BasicProperties properties = one.properties();
-    byte[] body = one.body();
-    if (properties == null || body == null || stopping || !one.channel.isOpen()) {
+    Delivery content = one.content();
+    if (content == null || stopping || !one.channel.isOpen()) {
       return;
     }
+    BasicProperties properties = content.getProperties();
+    byte[] body = content.getBody();
     Object queue = AmqpMessages.header(properties, DelayHeaders.QUEUE);
     Long due = DelayHeaders.number(properties, DelayHeaders.DUE);
     if (queue == null || due == null || !AmqpMessages.fitsShortString(Topology.due("" + queue))) {
@@ -187,16 +189,12 @@ final class DelayedMessageRouter {
       @Nullable PublishOutcome outcome,
       @Nullable Throwable failure) {
     try {
-      BasicProperties properties = one.properties();
-      byte[] body = one.body();
+      Delivery content = one.content();
       if (outcome == PublishOutcome.ACCEPTED) {
         accepted(one, target);
-      } else if (outcome == PublishOutcome.UNROUTABLE
-          && !isLevel(target)
-          && properties != null
-          && body != null) {
+      } else if (outcome == PublishOutcome.UNROUTABLE && !isLevel(target) && content != null) {
         logMissing(target);
-        publishNow(one, DelayQueues.DEAD, properties, body);
+        publishNow(one, DelayQueues.DEAD, content.getProperties(), content.getBody());
       } else {
         if (loggedFailures.tryAcquire(target)) {
           log.warn(

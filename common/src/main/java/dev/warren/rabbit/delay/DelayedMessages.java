@@ -1,7 +1,7 @@
 package dev.warren.rabbit.delay;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.publish.DelayHeaders;
@@ -56,10 +56,10 @@ final class DelayedMessages {
   List<WireMessage> waiting(int most) {
     List<WireMessage> messages = new ArrayList<>();
     for (DelayedMessage one : held) {
-      BasicProperties properties = one.properties();
-      byte[] body = one.body();
-      if (properties != null && body != null && one.channel.isOpen() && messages.size() < most) {
-        messages.add(AmqpMessages.read(DelayHeaders.released(properties), body));
+      Delivery content = one.content();
+      if (content != null && one.channel.isOpen() && messages.size() < most) {
+        messages.add(
+            AmqpMessages.read(DelayHeaders.released(content.getProperties()), content.getBody()));
       }
     }
     return messages;
@@ -98,8 +98,8 @@ final class DelayedMessages {
   }
 
   /** Holds a message that was delivered. */
-  DelayedMessage hold(Channel from, int level, long tag, BasicProperties properties, byte[] body) {
-    DelayedMessage one = new DelayedMessage(from, level, tag, properties, body, heldBytes);
+  DelayedMessage hold(Channel from, int level, Delivery content) {
+    DelayedMessage one = new DelayedMessage(from, level, content, heldBytes);
     held.add(one);
     return one;
   }

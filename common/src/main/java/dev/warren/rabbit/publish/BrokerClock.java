@@ -3,8 +3,7 @@ package dev.warren.rabbit.publish;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.DefaultConsumer;
-import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.Delivery;
 import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
@@ -82,30 +81,20 @@ public final class BrokerClock extends ReferenceClock {
   private void ask(Channel channel) throws IOException {
     String answers = Topology.declareClockQueue(channel, null);
     String questions = Topology.declareClockQueue(channel, answers);
-    channel.basicConsume(answers, true, new Answers(channel, machineTime()));
+    Instant askedAt = machineTime();
+    channel.basicConsume(answers, true, (tag, answer) -> take(answer, askedAt, channel), tag -> {});
     publisher.publish(questions, new BasicProperties(), new byte[0]);
   }
 
   /** Runs on the channel's own thread. */
-  private final class Answers extends DefaultConsumer {
-    private final Instant askedAt;
-
-    Answers(Channel channel, Instant askedAt) {
-      super(channel);
-      this.askedAt = askedAt;
+  private void take(Delivery answer, Instant askedAt, Channel channel) {
+    Map<?, ?> death =
+        AmqpMessages.lastDeath(AmqpMessages.read(answer.getProperties(), answer.getBody()));
+    if (death != null && death.get("time") instanceof Date time) {
+      answered(time.toInstant(), askedAt);
     }
-
-    @Override
-    public void handleDelivery(
-        String consumerTag, Envelope envelope, BasicProperties properties, byte[] body)
-        throws IOException {
-      Map<?, ?> death = AmqpMessages.lastDeath(AmqpMessages.read(properties, body));
-      if (death != null && death.get("time") instanceof Date time) {
-        answered(time.toInstant(), askedAt);
-      }
-      isAsked.set(false);
-      Channels.abortQuietly(getChannel());
-    }
+    isAsked.set(false);
+    Channels.abortQuietly(channel);
   }
 
   /**

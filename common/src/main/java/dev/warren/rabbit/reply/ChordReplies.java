@@ -1,12 +1,9 @@
 package dev.warren.rabbit.reply;
 
-import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.AMQP.Queue.DeclareOk;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.DefaultConsumer;
-import com.rabbitmq.client.Envelope;
-import com.rabbitmq.client.ShutdownSignalException;
+import com.rabbitmq.client.Delivery;
 import dev.warren.QueueType;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.ChannelErrors;
@@ -63,18 +60,18 @@ public final class ChordReplies implements AutoCloseable {
   /** How long the broker may take to deliver the replies; a slot waits for it. */
   private static final Duration LONGEST_LOOK = Duration.ofSeconds(2);
 
+  /** Arrives when the consumer has ended. */
+  private static final Delivery END = new Delivery(null, null, new byte[0]);
+
   private final String queue;
   private final WireFormat wire;
   private final Set<String> parts;
   private final long maxBytes;
-  private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Delivery> arrivals = new LinkedBlockingQueue<>();
   private final Map<String, ReplyMessage> replies = new HashMap<>();
   private @Nullable Channel channel; // null if the replies are not held
   private State state = State.WAITING;
   private int ready;
-
-  /** A message; without a body, the end of the messages. */
-  private record Arrival(long tag, BasicProperties properties, byte @Nullable [] body) {}
 
   private ChordReplies(String queue, WireFormat wire, Set<String> parts, long maxBytes) {
     this.queue = queue;
@@ -162,7 +159,16 @@ public final class ChordReplies implements AutoCloseable {
 
   private State collect(Channel fresh) throws IOException, InterruptedException {
     try {
-      fresh.basicConsume(queue, false, "", false, true, Map.of(), new Collector(fresh));
+      fresh.basicConsume(
+          queue,
+          false,
+          "",
+          false,
+          true,
+          Map.of(),
+          (tag, message) -> arrivals.add(message),
+          tag -> arrivals.add(END),
+          (tag, cause) -> arrivals.add(END));
     } catch (IOException e) {
       if (ChannelErrors.isRefused(e)) { // another worker was faster
         return State.TAKEN;
@@ -173,14 +179,14 @@ public final class ChordReplies implements AutoCloseable {
     long bytes = 0;
     // No more than were ready: messages that arrive meanwhile are for the next check.
     for (int i = 0; i < ready && replies.size() < parts.size(); i++) {
-      Arrival next = arrivals.poll(deadline.leftNanos(), TimeUnit.NANOSECONDS);
-      if (next == null || next.body() == null) {
+      Delivery next = arrivals.poll(deadline.leftNanos(), TimeUnit.NANOSECONDS);
+      if (next == null || next == END) {
         break;
       }
       if (isNew(next)) {
-        bytes += next.body().length;
+        bytes += next.getBody().length;
       } else {
-        fresh.basicAck(next.tag(), false); // or it would be counted again
+        fresh.basicAck(next.getEnvelope().getDeliveryTag(), false); // or it would be counted again
       }
       if (bytes > maxBytes) {
         return State.TOO_LARGE;
@@ -194,10 +200,9 @@ public final class ChordReplies implements AutoCloseable {
   }
 
   /** Whether a message is the first final reply of one of the chord's tasks. */
-  private boolean isNew(Arrival arrival) {
-    byte[] body = arrival.body();
+  private boolean isNew(Delivery message) {
     ReplyMessage reply =
-        body == null ? null : wire.readReply(AmqpMessages.read(arrival.properties(), body)).value();
+        wire.readReply(AmqpMessages.read(message.getProperties(), message.getBody())).value();
     return reply != null
         && reply.status().isTerminal()
         && parts.contains(reply.taskId())
@@ -225,29 +230,5 @@ public final class ChordReplies implements AutoCloseable {
     Channel open = channel;
     channel = null;
     Channels.abortQuietly(open);
-  }
-
-  /** Runs on the channel's own thread. */
-  private final class Collector extends DefaultConsumer {
-
-    Collector(Channel channel) {
-      super(channel);
-    }
-
-    @Override
-    public void handleDelivery(
-        String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
-      arrivals.add(new Arrival(envelope.getDeliveryTag(), properties, body));
-    }
-
-    @Override
-    public void handleCancel(String consumerTag) {
-      arrivals.add(new Arrival(0, new BasicProperties(), null));
-    }
-
-    @Override
-    public void handleShutdownSignal(String consumerTag, ShutdownSignalException cause) {
-      arrivals.add(new Arrival(0, new BasicProperties(), null));
-    }
   }
 }
