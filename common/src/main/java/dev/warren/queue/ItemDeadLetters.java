@@ -6,7 +6,6 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.ItemTopology;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.PublishOutcome;
-import dev.warren.rabbit.publish.Republishing;
 import dev.warren.wire.codec.Decoded;
 import java.io.IOException;
 import java.time.Instant;
@@ -52,10 +51,7 @@ final class ItemDeadLetters {
     }
     return broker
         .publisher()
-        .publish(
-            Topology.dead(queue.name()),
-            Republishing.copy(properties, headers, broker.publisher().largestProperties()),
-            body)
+        .publishCopy(Topology.dead(queue.name()), properties, headers, body)
         .thenAccept(ItemDeadLetters::mustBeAccepted);
   }
 

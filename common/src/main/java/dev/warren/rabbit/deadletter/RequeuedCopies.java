@@ -33,12 +33,7 @@ final class RequeuedCopies {
               "the message's properties are too large to be published again; it can be dropped",
               null));
     }
-    return broker
-        .publisher()
-        .publish(
-            Topology.due(queue),
-            Republishing.copy(released, Map.of(), broker.publisher().largestProperties()),
-            body);
+    return broker.publisher().publishCopy(Topology.due(queue), released, Map.of(), body);
   }
 
   /** Waits until the broker has accepted the copy; throws if it does not. */

@@ -12,7 +12,6 @@ import dev.warren.rabbit.publish.DelayHeaders;
 import dev.warren.rabbit.publish.DelayLevels;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;
-import dev.warren.rabbit.publish.Republishing;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -173,12 +172,10 @@ final class DelayedMessageRouter {
       DelayedMessage one, String target, BasicProperties properties, byte[] body) {
     broker
         .publisher()
-        .publish(
+        .publishCopy(
             target,
-            Republishing.copy(
-                isLevel(target) ? properties : DelayHeaders.released(properties),
-                Map.of(),
-                broker.publisher().largestProperties()),
+            isLevel(target) ? properties : DelayHeaders.released(properties),
+            Map.of(),
             body)
         .whenComplete((outcome, failure) -> published(one, target, outcome, failure));
   }

@@ -11,7 +11,6 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.publish.DelayHeaders;
 import dev.warren.rabbit.publish.DelayQueues;
 import dev.warren.rabbit.publish.PublishOutcome;
-import dev.warren.rabbit.publish.Republishing;
 import dev.warren.rabbit.publish.Rotation;
 import dev.warren.wire.codec.OneLine;
 import java.io.IOException;
@@ -160,13 +159,8 @@ final class StrandedDelays {
     try {
       return broker
               .publisher()
-              .publish(
-                  target,
-                  Republishing.copy(
-                      DelayHeaders.released(message.getProps()),
-                      headers,
-                      broker.publisher().largestProperties()),
-                  message.getBody())
+              .publishCopy(
+                  target, DelayHeaders.released(message.getProps()), headers, message.getBody())
               .get(CONFIRM_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
           == PublishOutcome.ACCEPTED;
     } catch (ExecutionException | TimeoutException e) {

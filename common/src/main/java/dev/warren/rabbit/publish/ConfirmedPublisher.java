@@ -12,6 +12,7 @@ import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.LeaderlessQueues;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -118,6 +119,12 @@ public final class ConfirmedPublisher implements AutoCloseable {
   public CompletableFuture<PublishOutcome> publishTransient(
       String queue, BasicProperties properties, byte[] body) {
     return publish(new Outgoing(queue, properties, body, confirmTimeoutNanos, false));
+  }
+
+  /** Publishes a {@linkplain Republishing#copy copy} of a message, with more headers. */
+  public CompletableFuture<PublishOutcome> publishCopy(
+      String queue, BasicProperties original, Map<String, Object> added, byte[] body) {
+    return publish(queue, Republishing.copy(original, added, largestProperties()), body);
   }
 
   private CompletableFuture<PublishOutcome> publish(Outgoing message) {

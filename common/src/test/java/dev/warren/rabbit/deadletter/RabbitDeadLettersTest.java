@@ -62,6 +62,7 @@ class RabbitDeadLettersTest {
     when(broker.heldLetters()).thenReturn(new HeldLetters());
     when(link.connection()).thenReturn(connection);
     when(connection.createChannel()).thenReturn(channel);
+    when(publisher.publishCopy(any(), any(), any(), any())).thenCallRealMethod();
     when(publisher.largestProperties()).thenReturn(100_000);
     when(channel.queueDeclarePassive(DEAD))
         .thenAnswer(call ->
