@@ -12,13 +12,11 @@ import dev.warren.rabbit.connection.QueueState;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlRequest;
-import dev.warren.wire.celery.ControlRequest.ReplyTo;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -203,30 +201,6 @@ public final class ControlSender implements AutoCloseable {
 
   private static void logUnsent(int tasks, String why) {
     log.warn("failed to notify workers of {} revoked tasks: {}", tasks, why);
-  }
-
-  /**
-   * Asks all workers which of these tasks they hold.
-   *
-   * @param ids at most {@link #BATCH}
-   * @return completes when the broker has accepted the question; exceptionally if that is unknown
-   */
-  CompletableFuture<Void> queryTasks(Collection<String> ids, ReplyTo replyTo) {
-    return broadcast(
-        "query_task", Map.of("ids", List.copyOf(ids), WorkerInspection.WORKER, true), replyTo);
-  }
-
-  /**
-   * Asks all workers which queues they consume, as {@link #queryTasks}. Celery's workers answer,
-   * too.
-   */
-  CompletableFuture<Void> queryQueues(ReplyTo replyTo) {
-    return broadcast("active_queues", Map.of(), replyTo);
-  }
-
-  private CompletableFuture<Void> broadcast(
-      String method, Map<String, Object> arguments, ReplyTo replyTo) {
-    return send(ControlRequest.toAll(method, arguments, replyTo));
   }
 
   /**
