@@ -13,6 +13,7 @@ import dev.warren.concurrent.Gathering;
 import dev.warren.logging.OncePerMinute;
 import dev.warren.time.Deadline;
 import dev.warren.transport.LocalEngine;
+import dev.warren.transport.OwnEngine;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.IntakeFormat.Operation;
 import dev.warren.wire.codec.WireMessage;
@@ -100,6 +101,7 @@ final class IntakeSender implements EngineLine.Sender {
   }
 
   private final RabbitEngineLine line;
+  private final OwnEngine own;
   private final WarrenSettings settings;
   private final OncePerMinute logLimit = new OncePerMinute();
   private final AtomicLong left = new AtomicLong(); // with the broker, since the last answer
@@ -113,8 +115,9 @@ final class IntakeSender implements EngineLine.Sender {
   private volatile boolean isSilent;
   private volatile boolean wasAnswered;
 
-  IntakeSender(RabbitEngineLine line, WarrenSettings settings) {
+  IntakeSender(RabbitEngineLine line, OwnEngine own, WarrenSettings settings) {
     this.line = line;
+    this.own = own;
     this.settings = settings;
     this.bypass = new IntakeBypass(line, () -> isSilent);
     line.onLateAnswer(this::heardLate);
@@ -189,12 +192,12 @@ final class IntakeSender implements EngineLine.Sender {
   /** The own engine gets the change of a schedule from within, so it needs no permission. */
   @Override
   public CompletableFuture<Void> send(Intake.Entry entry, Origin origin, boolean mayBlock) {
-    if (entry.changesSchedule() && line.hasOwnEngine()) {
+    if (entry.changesSchedule() && own.exists()) {
       String text = new String(entry.bytes(), StandardCharsets.UTF_8);
       return line.askWithin(Operation.TAKE, Map.of("id", entry.id(), "entry", text))
           .thenAccept(answer -> {});
     }
-    boolean mayOvertake = line.hasOwnEngine() && !entry.hasOrder();
+    boolean mayOvertake = own.exists() && !entry.hasOrder();
     Waiting one =
         new Waiting(
             entry,
@@ -286,7 +289,7 @@ final class IntakeSender implements EngineLine.Sender {
             if (failure == null && value.isMissingNode()) {
               left.addAndGet(batch.stream().filter(one -> !one.needsCommit).count());
               batch.stream()
-                  .filter(one -> !line.hasOwnEngine() && !one.entry.hasOrder())
+                  .filter(one -> !own.exists() && !one.entry.hasOrder())
                   .forEach(one -> bypass.add(one.entry, one.sent));
             }
             settle(batch, false, value, failure);
@@ -323,7 +326,7 @@ final class IntakeSender implements EngineLine.Sender {
       CompletableFuture<JsonNode> answer,
       Consumer<JsonNode> heard,
       Runnable unanswered) {
-    LocalEngine engine = line.ownEngine();
+    LocalEngine engine = own.forClients();
     if (engine == null) {
       return false;
     }
@@ -333,7 +336,7 @@ final class IntakeSender implements EngineLine.Sender {
     Runnable giveUp =
         () -> {
           if (isOpen.getAndSet(false)) {
-            line.avoidOwnEngine();
+            own.failed();
             fallSilent();
             unanswered.run();
           }
@@ -345,7 +348,7 @@ final class IntakeSender implements EngineLine.Sender {
             .whenComplete((refusals, failure) -> {
               if (failure == null) {
                 if (!inTime.hasPassed()) {
-                  line.trustOwnEngine();
+                  own.recovered();
                 }
                 heard.accept(asAnswer(refusals, engine.room()));
               } else {

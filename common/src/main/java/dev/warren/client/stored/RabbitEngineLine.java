@@ -15,7 +15,6 @@ import dev.warren.rabbit.publish.PublishRetries;
 import dev.warren.rabbit.publish.RetryingPublish;
 import dev.warren.rabbit.reply.ReplyListener;
 import dev.warren.time.Backoff;
-import dev.warren.transport.LocalEngine;
 import dev.warren.transport.OwnEngine;
 import dev.warren.transport.Queues;
 import dev.warren.wire.IntakeFormat.Operation;
@@ -70,7 +69,7 @@ final class RabbitEngineLine extends EngineLine
 
   @Override
   Sender sender(WarrenSettings settings) {
-    return new IntakeSender(this, settings);
+    return new IntakeSender(this, broker.ownEngine(), settings);
   }
 
   @Override
@@ -103,9 +102,9 @@ final class RabbitEngineLine extends EngineLine
     } catch (CompletionException e) {
       // The next try takes the other way. Over the broker, a frozen engine may have got this one.
       if (door != null) {
-        avoidOwnEngine();
+        broker.ownEngine().failed();
       } else if (intake.equals(broker.settings().intake())) {
-        trustOwnEngine();
+        broker.ownEngine().recovered();
       }
       throw e;
     }
@@ -120,11 +119,6 @@ final class RabbitEngineLine extends EngineLine
     return own.exists() && own.door() == null
         ? CompletableFuture.failedFuture(notStarted())
         : ask(operation, members);
-  }
-
-  /** Returns whether the application has an engine of its own. */
-  boolean hasOwnEngine() {
-    return broker.ownEngine().exists();
   }
 
   /** Returns the listener of answers. The first call declares its queue in the background. */
@@ -148,24 +142,9 @@ final class RabbitEngineLine extends EngineLine
     return intake.equals(broker.settings().intake()) ? broker.ownEngine().shortcut() : null;
   }
 
-  /** Returns the application's engine for new tasks; null if they have to take the broker. */
-  @Nullable LocalEngine ownEngine() {
-    return broker.ownEngine().forClients();
-  }
-
-  /** Whether that engine has not lately failed. */
+  /** Whether the application's engine has not lately failed. */
   boolean trustsOwnEngine() {
     return shortcut() != null;
-  }
-
-  /** Ends what {@link #avoidOwnEngine} has begun. */
-  void trustOwnEngine() {
-    broker.ownEngine().recovered();
-  }
-
-  /** Leaves new tasks and steps to the broker for a while, where any engine can take them. */
-  void avoidOwnEngine() {
-    broker.ownEngine().failed();
   }
 
   /** A request expires within seconds, so the broker need not write it to disk. */
