@@ -43,7 +43,7 @@ public final class TaskCall<R> implements Callable<R> {
    * The options of a call, without its arguments. Modified only while one call is derived from
    * another.
    */
-  private static final class Options {
+  private static final class Options implements Cloneable {
 
     private static final Options NONE = new Options();
 
@@ -77,21 +77,11 @@ public final class TaskCall<R> implements Callable<R> {
     }
 
     private Options copy() {
-      Options copy = new Options();
-      copy.eta = eta;
-      copy.countdown = countdown;
-      copy.expires = expires;
-      copy.softTimeLimit = softTimeLimit;
-      copy.timeLimit = timeLimit;
-      copy.priority = priority;
-      copy.queue = queue;
-      copy.id = id;
-      copy.idempotencyKey = idempotencyKey;
-      copy.headers = headers;
-      copy.stored = stored;
-      copy.afterFailure = afterFailure;
-      copy.keyArgument = keyArgument;
-      return copy;
+      try {
+        return (Options) clone();
+      } catch (CloneNotSupportedException e) {
+        throw new AssertionError(e);
+      }
     }
   }
 

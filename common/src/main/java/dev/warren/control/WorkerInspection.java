@@ -1,7 +1,6 @@
 package dev.warren.control;
 
 import dev.warren.wire.celery.ControlReply;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -150,11 +150,9 @@ final class WorkerInspection {
 
   /** Creates questions for tasks of a queue, each small enough for one message. */
   static List<WorkerInspection> of(String queue, List<String> ids) {
-    List<WorkerInspection> calls = new ArrayList<>();
-    for (int from = 0; from < ids.size(); from += ControlSender.BATCH) {
-      int to = Math.min(ids.size(), from + ControlSender.BATCH);
-      calls.add(new WorkerInspection(queue, ids.subList(from, to)));
-    }
-    return calls;
+    return ids.stream()
+        .gather(Gatherers.windowFixed(ControlSender.BATCH))
+        .map(some -> new WorkerInspection(queue, some))
+        .toList();
   }
 }

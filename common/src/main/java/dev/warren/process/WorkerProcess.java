@@ -69,9 +69,7 @@ final class WorkerProcess {
     owned.exit.thenRun(() -> ALL.remove(process));
     CompletableFuture.anyOf(owned.ready, owned.exit).thenRun(arguments.toFile()::delete);
     String line = command.inherit(orders).toLine();
-    Thread reader = new Thread(() -> owned.attend(line), "warren-pool-process-" + process.pid());
-    reader.setDaemon(true);
-    reader.start();
+    Threads.perJob("warren-pool-process-" + process.pid()).execute(() -> owned.attend(line));
     return owned;
   }
 

@@ -11,11 +11,9 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +37,7 @@ public final class ControlPublisher implements AutoCloseable {
   /** Publishes over a broker's publishing connection. */
   public ControlPublisher(Broker broker) {
     this.link = broker.publishing();
-    this.thread =
-        new ThreadPoolExecutor(
-            0,
-            1,
-            10,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MOST_WAITING),
-            Threads.named("warren-control"));
+    this.thread = Threads.pool("warren-control", 1, MOST_WAITING, Duration.ofSeconds(10));
   }
 
   /**

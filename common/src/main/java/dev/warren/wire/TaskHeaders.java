@@ -166,11 +166,6 @@ final class TaskHeaders {
     return parts != null && parts.matches() ? of.apply(parts.group(1), parts.group(2)) : null;
   }
 
-  /** Returns the count in a header, or 0 if there is no valid count. */
-  static int count(Map<String, @Nullable Object> headers, String header) {
-    return headers.get(header) instanceof Number n ? Math.max(0, n.intValue()) : 0;
-  }
-
   /**
    * Returns the timestamp in a header; null if the header is absent.
    *

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.TaskRefusedException;
 import dev.warren.concurrent.Threads;
+import dev.warren.time.Backoff;
 import dev.warren.time.Deadline;
 import dev.warren.wire.IntakeFormat.Operation;
 import java.time.Duration;
@@ -73,7 +74,7 @@ final class IntakeBypass {
     if (!batch.isEmpty()) {
       CompletableFuture<Boolean> ended = new CompletableFuture<>();
       var _ = ended.whenComplete((_, _) -> sendNextSoon());
-      send(batch, ended, FIRST_PAUSE);
+      send(batch, ended, new Backoff(FIRST_PAUSE, MAX_PAUSE));
     }
   }
 
@@ -95,14 +96,12 @@ final class IntakeBypass {
     return isIntakeSilent.getAsBoolean() && !one.end.hasPassed() && !line.isClosed();
   }
 
-  private void send(List<Waiting> batch, CompletableFuture<Boolean> ended, Duration pause) {
+  private void send(List<Waiting> batch, CompletableFuture<Boolean> ended, Backoff pauses) {
     if (!isWanted(batch.getLast())) {
       ended.complete(false);
       return;
     }
-    Duration longer = pause.multipliedBy(2);
-    Duration next = longer.compareTo(MAX_PAUSE) < 0 ? longer : MAX_PAUSE;
-    line.after(pause, ended, () -> send(batch, ended, next));
+    line.after(pauses.next(), ended, () -> send(batch, ended, pauses));
     List<String> entries = batch.stream().map(one -> new String(one.entry.bytes(), UTF_8)).toList();
     try {
       var _ =

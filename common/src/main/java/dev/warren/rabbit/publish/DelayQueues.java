@@ -162,14 +162,10 @@ public final class DelayQueues {
   }
 
   private CompletableFuture<Void> declare() {
-    CompletableFuture<Void> known = declared.get();
+    CompletableFuture<Void> mine = new CompletableFuture<>();
+    CompletableFuture<Void> known = declared.compareAndExchange(null, mine);
     if (known != null) {
       return known;
-    }
-    CompletableFuture<Void> mine = new CompletableFuture<>();
-    if (!declared.compareAndSet(null, mine)) {
-      CompletableFuture<Void> others = declared.get();
-      return others == null ? declare() : others;
     }
     BrokerLink.Opener opener = DelayQueues::declareLevels;
     link.keepOpen(opener)

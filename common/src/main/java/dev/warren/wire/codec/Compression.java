@@ -1,10 +1,12 @@
 package dev.warren.wire.codec;
 
 import dev.warren.wire.codec.Decoded.Reason;
-import java.io.ByteArrayOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Set;
-import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,35 +37,23 @@ final class Compression {
           Reason.UNSUPPORTED_ENCODING,
           "bodies compressed as '%s' are not supported: use zlib".formatted(header));
     }
-    Inflater inflater = new Inflater();
-    try {
-      return inflate(inflater, body, maxBytes);
-    } catch (DataFormatException e) {
-      throw broken();
-    } finally {
-      inflater.end();
-    }
-  }
-
-  private static byte[] inflate(Inflater inflater, byte[] body, int maxBytes)
-      throws DataFormatException {
-    inflater.setInput(body);
-    ByteArrayOutputStream expanded = new ByteArrayOutputStream(body.length * 2);
-    byte[] buffer = new byte[BUFFER];
-    while (!inflater.finished()) {
-      int count = inflater.inflate(buffer);
-      if (count == 0 && !inflater.finished()) { // truncated, or needs a dictionary
-        throw broken();
-      }
-      expanded.write(buffer, 0, count);
-      if (expanded.size() > maxBytes) {
+    try (Inflater inflater = new Inflater();
+        InputStream in =
+            new InflaterInputStream(new ByteArrayInputStream(body), inflater, BUFFER)) {
+      byte[] expanded = in.readNBytes(maxBytes);
+      if (in.read() >= 0) {
         throw new MalformedException(
             Reason.TOO_LARGE,
             "the body has more bytes when expanded than warren.max-message-bytes allows (%d)"
                 .formatted(maxBytes));
       }
+      if (!inflater.finished()) { // it needs a dictionary
+        throw broken();
+      }
+      return expanded;
+    } catch (IOException e) { // it is truncated or corrupt
+      throw broken();
     }
-    return expanded.toByteArray();
   }
 
   private static MalformedException broken() {
