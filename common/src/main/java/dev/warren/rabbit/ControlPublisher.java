@@ -68,11 +68,7 @@ public final class ControlPublisher implements AutoCloseable {
 
   private void publishNow(String exchange, String routingKey, WireMessage message)
       throws IOException, TimeoutException, InterruptedException {
-    Connection connection = link.connection();
-    String blocked = link.blockedReason();
-    if (blocked != null) {
-      throw new BrokerUnavailableException("the broker accepts no messages: " + blocked, true);
-    }
+    Connection connection = link.unblockedConnection();
     Channel open = channel;
     if (open == null || !open.isOpen() || open.getConnection() != connection) {
       open = Channels.open(connection, ControlPublisher::setUp);

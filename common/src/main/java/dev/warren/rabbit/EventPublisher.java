@@ -3,7 +3,6 @@ package dev.warren.rabbit;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.connection.WorkerTopology;
@@ -32,11 +31,7 @@ public final class EventPublisher implements ControlBus.EventOutlet {
 
   @Override
   public boolean open() throws IOException, TimeoutException {
-    Connection connection = link.connection();
-    String blocked = link.blockedReason();
-    if (blocked != null) {
-      throw new BrokerUnavailableException("the broker accepts no messages: " + blocked, true);
-    }
+    Connection connection = link.unblockedConnection();
     Channel open = channel;
     if (open != null && open.getConnection() == connection) {
       if (open.isOpen()) {

@@ -6,6 +6,7 @@ import dev.warren.WarrenException.EncodingException;
 import dev.warren.Workflows;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.HintedJson;
+import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.TypedJson;
 import java.util.Objects;
@@ -143,14 +144,8 @@ public final class ArrivalCipher {
   }
 
   private JsonNode each(JsonNode node, UnaryOperator<JsonNode> change) {
-    if (key != null && node instanceof ArrayNode array) {
-      return array.arrayNode().addAll(array.valueStream().map(change).toList());
-    }
-    if (key != null && node instanceof ObjectNode object && Envelope.read(node) == null) {
-      ObjectNode copy = object.objectNode();
-      object.forEachEntry((name, part) -> copy.set(name, change.apply(part)));
-      return copy;
-    }
-    return node;
+    return key == null || Envelope.read(node) != null
+        ? node
+        : Json.mapParts(node, (_, part) -> change.apply(part), (_, part) -> change.apply(part));
   }
 }

@@ -2,15 +2,14 @@ package dev.warren.wire;
 
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.HintedJson;
+import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Where the arguments of one task have secrets, as its worker knows it. A caller over REST, in
@@ -77,17 +76,11 @@ public record SecretPlaces(JsonNode json) {
     if (HintedJson.isWrapper(value)) {
       return HintedJson.withContent(value, content -> change(content, place, secret));
     }
-    if (value instanceof ArrayNode array && place.isObject()) {
-      ArrayNode copy = array.arrayNode();
-      array.forEach(
-          part -> copy.add(change(part, inside(place, String.valueOf(copy.size())), secret)));
-      return copy;
-    }
-    if (value instanceof ObjectNode object && place.isObject()) {
-      ObjectNode copy = object.objectNode();
-      object.forEachEntry(
-          (name, part) -> copy.set(name, change(part, inside(place, name), secret)));
-      return copy;
+    if (value.isContainer() && place.isObject()) {
+      return Json.mapParts(
+          value,
+          (index, part) -> change(part, inside(place, index.toString()), secret),
+          (name, part) -> change(part, inside(place, name), secret));
     }
     return secret.apply(value); // also a text in the place of an object, which may be its JSON
   }

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,11 +44,16 @@ final class TaskHeaders {
     Map<String, @Nullable Object> headers = new LinkedHashMap<>(task.headers());
     putIdentity(headers, task);
     putTiming(headers, task);
-    putReplyOptions(headers, task);
-    if (task.unknownSince() != null) {
-      headers.put(WireFormat.UNKNOWN_SINCE, task.unknownSince().toString());
-    }
+    putFlag(headers, IGNORE_RESULT, task.ignoreResult());
+    putFlag(headers, TRACK_STARTED, task.trackStarted());
+    putFlag(headers, PARTIAL, task.wantsPartial());
+    putFlag(headers, BUNDLED_REPLIES, task.bundledReplies());
+    putUnlessNull(headers, WireFormat.UNKNOWN_SINCE, Objects.toString(task.unknownSince(), null));
     return headers;
+  }
+
+  private static void putFlag(Map<String, @Nullable Object> headers, String name, boolean isSet) {
+    putUnlessNull(headers, name, isSet ? true : null);
   }
 
   private static void putIdentity(Map<String, @Nullable Object> headers, TaskMessage task) {
@@ -71,21 +77,6 @@ final class TaskHeaders {
     if (task.timeLimit() != null || task.softTimeLimit() != null) {
       headers.put(
           TIME_LIMIT, Arrays.asList(seconds(task.timeLimit()), seconds(task.softTimeLimit())));
-    }
-  }
-
-  private static void putReplyOptions(Map<String, @Nullable Object> headers, TaskMessage task) {
-    if (task.ignoreResult()) {
-      headers.put(IGNORE_RESULT, true);
-    }
-    if (task.trackStarted()) {
-      headers.put(TRACK_STARTED, true);
-    }
-    if (task.wantsPartial()) {
-      headers.put(PARTIAL, true);
-    }
-    if (task.bundledReplies()) {
-      headers.put(BUNDLED_REPLIES, true);
     }
   }
 

@@ -254,6 +254,16 @@ public final class BrokerLink implements AutoCloseable {
     return connection;
   }
 
+  /** As {@link #connection}, but also throws while the broker accepts no messages. */
+  public Connection unblockedConnection() {
+    Connection connection = connection();
+    String blocked = blockedReason();
+    if (blocked != null) {
+      throw new BrokerUnavailableException("the broker accepts no messages: " + blocked, true);
+    }
+    return connection;
+  }
+
   /** Says that there is no connection, and to where. */
   public String unreachable() {
     return ConnectionFailures.unreachable(addresses, "");

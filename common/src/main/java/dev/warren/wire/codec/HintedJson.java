@@ -14,7 +14,6 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -138,17 +137,10 @@ public final class HintedJson {
     if (hints.type() != null) {
       return wrap(value, hints);
     }
-    if (value instanceof ArrayNode array) {
-      ArrayNode copy = array.arrayNode(array.size());
-      array.forEach(part -> copy.add(attach(part, hints.item(copy.size()))));
-      return copy;
-    }
-    if (value instanceof ObjectNode object) {
-      ObjectNode copy = object.objectNode();
-      object.forEachEntry((name, part) -> copy.set(name, attach(part, hints.field(name))));
-      return copy;
-    }
-    return value;
+    return Json.mapParts(
+        value,
+        (index, part) -> attach(part, hints.item(index)),
+        (name, part) -> attach(part, hints.field(name)));
   }
 
   /** Marks the objects in a value as written by Celery, so that Java may read a part of them. */

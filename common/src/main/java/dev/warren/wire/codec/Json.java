@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -42,6 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.util.ClassUtil;
 
@@ -376,5 +378,23 @@ public final class Json {
     Map<String, JsonNode> members = new LinkedHashMap<>();
     object.forEachEntry(members::put);
     return members;
+  }
+
+  /** Returns a copy of an array or an object with each part changed; any other node as it is. */
+  public static JsonNode mapParts(
+      JsonNode node,
+      BiFunction<Integer, JsonNode, JsonNode> ofElement,
+      BiFunction<String, JsonNode, JsonNode> ofMember) {
+    if (node instanceof ArrayNode array) {
+      ArrayNode copy = array.arrayNode(array.size());
+      array.forEach(part -> copy.add(ofElement.apply(copy.size(), part)));
+      return copy;
+    }
+    if (node instanceof ObjectNode object) {
+      ObjectNode copy = object.objectNode();
+      object.forEachEntry((name, part) -> copy.set(name, ofMember.apply(name, part)));
+      return copy;
+    }
+    return node;
   }
 }

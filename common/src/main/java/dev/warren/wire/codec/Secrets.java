@@ -145,19 +145,16 @@ public final class Secrets {
       }
       return edited.isNull() || isMark(edited) ? edited : mark(edited);
     }
-    if (edited instanceof ArrayNode array && earlier.isArray() && array.size() == earlier.size()) {
-      ArrayNode restored = array.arrayNode();
-      for (int i = 0; i < array.size(); i++) {
-        restored.add(restore(array.get(i), earlier.path(i)));
-      }
-      return restored;
-    }
-    if (edited instanceof ObjectNode object && earlier.isObject()) {
-      ObjectNode restored = object.objectNode();
-      object.forEachEntry((name, part) -> restored.set(name, restore(part, earlier.path(name))));
-      return restored;
-    }
-    return edited;
+    boolean isAlike =
+        edited.isArray()
+            ? earlier.isArray() && edited.size() == earlier.size()
+            : earlier.isObject();
+    return isAlike
+        ? Json.mapParts(
+            edited,
+            (index, part) -> restore(part, earlier.path(index)),
+            (name, part) -> restore(part, earlier.path(name)))
+        : edited;
   }
 
   /**

@@ -142,18 +142,12 @@ public record StepRecord(
   public StepRecord toRepeat() {
     String tried =
         kind == Kind.CHILD ? null : new FailedStep(0, FailedStep.of(this).marker(), null).text();
+    return as(Kind.ATTEMPT, tried);
+  }
+
+  private StepRecord as(Kind other, @Nullable String json) {
     return new StepRecord(
-        name,
-        number,
-        Kind.ATTEMPT,
-        tried,
-        error,
-        child,
-        startedAt,
-        endedAt,
-        tryNumber,
-        null,
-        fromJava);
+        name, number, other, json, error, child, startedAt, endedAt, tryNumber, null, fromJava);
   }
 
   /** Returns whether this is a failed child that the next run starts again. */
@@ -164,18 +158,7 @@ public record StepRecord(
 
   /** Returns a {@linkplain #isFailedTryOfChild failed try} as the child that it was. */
   public StepRecord asChild() {
-    return new StepRecord(
-        name,
-        number,
-        Kind.CHILD,
-        null,
-        error,
-        child,
-        startedAt,
-        endedAt,
-        tryNumber,
-        null,
-        fromJava);
+    return as(Kind.CHILD, null);
   }
 
   /** Returns the number of a child's try, from 1. */
