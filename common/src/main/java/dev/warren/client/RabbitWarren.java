@@ -205,7 +205,9 @@ public final class RabbitWarren extends WarrenClient {
     ReplyListener listener = replies;
     if (listener == null) {
       LostTaskDetector search = new LostTaskDetector(broker, wire(), pending(), control);
-      listener = new ReplyListener(broker, wire(), type, search.listeningFor(pending()));
+      listener =
+          new ReplyListener(
+              broker, wire(), type, ReplyListener.OF_CLIENTS, search.listeningFor(pending()));
       pending().awaitRepliesIn(listener::unreadQueues);
       search.start(listener::queue);
       replies = listener;

@@ -45,13 +45,6 @@ public final class CallIds {
     return new UUID(keyId.getMostSignificantBits(), hash.getLeastSignificantBits());
   }
 
-  /** Returns whether two entries may be one call: the same task, arguments and context. */
-  public static boolean mayBeSame(JsonNode first, JsonNode second) {
-    return first.path("task").equals(second.path("task"))
-        && Envelope.mayBeEqual(arguments(first), arguments(second))
-        && context(first).equals(context(second));
-  }
-
   private static JsonNode arguments(JsonNode entry) {
     JsonNode args = HintedJson.compared(entry.path("args")).deepCopy();
     PlanFormat.dropOptions(entry.path("task").asString(""), args);

@@ -296,22 +296,22 @@ public final class ClientStoredTasks implements StoredTasks, Intake, AutoCloseab
 
   @Override
   public BulkResult cancelAll(TaskQuery query) {
-    return management.bulk("CANCEL", query);
+    return management.bulk("CANCEL", query, Map.of());
   }
 
   @Override
   public BulkResult retryAll(TaskQuery query) {
-    return management.bulk("RETRY", query);
+    return management.bulk("RETRY", query, Map.of());
   }
 
   @Override
   public BulkResult deleteAll(TaskQuery query) {
-    return management.bulk("DELETE", query);
+    return management.bulk("DELETE", query, Map.of());
   }
 
   @Override
   public BulkResult resumeAll(TaskQuery query) {
-    return management.bulk("RESUME", query);
+    return management.bulk("RESUME", query, Map.of());
   }
 
   @Override

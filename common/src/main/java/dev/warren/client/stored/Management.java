@@ -119,12 +119,11 @@ record Management(EngineLine line, WireFormat wire, StoredTasks tasks) {
         json.path("state").stringValue(null));
   }
 
-  /** Repeats one request: the first begins the operation, and each answers with its progress. */
-  BulkResult bulk(String action, TaskQuery query) {
-    return bulk(action, query, Map.of());
-  }
-
-  /** As above, with more members of the request. */
+  /**
+   * Repeats one request: the first begins the operation, and each answers with its progress.
+   *
+   * @param more further members of the request
+   */
   BulkResult bulk(String action, TaskQuery query, Map<String, String> more) {
     if (query.namesPage()) {
       throw new IllegalArgumentException(

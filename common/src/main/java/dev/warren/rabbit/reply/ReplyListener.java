@@ -100,19 +100,15 @@ public final class ReplyListener implements AutoCloseable {
 
   /** Starts listening in the background, with a classic queue. */
   public ReplyListener(Broker broker, WireFormat wire, Handler handler) {
-    this(broker, wire, QueueType.CLASSIC, handler);
+    this(broker, wire, QueueType.CLASSIC, OF_CLIENTS, handler);
   }
 
   /**
    * Starts listening, in the background.
    *
    * @param type the type of the queue; a quorum queue outlives the loss of a node
+   * @param prefix begins the names of the queues
    */
-  public ReplyListener(Broker broker, WireFormat wire, QueueType type, Handler handler) {
-    this(broker, wire, type, OF_CLIENTS, handler);
-  }
-
-  /** As above, with queues whose names begin with a prefix. */
   public ReplyListener(
       Broker broker, WireFormat wire, QueueType type, String prefix, Handler handler) {
     this.prefix = prefix;
