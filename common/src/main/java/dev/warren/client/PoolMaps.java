@@ -9,7 +9,7 @@ import dev.warren.WarrenException;
 import dev.warren.client.result.MapResult;
 import dev.warren.client.submit.ChunkSender;
 import dev.warren.client.submit.GroupSender;
-import dev.warren.client.submit.InputFeeders;
+import dev.warren.client.submit.InputFeeders.Input;
 import dev.warren.client.submit.ItemStream;
 import dev.warren.client.submit.PoolContext;
 import dev.warren.client.submit.PoolLifecycle;
@@ -17,10 +17,12 @@ import dev.warren.client.submit.PoolTasks;
 import dev.warren.concurrent.TaskWaits;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +32,8 @@ final class PoolMaps {
   private final PoolTasks tasks;
   private final PoolLifecycle life;
 
-  /** The maps that have not ended. */
-  private final Set<MapResult<?>> maps = ConcurrentHashMap.newKeySet();
-
-  /** The streams that have not ended. */
-  private final Set<ItemStream<?>> streams = ConcurrentHashMap.newKeySet();
+  /** The maps and streams that have not ended, each with the action that aborts it. */
+  private final Map<Input, Consumer<WarrenException>> open = new ConcurrentHashMap<>();
 
   PoolMaps(PoolContext warren, PoolTasks tasks, PoolLifecycle life) {
     this.warren = warren;
@@ -44,14 +43,12 @@ final class PoolMaps {
 
   /** Returns how many items of maps and streams have not ended. */
   long unfinished() {
-    return streams.stream().mapToLong(ItemStream::unfinished).sum()
-        + maps.stream().mapToLong(MapResult::unfinished).sum();
+    return open.keySet().stream().mapToLong(input -> input.unfinished().getAsLong()).sum();
   }
 
   /** Fails all streams and maps that have not ended. */
   void giveUp(WarrenException why) {
-    streams.forEach(stream -> stream.abort(why));
-    maps.forEach(map -> map.abort(why));
+    open.values().forEach(abort -> abort.accept(why));
   }
 
   /**
@@ -102,14 +99,10 @@ final class PoolMaps {
   /** Returns whether the map has items to send. */
   private <R> boolean begin(MapResult<R> map, MapResult.Sender sender) {
     map.isSentBy(sender);
-    track(maps, map, map.future());
+    track(
+        new Input(map::isSending, map::unfinished, () -> {}, map::fail), map::abort, map.future());
     TaskWaits.made(map.future(), tasks::queueName);
     tasks.submitsUntil(map.future());
-    warren
-        .feeders()
-        .track(
-            new InputFeeders.Input(map::isSending, map::unfinished, () -> {}, map::fail),
-            map.future());
     if (map.unfinished() == 0) {
       map.succeed(List.of());
     }
@@ -124,33 +117,33 @@ final class PoolMaps {
       boolean ordered) {
     tasks.admit(task, null);
     ItemStream<R> stream = new ItemStream<>(tasks, task, items, options, ordered);
-    track(streams, stream, stream.done());
+    Input input =
+        new Input(stream::isSending, stream::unfinished, stream::poolClosed, stream::abort);
+    track(input, stream::abort, stream.done());
     if (!life.isRunning()) {
       stream.poolClosed(); // close() may not have seen the stream
     }
-    warren
-        .feeders()
-        .track(
-            new InputFeeders.Input(
-                stream::isSending, stream::unfinished, stream::poolClosed, stream::abort),
-            stream.done());
     warren.feeders().feed(stream::feed, stream::abort);
     return stream;
   }
 
   /** Notifies all streams that the pool is closed. */
   void poolClosed() {
-    streams.forEach(ItemStream::poolClosed);
+    open.keySet().forEach(input -> input.finish().run());
   }
 
-  /** Counts a map or stream as a call of the pool, and keeps it in a set, until it ends. */
-  private <T> void track(Set<T> open, T call, CompletableFuture<?> end) {
+  /**
+   * Counts a map or stream as a call of the pool, and tracks it here and in the client, until it
+   * ends.
+   */
+  private void track(Input input, Consumer<WarrenException> abort, CompletableFuture<?> end) {
     tasks.begin();
-    open.add(call);
+    open.put(input, abort);
     var unused =
         end.whenComplete((value, failure) -> {
-          open.remove(call);
+          open.remove(input);
           tasks.end();
         });
+    warren.feeders().track(input, end);
   }
 }
