@@ -74,29 +74,22 @@ final class HoldingItemConsumer<T> extends ItemConsumer<T> {
 
   @Override
   void serve(Channel open) throws IOException {
-    while (someoneWaits()) {
-      GetResponse got = get(open);
-      if (got == null) {
-        sawNothing();
-        break;
-      }
-      looks.reset();
-      hand(new ItemDelivery(open, got.getEnvelope()), got.getProps(), got.getBody());
-    }
+    handOut(open);
     unmarkIfIdle();
     if (someoneWaits()) {
       serveIn(looks.next());
     }
   }
 
-  private @Nullable GetResponse get(Channel open) throws IOException {
+  @Override
+  @Nullable GetResponse get(Channel open) throws IOException {
     if (marker == null) {
       if (open.messageCount(queue().name()) == 0) {
         return null;
       }
       mark(open);
     }
-    return open.basicGet(queue().name(), false);
+    return super.get(open);
   }
 
   @Override
@@ -106,6 +99,7 @@ final class HoldingItemConsumer<T> extends ItemConsumer<T> {
 
   @Override
   void received(ItemDelivery delivery) {
+    looks.reset();
     unsettled.add(delivery);
     stayMarked();
   }

@@ -3,6 +3,7 @@ package dev.warren.queue;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.GetResponse;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.logging.ErrorText;
@@ -99,7 +100,12 @@ abstract class ItemConsumer<T> implements QueueChannel.Owner, AutoCloseable {
   abstract void rest(Channel open) throws IOException;
 
   /** Called when an item has left the queue. */
-  abstract void received(ItemDelivery delivery);
+  void received(ItemDelivery delivery) {}
+
+  /** Takes the next item out of the queue; null if it is empty. */
+  @Nullable GetResponse get(Channel open) throws IOException {
+    return open.basicGet(queue.name(), false);
+  }
 
   /** Called before a call gets its item. */
   abstract void taken(ItemDelivery delivery, PendingTake<T> taker);
@@ -129,9 +135,19 @@ abstract class ItemConsumer<T> implements QueueChannel.Owner, AutoCloseable {
     return waiting.size();
   }
 
-  /** Reports to all waiting calls that the queue was empty in a check that began after them. */
-  final void sawNothing() {
-    waiting.forEach(PendingTake::sawNothing);
+  /**
+   * Gives items to the waiting calls. If the queue runs empty, the others learn that, because the
+   * check began after them.
+   */
+  final void handOut(Channel open) throws IOException {
+    while (someoneWaits()) {
+      GetResponse got = get(open);
+      if (got == null) {
+        waiting.forEach(PendingTake::sawNothing);
+        return;
+      }
+      hand(new ItemDelivery(open, got.getEnvelope()), got.getProps(), got.getBody());
+    }
   }
 
   /** Serves the waiting calls; rests if there are none. */

@@ -1,6 +1,7 @@
 package dev.warren.queue;
 
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Delivery;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.Broker;
@@ -30,8 +31,6 @@ final class ItemDrain {
   /** Another consumer may have taken the items that were counted. */
   private static final Duration MAX_SILENCE = Duration.ofMillis(200);
 
-  private record Arrival(ItemDelivery delivery, WireMessage message) {}
-
   private ItemDrain() {}
 
   /**
@@ -48,14 +47,15 @@ final class ItemDrain {
       int wanted = (int) Math.min(maxItems, channel.messageCount(queue.name()));
       while (count < wanted) {
         int asked = Math.min(wanted - count, MAX_AT_ONCE);
-        List<Arrival> arrivals = fetch(channel, queue.name(), asked);
-        for (Arrival next : arrivals) {
-          Optional<T> item = wire.<T>readItem(next.message, queue.type()).value();
+        List<Delivery> arrivals = fetch(channel, queue.name(), asked);
+        for (Delivery next : arrivals) {
+          WireMessage message = AmqpMessages.read(next.getProperties(), next.getBody());
+          Optional<T> item = wire.<T>readItem(message, queue.type()).value();
           if (item == null) {
             return count;
           }
           target.accept(item.orElse(null));
-          next.delivery.ack();
+          new ItemDelivery(channel, next.getEnvelope()).ack();
           count++;
         }
         if (arrivals.size() < asked) {
@@ -73,28 +73,21 @@ final class ItemDrain {
   }
 
   /** The consumer ends before the first acknowledgement, so the broker sends no item too many. */
-  private static List<Arrival> fetch(Channel channel, String queue, int count) throws IOException {
-    BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+  private static List<Delivery> fetch(Channel channel, String queue, int count) throws IOException {
+    BlockingQueue<Delivery> arrivals = new LinkedBlockingQueue<>();
     channel.basicQos(count);
     String tag =
         channel.basicConsume(
-            queue,
-            false,
-            (consumer, message) ->
-                arrivals.add(
-                    new Arrival(
-                        new ItemDelivery(channel, message.getEnvelope()),
-                        AmqpMessages.read(message.getProperties(), message.getBody()))),
-            consumer -> {});
-    List<Arrival> all = new ArrayList<>();
-    for (Arrival next; all.size() < count && (next = poll(arrivals).orElse(null)) != null; ) {
+            queue, false, (consumer, message) -> arrivals.add(message), consumer -> {});
+    List<Delivery> all = new ArrayList<>();
+    for (Delivery next; all.size() < count && (next = poll(arrivals).orElse(null)) != null; ) {
       all.add(next);
     }
     channel.basicCancel(tag);
     return all;
   }
 
-  private static Optional<Arrival> poll(BlockingQueue<Arrival> arrivals) {
+  private static Optional<Delivery> poll(BlockingQueue<Delivery> arrivals) {
     return Waits.uninterruptibly(
         () -> Optional.ofNullable(arrivals.poll(MAX_SILENCE.toMillis(), TimeUnit.MILLISECONDS)));
   }

@@ -4,7 +4,6 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
-import com.rabbitmq.client.GetResponse;
 import dev.warren.rabbit.Broker;
 import dev.warren.wire.WireFormat;
 import java.io.IOException;
@@ -36,14 +35,7 @@ final class PushItemConsumer<T> extends ItemConsumer<T> {
       rest(open); // the calls are served when the consumer has stopped
       return;
     }
-    while (someoneWaits()) {
-      GetResponse got = open.basicGet(queue().name(), false);
-      if (got == null) {
-        sawNothing();
-        break;
-      }
-      hand(new ItemDelivery(open, got.getEnvelope()), got.getProps(), got.getBody());
-    }
+    handOut(open);
     if (someoneWaits()) {
       Deliveries fresh = new Deliveries(open);
       fresh.tag = open.basicConsume(queue().name(), false, fresh);
@@ -59,9 +51,6 @@ final class PushItemConsumer<T> extends ItemConsumer<T> {
       stopping = true;
     }
   }
-
-  @Override
-  void received(ItemDelivery delivery) {}
 
   @Override
   void taken(ItemDelivery delivery, PendingTake<T> taker) {
