@@ -20,15 +20,9 @@ import java.util.TreeMap;
 public final class Cron {
   /** Which of the ticks fire that passed while no engine ran. */
   public enum CatchUp {
-    NONE("none"),
-    LAST("last"),
-    ALL("all");
-
-    private final String field;
-
-    CatchUp(String field) {
-      this.field = field;
-    }
+    NONE,
+    LAST,
+    ALL
   }
 
   /** What becomes of a tick while a task of its schedule is unfinished. */
@@ -96,7 +90,7 @@ public final class Cron {
 
   /** Default: {@link CatchUp#LAST}. */
   public Cron catchUp(CatchUp which) {
-    return with("catchUp", which.field);
+    return with("catchUp", which.name().toLowerCase(Locale.ROOT));
   }
 
   /** Default: {@link Overlap#SKIP}. */

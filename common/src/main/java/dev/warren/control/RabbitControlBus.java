@@ -9,6 +9,7 @@ import dev.warren.rabbit.EventPublisher;
 import dev.warren.rabbit.Subscription;
 import dev.warren.rabbit.TaskEventListener;
 import dev.warren.rabbit.connection.AmqpMessages;
+import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.connection.WorkerTopology;
 import dev.warren.rabbit.reply.ReplyListener;
@@ -104,28 +105,15 @@ public final class RabbitControlBus implements ControlBus {
       consumer.listenFirst(PAUSES_REPEATED_EVERY.plusSeconds(1)); // for the pauses that hold now
       return;
     }
-    follow(
-        new CommandLog(
-            broker,
-            wire,
-            Topology.REVOCATIONS,
-            Topology::declareRevocations,
-            worker::replay,
-            () -> {}));
+    follow(Topology.REVOCATIONS, Topology::declareRevocations, worker, () -> {});
     Runnable afterPauses = worker.afterPauses();
     if (afterPauses != null) {
-      follow(
-          new CommandLog(
-              broker,
-              wire,
-              WorkerTopology.PAUSES,
-              WorkerTopology::declarePauses,
-              worker::replay,
-              afterPauses));
+      follow(WorkerTopology.PAUSES, WorkerTopology::declarePauses, worker, afterPauses);
     }
   }
 
-  private void follow(CommandLog stream) {
+  private void follow(String name, BrokerLink.Opener declaration, Listener worker, Runnable read) {
+    CommandLog stream = new CommandLog(broker, wire, name, declaration, worker::replay, read);
     SerialScheduler upkeep = new SerialScheduler("warren-streams");
     stream.start();
     upkeep.every(STREAM_CHECK, stream::redeclare);

@@ -6,10 +6,8 @@ import dev.warren.StoredMap;
 import dev.warren.TaskCall;
 import dev.warren.Workflows;
 import dev.warren.client.submit.Messages;
-import dev.warren.wire.CallClock;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.IntakeFormat;
-import dev.warren.wire.Payloads;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
@@ -27,24 +25,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Writes calls as entries of the intake. Thread-safe. */
 public final class EntryWriter {
 
   private final WireFormat wire;
   private final IntakeFormat format;
-  private final Payloads payloads;
-  private final CallClock clock;
-  private final JsonMapper mapper;
   private final String defaultQueue;
 
   public EntryWriter(WireFormat wire, String defaultQueue) {
     this.wire = wire;
     this.format = wire.intake();
-    this.payloads = wire.payloads();
-    this.clock = wire.clock();
-    this.mapper = wire.mapper();
     this.defaultQueue = defaultQueue;
   }
 
@@ -66,7 +57,7 @@ public final class EntryWriter {
     TaskMessage bare = TaskMessage.of(id.toString(), call.task().name(), List.of(), Map.of());
     Map<String, Object> head =
         format.call(
-            Messages.timed(bare, clock.counted(call)).withHeaders(Messages.headers(call)),
+            Messages.timed(bare, wire.clock().counted(call)).withHeaders(Messages.headers(call)),
             queue,
             options(id, call, queue));
     if (traceParent != null) {
@@ -89,7 +80,7 @@ public final class EntryWriter {
     byte[] entry =
         format.entry(
             id, message(id, call, traceParent, isCompared), queue, options(id, call, queue));
-    SharedValues.keepFor(entry, payloads);
+    SharedValues.keepFor(entry, wire.payloads());
     return new Intake.Entry(id, entry);
   }
 
@@ -161,7 +152,7 @@ public final class EntryWriter {
     String key =
         argument == null
             ? ""
-            : TurnRule.key(mapper.valueToTree(StyledValue.of(argument, Style.ZONES)));
+            : TurnRule.key(wire.mapper().valueToTree(StyledValue.of(argument, Style.ZONES)));
     if (!key.isEmpty()) {
       options.putIfAbsent("key", key);
     }
@@ -200,14 +191,14 @@ public final class EntryWriter {
     // The engine reads a plan, so only the arguments of its calls are encoded.
     TaskMessage encoded =
         plan.isEmpty() && !isCarrier
-            ? CallEncoder.encode(isCompared ? compared(plain) : plain, payloads, true)
+            ? CallEncoder.encode(isCompared ? compared(plain) : plain, wire.payloads(), true)
             : plain.calling(
                 plain.task(),
                 plan,
                 isCarrier || call.kwargs().containsKey(StoredMap.AWAITED)
                     ? call.kwargs()
                     : Map.of());
-    return Messages.timed(encoded, clock.counted(call)).withHeaders(headers);
+    return Messages.timed(encoded, wire.clock().counted(call)).withHeaders(headers);
   }
 
   private static UUID id(TaskCall<?> call) {

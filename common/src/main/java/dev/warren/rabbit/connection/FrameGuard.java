@@ -23,6 +23,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,21 +79,16 @@ public final class FrameGuard implements InvocationHandler {
       throws IOException, TimeoutException {
     ConnectionParams params = params(factory, name);
     FrameHandlerFactory handlers = frameHandlers(factory);
-    Exception failure = new IOException("there is no address to connect to");
-    for (Address address : addresses) {
+    for (Iterator<Address> rest = addresses.iterator(); rest.hasNext(); ) {
       try {
-        return connect(params, handlers.create(address, name));
+        return connect(params, handlers.create(rest.next(), name));
       } catch (IOException | TimeoutException | RuntimeException e) {
-        failure = e; // the next address may answer
+        if (!rest.hasNext()) { // else the next address may answer
+          throw e;
+        }
       }
     }
-    if (failure instanceof TimeoutException silence) {
-      throw silence;
-    }
-    if (failure instanceof RuntimeException fault) {
-      throw fault;
-    }
-    throw (IOException) failure;
+    throw new IOException("there is no address to connect to");
   }
 
   private static Connection connect(ConnectionParams params, FrameHandler handler)
