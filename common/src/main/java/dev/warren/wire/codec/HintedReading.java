@@ -141,7 +141,11 @@ final class HintedReading extends ValueDeserializerModifier {
     @Override
     public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
       TypeHints hints = hints(parser, context);
-      Object value = read(hints, parser, context);
+      Object value =
+          read(
+              hints,
+              declared.isTypeOrSuperTypeOf(Double.class) ? NegativeZero.keeping(parser) : parser,
+              context);
       return isOptional(hints) ? Optional.ofNullable(value) : value;
     }
 

@@ -15,17 +15,26 @@ final class NegativeZero extends JsonNodeDeserializer {
 
   @Override
   public JsonNode deserialize(JsonParser parser, DeserializationContext context) {
-    return super.deserialize(
-        new JsonParserDelegate(parser) {
-          // Jackson reads a number as a double if this says that no decimal holds it.
-          @Override
-          public boolean isNaN() {
-            return super.isNaN()
-                || (hasToken(JsonToken.VALUE_NUMBER_FLOAT)
-                    && getStringLength() == TEXT.length()
-                    && getString().equals(TEXT));
-          }
-        },
-        context);
+    return super.deserialize(keeping(parser), context);
+  }
+
+  /** Returns a parser from which a reader that chooses the class takes it as a double. */
+  static JsonParser keeping(JsonParser parser) {
+    return parser instanceof Keeping ? parser : new Keeping(parser);
+  }
+
+  private static final class Keeping extends JsonParserDelegate {
+    Keeping(JsonParser parser) {
+      super(parser);
+    }
+
+    // Jackson reads a number as a double if this says that no decimal holds it.
+    @Override
+    public boolean isNaN() {
+      return super.isNaN()
+          || (hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+              && getStringLength() == TEXT.length()
+              && getString().equals(TEXT));
+    }
   }
 }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class CommonSpellingsTest {
   record Row(int count, Long id, Instant at, OffsetDateTime due, LocalDateTime local) {}
@@ -99,6 +100,30 @@ class CommonSpellingsTest {
       assertThatThrownBy(() -> Json.forTrees().readValue(number, type), "%s", type)
           .isInstanceOf(JacksonException.class);
     }
+  }
+
+  @Test
+  void negativeZeroKeepsItsSignWhereTheTypeIsOpen() {
+    JsonMapper json = Json.forTrees();
+    Map<String, Class<?>> types =
+        Map.of(
+            "-0.0",
+            Object.class,
+            "[-0.0]",
+            Number[].class,
+            "[{\"a\":[-0.0,1.50]}]",
+            Object.class,
+            "{\"a\":-0.0}",
+            Map.class);
+
+    types.forEach((text, type) -> {
+      assertThat(json.writeValueAsString(json.readValue(text, type))).isEqualTo(text);
+      JsonNode sent = json.readTree(text);
+      for (JsonNode value : List.of(sent, HintedJson.foreign(sent))) {
+        assertThat(json.writeValueAsString(ValueReader.read(json.readerFor(type), value)))
+            .isEqualTo(text);
+      }
+    });
   }
 
   @Test
