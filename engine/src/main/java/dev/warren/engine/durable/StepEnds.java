@@ -391,8 +391,7 @@ public final class StepEnds {
             new ParentStep(parent, step),
             claims,
             DurableState.NONE);
-    return new NewRow(
-        draft.done(), row.args(), row.kwargs(), row.publishAt(), row.accepted(), row.idempotency());
+    return row.with(draft.done());
   }
 
   /**
@@ -433,13 +432,7 @@ public final class StepEnds {
     StoredTask task =
         retry.task().with(steps.with(steps.durable().with(steps.durable().story().keyed(keys))));
     tables.noted(task);
-    return new NewRow(
-        task,
-        retry.args(),
-        retry.kwargs(),
-        retry.publishAt(),
-        retry.accepted(),
-        retry.idempotency());
+    return retry.with(task);
   }
 
   private static boolean keepsSteps(StoredTask earlier, List<StepRecord> outline) {

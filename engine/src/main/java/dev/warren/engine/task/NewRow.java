@@ -74,6 +74,6 @@ public record NewRow(
   }
 
   public NewRow with(TaskOptions options) {
-    return new NewRow(task.with(options), args, kwargs, publishAt, accepted, idempotency);
+    return with(task.with(options));
   }
 }

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,9 @@ public record TaskStory(
 
   /** A run begins after one that began at this time, if that is not null. */
   public TaskStory after(@Nullable Instant run) {
-    return firstStartedAt == null ? with(draft -> draft.firstStartedAt = run) : this;
+    return firstStartedAt == null
+        ? new TaskStory(run, tries, stages, cancelledAt, repairs, keys, failure)
+        : this;
   }
 
   /** More tries have failed. */
@@ -57,7 +58,8 @@ public record TaskStory(
       byStep.put(later.step(), known == null ? later : known.and(later));
     }
     int dropped = Math.max(0, byStep.size() - MOST_STEPS);
-    return with(draft -> draft.tries = byStep.values().stream().skip(dropped).toList());
+    List<FailedTries> latest = byStep.values().stream().skip(dropped).toList();
+    return new TaskStory(firstStartedAt, latest, stages, cancelledAt, repairs, keys, failure);
   }
 
   /** Returns the failed tries of a step; null if none are known. */
@@ -66,16 +68,19 @@ public record TaskStory(
   }
 
   public TaskStory planned(List<String> calls) {
-    return with(draft -> draft.stages = calls);
+    return new TaskStory(firstStartedAt, tries, calls, cancelledAt, repairs, keys, failure);
   }
 
   /** The task is cancelled. The time of the first cancel stays. */
   public TaskStory cancelled(Instant now) {
-    return cancelledAt == null ? with(draft -> draft.cancelledAt = now) : this;
+    return cancelledAt == null
+        ? new TaskStory(firstStartedAt, tries, stages, now, repairs, keys, failure)
+        : this;
   }
 
   public TaskStory failingWith(@Nullable TaskError error) {
-    return with(draft -> draft.failure = TaskStateMachine.brief(error));
+    TaskError brief = TaskStateMachine.brief(error);
+    return new TaskStory(firstStartedAt, tries, stages, cancelledAt, repairs, keys, brief);
   }
 
   public RepairState repair() {
@@ -83,39 +88,16 @@ public record TaskStory(
   }
 
   public TaskStory repaired(RepairState state) {
-    return with(draft -> draft.repairs = state.equals(RepairState.NONE) ? null : state);
+    RepairState stored = state.equals(RepairState.NONE) ? null : state;
+    return new TaskStory(firstStartedAt, tries, stages, cancelledAt, stored, keys, failure);
   }
 
   public TaskStory keyed(StepKeys inherited) {
-    return with(draft -> draft.keys = inherited);
+    return new TaskStory(firstStartedAt, tries, stages, cancelledAt, repairs, inherited, failure);
   }
 
   /** The steps of the next round have the same names. */
   TaskStory continued() {
     return new TaskStory(firstStartedAt, List.of(), stages, cancelledAt, null, null, failure);
-  }
-
-  private TaskStory with(Consumer<Draft> change) {
-    Draft draft = new Draft();
-    change.accept(draft);
-    return new TaskStory(
-        draft.firstStartedAt,
-        draft.tries,
-        draft.stages,
-        draft.cancelledAt,
-        draft.repairs,
-        draft.keys,
-        draft.failure);
-  }
-
-  /** A mutable copy of the story. */
-  private final class Draft {
-    @Nullable Instant firstStartedAt = TaskStory.this.firstStartedAt;
-    List<FailedTries> tries = TaskStory.this.tries;
-    List<String> stages = TaskStory.this.stages;
-    @Nullable Instant cancelledAt = TaskStory.this.cancelledAt;
-    @Nullable RepairState repairs = TaskStory.this.repairs;
-    @Nullable StepKeys keys = TaskStory.this.keys;
-    @Nullable TaskError failure = TaskStory.this.failure;
   }
 }
