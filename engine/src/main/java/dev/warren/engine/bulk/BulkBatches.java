@@ -250,11 +250,8 @@ final class BulkBatches {
 
   /** Whether an action with this filter applies to a task. */
   boolean appliesTo(Action action, TaskFilter filter, StoredTask task) {
-    List<TaskFilter.Condition> conditions = new ArrayList<>(filter.conditions());
-    conditions.add(
-        new TaskFilter.Condition(
-            TaskFilter.Field.ID, false, List.of(new TaskFilter.Id(task.id()))));
-    return !find(action, new TaskFilter(conditions), Place.FIRST, 1).tasks().isEmpty();
+    TaskFilter ofTask = filter.and(TaskFilter.Field.ID, new TaskFilter.Id(task.id()));
+    return !find(action, ofTask, Place.FIRST, 1).tasks().isEmpty();
   }
 
   /** As {@link BulkOperations#retryOnce}, within a transaction. */

@@ -173,14 +173,9 @@ final class Families {
   private List<StoredTask> childrenWithoutSteps(StoredTask parent) {
     List<StoredTask> children = new ArrayList<>();
     Instant end = parent.finishedAt();
+    Instant begin = parent.submittedAt().minus(CLOCKS_DIFFER);
     TaskFilter since =
-        new TaskFilter(
-            List.of(
-                new TaskFilter.Condition(
-                    TaskFilter.Field.SUBMITTED,
-                    false,
-                    List.of(
-                        new TaskFilter.Time(true, parent.submittedAt().minus(CLOCKS_DIFFER))))));
+        TaskFilter.ALL.and(TaskFilter.Field.SUBMITTED, new TaskFilter.Time(true, begin));
     TaskWalk walk = new TaskWalk(database);
     for (Place next = end == null ? null : Place.upTo(end.plus(CLOCKS_DIFFER)); next != null; ) {
       FoundTasks found =

@@ -3,6 +3,7 @@ package dev.warren.engine.durable;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskFilter.Exact;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.search.TaskWalk;
 import dev.warren.engine.task.Content;
@@ -89,13 +90,8 @@ public final class UnfinishedTasks {
       Place from = place(cursor.substring(WORKFLOWS.length()));
       return database.read(() -> planned(queues, from));
     }
-    TaskFilter filter =
-        new TaskFilter(
-            List.of(
-                new TaskFilter.Condition(
-                    TaskFilter.Field.QUEUE,
-                    false,
-                    queues.stream().<TaskFilter.Value>map(TaskFilter.Exact::new).toList())));
+    Exact[] names = queues.stream().map(Exact::new).toArray(Exact[]::new);
+    TaskFilter filter = TaskFilter.ALL.and(TaskFilter.Field.QUEUE, names);
     Place before = place(cursor);
     return database.read(() -> page(new TaskWalk(database).step(STATES, filter, "", before, PAGE)));
   }

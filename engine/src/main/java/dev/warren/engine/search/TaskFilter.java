@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,12 @@ public record TaskFilter(List<Condition> conditions) {
   /** The conditions on arguments, which are not in the task's own row. */
   public List<Condition> ofArguments() {
     return conditions.stream().filter(condition -> condition.field().isArguments()).toList();
+  }
+
+  /** Returns a filter that also requires a field to have one of some values. */
+  public TaskFilter and(Field field, Value... values) {
+    Condition more = new Condition(field, false, List.of(values));
+    return new TaskFilter(Stream.concat(conditions.stream(), Stream.of(more)).toList());
   }
 
   /** What a condition is about. */

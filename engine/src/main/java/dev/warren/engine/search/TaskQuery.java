@@ -1,15 +1,12 @@
 package dev.warren.engine.search;
 
-import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Exact;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskFilter.Id;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskState;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -36,17 +33,9 @@ public record TaskQuery(
 
   /** The search with the conditions on name, queue and group. */
   public TaskFilter search() {
-    List<Condition> conditions = new ArrayList<>(filter.conditions());
-    if (task != null) {
-      conditions.add(new Condition(Field.TASK, false, List.of(new Exact(task))));
-    }
-    if (queue != null) {
-      conditions.add(new Condition(Field.QUEUE, false, List.of(new Exact(queue))));
-    }
-    if (group != null) {
-      conditions.add(new Condition(Field.GROUP, false, List.of(new Id(group))));
-    }
-    return new TaskFilter(conditions);
+    TaskFilter ofTask = task == null ? filter : filter.and(Field.TASK, new Exact(task));
+    TaskFilter ofQueue = queue == null ? ofTask : ofTask.and(Field.QUEUE, new Exact(queue));
+    return group == null ? ofQueue : ofQueue.and(Field.GROUP, new Id(group));
   }
 
   /** The states that match; none if the filter excludes all others. */
