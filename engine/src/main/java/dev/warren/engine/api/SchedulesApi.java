@@ -3,7 +3,6 @@ package dev.warren.engine.api;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.warren.engine.accept.NewTaskBody;
 import dev.warren.engine.accept.Submitted;
-import dev.warren.engine.schedule.EntityTag;
 import dev.warren.engine.schedule.ScheduleForecast;
 import dev.warren.engine.schedule.ScheduleForecast.BackfillView;
 import dev.warren.engine.schedule.ScheduleForecast.CalendarView;
@@ -128,7 +127,7 @@ public record SchedulesApi(
   /** Returns the view of a schedule, without its secrets. */
   public Shown show(StoredSchedule schedule, boolean withArguments) {
     return new Shown(
-        schedule.id(), EntityTag.of(schedule), views.of(List.of(schedule), withArguments).get(0));
+        schedule.id(), schedule.entityTag(), views.of(List.of(schedule), withArguments).get(0));
   }
 
   /** A schedule that is stored, and whether it is new. */
@@ -192,7 +191,7 @@ public record SchedulesApi(
 
   private void requireSeen(ApiCaller by, String id) {
     if (!by.expected().equals(Precondition.NONE)) {
-      by.expected().require("schedule", EntityTag.of(get(id)));
+      by.expected().require("schedule", get(id).entityTag());
     }
   }
 
@@ -212,7 +211,7 @@ public record SchedulesApi(
 
   /** Changes with the schedule, and whenever somebody runs it. */
   private String tagOfRuns(String id) {
-    return Precondition.tagOf(EntityTag.of(get(id)), store.lastManualRun(id));
+    return Precondition.tagOf(get(id).entityTag(), store.lastManualRun(id));
   }
 
   /**

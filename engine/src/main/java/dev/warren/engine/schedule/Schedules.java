@@ -78,7 +78,7 @@ public final class Schedules {
         id,
         locked -> {
           StoredSchedule before = locked == null ? null : locked.schedule();
-          expected.require("schedule", before == null ? null : EntityTag.of(before));
+          expected.require("schedule", before == null ? null : before.entityTag());
           if (before != null && before.declaration() != null && before.declaration().isBinding()) {
             throw new RefusalException(
                 Refusal.MANAGED_BY_CODE,

@@ -49,6 +49,15 @@ public record StoredSchedule(
     return new StoredSchedule(id, definition, status, note, progress, declaration, next);
   }
 
+  /**
+   * Returns the entity tag, which changes with the definition and the status.
+   *
+   * @see <a href="https://www.rfc-editor.org/rfc/rfc9110#field.etag">RFC 9110: ETag</a>
+   */
+  public String entityTag() {
+    return "\"" + revision.number + "\"";
+  }
+
   /** Whether a schedule fires. */
   public enum Status {
     ACTIVE,
