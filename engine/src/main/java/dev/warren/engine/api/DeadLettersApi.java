@@ -3,6 +3,7 @@ package dev.warren.engine.api;
 import dev.warren.engine.bulk.BulkOperations;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.Retries;
+import dev.warren.engine.durable.RetryRows;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.StoredTask;
@@ -97,8 +98,8 @@ public record DeadLettersApi(
     }
     return new Verdict(
         switch (skipped) {
-          case BulkOperations.RETRIED -> Fate.OUTDATED;
-          case BulkOperations.WITHOUT_ARGUMENTS -> Fate.PUBLISH;
+          case RetryRows.RETRIED -> Fate.OUTDATED;
+          case RetryRows.WITHOUT_ARGUMENTS -> Fate.PUBLISH;
           default -> Fate.SKIPPED;
         },
         skipped);

@@ -47,13 +47,9 @@ final class BulkBatches {
 
   private static final int MOST_TASKS = 100;
 
-  private static final String PART = Repairs.Obstacle.PART;
-
   private static final String DUPLICATE = "duplicate";
   private static final String FINISHED = "finished";
   private static final String UNDO = "undo";
-
-  private static final String WITHOUT_ARGUMENTS = BulkOperations.WITHOUT_ARGUMENTS;
 
   /** Else the same failure would run again, also if its retry has succeeded. */
   private static final String NOT_RETRIED = " and retried_as is null";
@@ -277,7 +273,7 @@ final class BulkBatches {
           retries.obstacle(
               task, RetryRows.Rules.once(above -> appliesTo(Action.RETRY, filter, above)));
       if (obstacle != null || !withArguments.contains(task.id())) {
-        outcomes.add(obstacle == null ? WITHOUT_ARGUMENTS : obstacle.reason());
+        outcomes.add(obstacle == null ? RetryRows.WITHOUT_ARGUMENTS : obstacle.reason());
       } else {
         outcomes.add(repairs.keepsSteps(task) ? BulkForecast.RESUMED : BulkForecast.ANEW);
         if (task.state() == TaskState.REVOKED) {
@@ -328,7 +324,7 @@ final class BulkBatches {
       if (task.part() == null) {
         deleted.add(task);
       } else {
-        effect.skip(PART);
+        effect.skip(Repairs.Obstacle.PART);
       }
     }
     effect.done = retention.remove(ids(deleted));

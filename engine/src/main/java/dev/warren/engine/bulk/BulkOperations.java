@@ -10,7 +10,6 @@ import dev.warren.engine.bulk.BulkOperation.State;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.Repairs;
-import dev.warren.engine.durable.RetryRows;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.search.FoundTasks;
@@ -49,12 +48,6 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class BulkOperations {
-
-  /** Why a retry skips a task that has run again already. */
-  public static final String RETRIED = RetryRows.RETRIED;
-
-  /** Why a retry skips a task whose arguments are removed. */
-  public static final String WITHOUT_ARGUMENTS = RetryRows.WITHOUT_ARGUMENTS;
 
   private static final Duration RETENTION = Duration.ofDays(30);
 

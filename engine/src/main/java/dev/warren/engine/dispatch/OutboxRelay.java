@@ -187,7 +187,7 @@ public final class OutboxRelay implements AutoCloseable {
 
   private void round() throws InterruptedException {
     try {
-      boolean more = broker.get() == Queues.State.UP && publishDue();
+      boolean more = step();
       databaseAway = false;
       if (!more) {
         wake.tryAcquire(PAUSE.toMillis(), TimeUnit.MILLISECONDS);

@@ -161,7 +161,7 @@ public final class DurableTasks {
                 now,
                 tables ->
                     new StepMachine(tables, calls, now)
-                        .signal(store.own(task), key, name, value, isFromJava)));
+                        .signal(tables.own(task), key, name, value, isFromJava)));
     if (outcome == Signalled.ACCEPTED) {
       receiver.ifPresent(one -> warnOfOtherWait(one, name));
     }

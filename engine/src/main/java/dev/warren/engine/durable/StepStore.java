@@ -6,7 +6,6 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.task.AfterCommit;
-import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.Relatives;
 import dev.warren.engine.task.StepState;
@@ -156,11 +155,6 @@ public final class StepStore implements Relatives {
     return database.read(() -> rows(Instant.EPOCH).holder(task, key));
   }
 
-  /** As {@link Identity#own}. */
-  UUID own(UUID id) {
-    return new Identity(database).own(id);
-  }
-
   /** Runs rules on the tables. They run again after a conflict with another transaction. */
   public <T> T write(Instant now, Function<StepTables, T> rules) {
     return database.write(() -> apply(now, rules));
@@ -251,7 +245,14 @@ public final class StepStore implements Relatives {
 
   /** The oldest signals of a task that no wait has taken. */
   public List<Untaken> untaken(UUID task, int limit) {
-    return database.read(() -> rows(Instant.EPOCH).untaken(task, limit));
+    return database
+        .standalone(
+            "select name, reason from task_signal where task_id = :task"
+                + " and (signal_value is not null or reason is not null) order by arrival limit :limit")
+        .param("task", task)
+        .param("limit", limit)
+        .query((row, index) -> new Untaken(TaskRows.text(row, "name"), row.getString("reason")))
+        .list();
   }
 
   private static List<StepRecord> valued(StepTables rows, UUID task, List<StepRecord> steps) {

@@ -751,17 +751,4 @@ public final class StepTables {
         .param("from", from)
         .update();
   }
-
-  /** The oldest signals that no wait has taken. */
-  List<StepStore.Untaken> untaken(UUID task, int limit) {
-    return database
-        .sql(
-            "select name, reason from task_signal where task_id = :task"
-                + " and (signal_value is not null or reason is not null) order by arrival limit :limit")
-        .param("task", task)
-        .param("limit", limit)
-        .query((row, index) ->
-            new StepStore.Untaken(TaskRows.text(row, "name"), row.getString("reason")))
-        .list();
-  }
 }

@@ -8,7 +8,6 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.durable.GroupEnd;
 import dev.warren.engine.durable.StepEnds;
 import dev.warren.engine.durable.StepMachine;
-import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.GroupPart;
 import dev.warren.engine.task.Idempotency;
@@ -18,7 +17,6 @@ import dev.warren.engine.task.NotAcceptedException.Reason;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskCapacity;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
@@ -57,9 +55,7 @@ public final class GroupUpload implements AutoCloseable {
   private final UUID id;
   private final int first;
   private final NewGroup group;
-  private final GroupLifecycle store;
-  private final QueryStore queries;
-  private final TaskCapacity capacity;
+  private final Groups groups;
   private final JsonMapper json;
   private final Payloads payloads;
   private final Instant now;
@@ -78,9 +74,7 @@ public final class GroupUpload implements AutoCloseable {
     this.items = first;
     this.group = group;
     this.flow = group.options().flow();
-    this.store = groups.store();
-    this.queries = groups.queries();
-    this.capacity = groups.capacity();
+    this.groups = groups;
     this.json = groups.wire().mapper();
     this.payloads = groups.wire().payloads();
     this.now = now;
@@ -122,13 +116,13 @@ public final class GroupUpload implements AutoCloseable {
     storeRest();
     EarlierGroup earlier;
     try {
-      earlier = store.seal(id, items, idempotency, follower(), now);
+      earlier = groups.store().seal(id, items, idempotency, follower(), now);
     } catch (StoreUnavailableException e) {
       return e.isCertain() ? notTaken(e) : taken(e);
     }
     finished = true;
     if (earlier != null) {
-      capacity.added(-parts);
+      groups.capacity().added(-parts);
       return repeated(earlier, idempotency);
     }
 
@@ -180,9 +174,9 @@ public final class GroupUpload implements AutoCloseable {
       return;
     }
     finished = true;
-    capacity.added(-parts);
+    groups.capacity().added(-parts);
     try {
-      store.drop(id);
+      groups.store().drop(id);
     } catch (RuntimeException e) {
       log.debug("Group {} was not accepted; the retention deletes it", id, e);
     }
@@ -212,9 +206,9 @@ public final class GroupUpload implements AutoCloseable {
     if (batch.isEmpty()) {
       return;
     }
-    capacity.require(batch.size());
+    groups.capacity().require(batch.size());
     try {
-      store.add(batch);
+      groups.store().add(batch);
     } catch (StoreUnavailableException e) {
       notTaken(e); // whether or not these are stored, the group is not sealed
     }
@@ -236,14 +230,14 @@ public final class GroupUpload implements AutoCloseable {
    */
   private Taken taken(StoreUnavailableException unknown) {
     try {
-      store.drop(id);
-      boolean isSealed = queries.findGroup(id).isPresent();
+      groups.store().drop(id);
+      boolean isSealed = groups.queries().findGroup(id).isPresent();
       finished = true;
       if (isSealed) {
 
         return accepted(sealed(), false);
       }
-      capacity.added(-parts);
+      groups.capacity().added(-parts);
     } catch (StoreUnavailableException e) {
       finished = true; // it may be sealed, so close() must not drop it
       throw new OutcomeUnknownException(id.toString(), e);
@@ -259,7 +253,8 @@ public final class GroupUpload implements AutoCloseable {
           Reason.IDEMPOTENCY_MISMATCH, "this Idempotency-Key was used with another request");
     }
     TaskGroup group =
-        queries
+        groups
+            .queries()
             .findGroup(earlier.id())
             .orElseThrow(() ->
                 new NotAcceptedException(
