@@ -234,13 +234,13 @@ public final class TaskInserts {
       return Set.of();
     }
     database.batch(INSERT_KEY, keyed, (to, row) -> bindKey(to, key(row), row.task().id()));
-    Map<String, UUID> holders = new HashMap<>();
-    database
-        .sql(HOLDERS)
-        .param("keys", SqlValues.texts(keys(keyed)))
-        .query(row -> {
-          holders.put(TaskRows.text(row, "request_key"), TaskRows.uuid(row, "task_id"));
-        });
+    Map<String, UUID> holders =
+        database
+            .sql(HOLDERS)
+            .param("keys", SqlValues.texts(keys(keyed)))
+            .query(
+                TaskRows.mapBy(
+                    "request_key", String.class, (row, index) -> TaskRows.uuid(row, "task_id")));
     return keyed.stream()
         .filter(row -> !row.task().id().equals(holders.get(key(row).key())))
         .collect(Collectors.toSet());

@@ -179,8 +179,7 @@ public final class HandedOutTasks {
     to.timestamp(task.dueAt()).text(task.state().name()).count(task.attempts());
     to.timestamp(task.startedAt()).count(task.steps().dispatch());
     to.text(task.steps().run().text()).flag(task.steps().isStepless());
-    TaskError error = task.error();
-    to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
+    TaskRows.bindError(to, task.error());
     TaskRows.bindProgress(to, task.progress()).id(task.id());
   }
 

@@ -409,7 +409,7 @@ public final class Repairs {
         "select "
             + TaskRows.BRIEF
             + " from task where id in (select child_id from task_step where task_id = ? and kind = 'ATTEMPT' and step_value is null)";
-    return database.read(() -> database.sql(sql).param(held.id()).query(TaskRows::task).list());
+    return database.standalone(sql).param(held.id()).query(TaskRows::task).list();
   }
 
   /** Whether a plain retry of a finished task goes on behind recorded steps. */

@@ -218,7 +218,7 @@ public final class StepTables {
         (to, one) -> {
           StepRecord step = one.step;
           to.id(one.task).text(step.name()).count(step.number()).text(step.kind().name());
-          bindError(to.count(bytes(step)), step.error());
+          TaskRows.bindError(to.count(bytes(step)), step.error());
           to.id(step.child())
               .timestamp(step.startedAt())
               .timestamp(step.endedAt())
@@ -231,7 +231,7 @@ public final class StepTables {
         END,
         ended,
         (to, one) -> {
-          bindError(to.text(one.step.value()).count(bytes(one.step)), one.step.error());
+          TaskRows.bindError(to.text(one.step.value()).count(bytes(one.step)), one.step.error());
           to.timestamp(one.step.endedAt())
               .flag(one.step.fromJava() != null)
               .id(one.task)
@@ -246,10 +246,6 @@ public final class StepTables {
     added.clear();
     ended.clear();
     loosened.clear();
-  }
-
-  private static void bindError(ParameterBinder to, @Nullable TaskError error) throws SQLException {
-    to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
   }
 
   private static int bytes(StepRecord step) {

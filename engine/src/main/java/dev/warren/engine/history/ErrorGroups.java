@@ -284,33 +284,28 @@ public final class ErrorGroups {
 
   /** The group with a fingerprint. */
   public Optional<ErrorGroup> find(String fingerprint, Instant now) {
-    return database
-        .standalone(SELECT + "fingerprint = :fingerprint")
-        .param("now", SqlValues.time(now))
-        .param("fingerprint", fingerprint)
-        .query(ErrorGroups::group)
-        .optional();
+    return where("fingerprint = :key", fingerprint, now).optional();
   }
 
   /** The group of a failed task; empty if the task has not failed, or is a chunk. */
   public Optional<ErrorGroup> ofTask(UUID task, Instant now) {
-    return database
-        .standalone(SELECT + "fingerprint = (select error_fingerprint from task where id = :task)")
-        .param("now", SqlValues.time(now))
-        .param("task", task)
-        .query(ErrorGroups::group)
+    return where("fingerprint = (select error_fingerprint from task where id = :key)", task, now)
         .optional();
   }
 
   /** The groups of a failed chunk's items; empty for any other task. */
   public List<ErrorGroup> ofItems(UUID chunk, Instant now) {
-    return database
-        .standalone(
-            SELECT + "fingerprint in (select fingerprint from item_error where task_id = :chunk)")
-        .param("now", SqlValues.time(now))
-        .param("chunk", chunk)
-        .query(ErrorGroups::group)
+    return where(
+            "fingerprint in (select fingerprint from item_error where task_id = :key)", chunk, now)
         .list();
+  }
+
+  private JdbcClient.MappedQuerySpec<ErrorGroup> where(String condition, Object key, Instant now) {
+    return database
+        .standalone(SELECT + condition)
+        .param("now", SqlValues.time(now))
+        .param("key", key)
+        .query(ErrorGroups::group);
   }
 
   private static ErrorGroup group(ResultSet row, int index) throws SQLException {

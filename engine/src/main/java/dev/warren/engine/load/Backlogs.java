@@ -91,16 +91,14 @@ public final class Backlogs {
     return database.readCached(
         "backlogs",
         () -> {
-          Map<String, Backlog> backlogs = new HashMap<>();
-          database
-              .sql(COUNTS)
-              .param("now", SqlValues.time(now))
-              .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
-              .param("waited", SqlValues.time(now.minus(WAITED)))
-              .param("soon", SqlValues.time(now.plus(SOON)))
-              .query(row -> {
-                backlogs.put(TaskRows.text(row, "queue"), backlog(row));
-              });
+          Map<String, Backlog> backlogs =
+              database
+                  .sql(COUNTS)
+                  .param("now", SqlValues.time(now))
+                  .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
+                  .param("waited", SqlValues.time(now.minus(WAITED)))
+                  .param("soon", SqlValues.time(now.plus(SOON)))
+                  .query(TaskRows.mapBy("queue", String.class, Backlogs::backlog));
           addTurns(backlogs, now);
           return Map.copyOf(backlogs);
         });
@@ -141,7 +139,7 @@ public final class Backlogs {
             (queue, tasks) -> backlogs.merge(queue, new Backlog(tasks, 0, 0, null), Backlog::plus));
   }
 
-  static Backlog backlog(ResultSet row) throws SQLException {
+  static Backlog backlog(ResultSet row, int index) throws SQLException {
     return new Backlog(
         row.getLong("due"),
         row.getLong("soon"),

@@ -93,15 +93,11 @@ public final class StoredQueues implements StoredBacklog, AutoCloseable {
   }
 
   private Map<String, Backlog> read(Instant now) {
-    Map<String, Backlog> backlogs = new HashMap<>();
-    database
+    return database
         .sql(COUNTS)
         .param("now", SqlValues.time(now))
         .param("soon", SqlValues.time(now.plus(Backlogs.SOON)))
-        .query(row -> {
-          backlogs.put(TaskRows.text(row, "queue"), Backlogs.backlog(row));
-        });
-    return Map.copyOf(backlogs);
+        .query(TaskRows.mapBy("queue", String.class, Backlogs::backlog));
   }
 
   private QueueStatus withStored(QueueStatus direct) {

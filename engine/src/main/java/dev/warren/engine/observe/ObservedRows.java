@@ -58,8 +58,7 @@ final class ObservedRows {
     to.text(step.state().name()).timestamp(step.at()).number(step.clock());
     to.text(step.worker()).text(step.result());
     TaskError error = step.error();
-    to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
-    to.text(error == null ? null : error.trace());
+    TaskRows.bindError(to, error).text(error == null ? null : error.trace());
     to.text(
         error == null || step.state() != TaskState.FAILED ? null : ErrorFingerprint.of(error).id());
     to.count(task.attempts()).count(task.retries());

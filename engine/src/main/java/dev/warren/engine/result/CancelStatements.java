@@ -104,8 +104,7 @@ public final class CancelStatements {
         REQUEST,
         all.stream().filter(Cancelled::requested).toList(),
         (to, requested) -> {
-          TaskError error = requested.task().error();
-          to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
+          TaskRows.bindError(to, requested.task().error());
           to.text(requested.task().steps().durable().text()).id(requested.task().id());
         });
     TurnRequests.add(database, after, Kind.REVIEW, ended);

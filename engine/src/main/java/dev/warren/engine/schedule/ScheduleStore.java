@@ -326,13 +326,12 @@ public final class ScheduleStore {
 
   /** Returns when a caller last ran a schedule; empty if no such run is kept. */
   public List<Instant> lastManualRun(String schedule) {
-    return database.read(() ->
-        database
-            .sql(
-                "select tick from schedule_run where schedule_id = :id and kind = 'MANUAL' order by tick desc limit 1")
-            .param("id", schedule)
-            .query((row, index) -> TaskRows.instant(row, "tick"))
-            .list());
+    return database
+        .standalone(
+            "select tick from schedule_run where schedule_id = :id and kind = 'MANUAL' order by tick desc limit 1")
+        .param("id", schedule)
+        .query((row, index) -> TaskRows.instant(row, "tick"))
+        .list();
   }
 
   /** Schedules whose next tick was computed with older time-zone data. */

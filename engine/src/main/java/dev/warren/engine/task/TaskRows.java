@@ -253,8 +253,7 @@ public final class TaskRows {
     to.timestamp(task.dueAt()).text(task.worker());
     to.timestamp(task.startedAt()).timestamp(task.finishedAt());
     bindProgress(to, task.progress());
-    to.text(task.result()).text(error == null ? null : error.type());
-    to.text(error == null ? null : error.message()).text(error == null ? null : error.trace());
+    bindError(to.text(task.result()), error).text(error == null ? null : error.trace());
     to.count(part == null ? null : part.done()).count(part == null ? null : part.failed());
     to.count(part == null ? null : part.generation()).flag(part != null && part.isApart());
     to.timestamp(publishAt).timestamp(heardAt);
@@ -267,6 +266,13 @@ public final class TaskRows {
       throws SQLException {
     return to.number(progress == null ? null : progress.current())
         .number(progress == null ? null : progress.total());
+  }
+
+  /** Binds the type and the message of an error. */
+  public static ParameterBinder bindError(ParameterBinder to, @Nullable TaskError error)
+      throws SQLException {
+    return to.text(error == null ? null : error.type())
+        .text(error == null ? null : error.message());
   }
 
   public static long bytes(@Nullable String... texts) {
