@@ -106,8 +106,8 @@ public record WorkersApi(WorkerRegistry registry, ObserveProperties observe) {
    */
   public List<Worker> newestOfEachKind(Predicate<String> among) {
     Set<JsonNode> kinds = new HashSet<>();
-    return registry.all().stream()
-        .filter(worker -> worker.isOnline() && among.test(worker.name()))
+    return registry.online().stream()
+        .filter(worker -> among.test(worker.name()))
         .filter(worker -> worker.event().warren("tasks").isString())
         .sorted(Comparator.comparingLong(worker -> worker.event().warren("uptime").asLong(0)))
         .filter(worker -> kinds.add(worker.event().warren("tasks")))

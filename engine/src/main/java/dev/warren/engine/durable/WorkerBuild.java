@@ -18,11 +18,9 @@ record WorkerBuild(String build, Set<String> queues, Set<String> tasks) {
   /** Returns the builds of the workers that take tasks now. */
   static Set<WorkerBuild> online(WorkerRegistry workers) {
     Set<WorkerBuild> online = new HashSet<>();
-    for (KnownWorker worker : workers.all()) {
+    for (KnownWorker worker : workers.online()) {
       JsonNode durable = worker.event().warren(CodeVersion.ANNOUNCED);
-      if (worker.isOnline()
-          && durable.isObject()
-          && !worker.event().warren("draining").asBoolean(false)) {
+      if (durable.isObject() && !worker.event().warren("draining").asBoolean(false)) {
         online.add(
             new WorkerBuild(
                 durable.path("build").asString(""),

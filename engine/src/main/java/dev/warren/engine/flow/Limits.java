@@ -1,6 +1,5 @@
 package dev.warren.engine.flow;
 
-import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.wire.Precondition;
 import dev.warren.wire.RefusalException;
@@ -97,8 +96,7 @@ public final class Limits implements FlowRules {
   public @Nullable TurnRule declared(String task) {
     if (rules.isOlderThan(KNOWN_FOR)) {
       Map<String, TurnRule> all = new HashMap<>();
-      workers.all().stream()
-          .filter(KnownWorker::isOnline)
+      workers.online().stream()
           .sorted(Comparator.comparingLong(worker -> -worker.event().warren("uptime").asLong(0)))
           .forEach(worker ->
               worker

@@ -239,8 +239,7 @@ public final class QueueLoads implements AutoCloseable {
 
   /** Leaves out silent workers, whose tasks the broker may have requeued. */
   private long prefetched(String queue) {
-    return workers.live().stream()
-        .filter(KnownWorker::isOnline)
+    return workers.online().stream()
         .flatMap(one -> Optional.ofNullable(one.event().queues().get(queue)).stream())
         .mapToLong(share -> Math.max(0, share.held() - share.running()))
         .sum();

@@ -104,8 +104,8 @@ public final class StoredQueues implements StoredBacklog, AutoCloseable {
     String queue = direct.name();
     Set<String> others = claimers.others().answers().keySet();
     int slots =
-        workers.live().stream()
-            .filter(one -> one.isOnline() && others.contains(one.name()) && listens(one, queue))
+        workers.online().stream()
+            .filter(one -> others.contains(one.name()) && listens(one, queue))
             .mapToInt(one -> Objects.requireNonNullElse(one.event().slots(), 0))
             .sum();
     return new QueueStatus(

@@ -141,8 +141,8 @@ public final class WorkerDeclarations implements AutoCloseable {
    * @throws RefusalException {@code managed-by-code} if a running worker declares it
    */
   public void requireUndeclared(String id) {
-    for (KnownWorker worker : workers.all()) {
-      Declared declared = worker.isOnline() ? answers.get(hash(worker)) : null;
+    for (KnownWorker worker : workers.online()) {
+      Declared declared = answers.get(hash(worker));
       if (declared != null && declared.schedules.has(id) && !isOff(declared.schedules.path(id))) {
         throw new RefusalException(
             Refusal.MANAGED_BY_CODE,
@@ -186,8 +186,7 @@ public final class WorkerDeclarations implements AutoCloseable {
     // Read before the workers, so that none is missed that was in the store by then.
     Instant knownUntil = others.readAt();
     Map<String, Set<String>> live = new HashMap<>(); // the queues of the workers with each hash
-    List<KnownWorker> online =
-        workers.all().stream().filter(KnownWorker::isOnline).filter(this::isOfThisStore).toList();
+    List<KnownWorker> online = workers.online().stream().filter(this::isOfThisStore).toList();
     for (KnownWorker worker : online) {
       String hash = hash(worker);
       if (!hash.isEmpty()) {

@@ -125,6 +125,11 @@ public final class WorkerRegistry {
     return all().stream().filter(KnownWorker::isLive).toList();
   }
 
+  /** Returns the workers whose heartbeats arrive in time. */
+  public List<KnownWorker> online() {
+    return all().stream().filter(KnownWorker::isOnline).toList();
+  }
+
   /** A worker by its name. */
   public synchronized Optional<KnownWorker> find(String name) {
     return Optional.ofNullable(workers.get(name)).map(heard -> known(heard, nanoTime.getAsLong()));
