@@ -51,9 +51,4 @@ public record SchedulesProperties(
         "be at least 1m and at most 366d",
         this.runRetention);
   }
-
-  /** All defaults. */
-  public static SchedulesProperties defaults() {
-    return new SchedulesProperties(null, null, null, null, null);
-  }
 }

@@ -32,11 +32,6 @@ public record NewGroup(
   public static final int MAX_CHUNK = 1_000;
   public static final int DEFAULT_CHUNK = 100;
 
-  /** A group that nothing follows. */
-  public NewGroup(String task, String queue, TaskOptions options, boolean star, int chunkSize) {
-    this(task, queue, options, star, chunkSize, null, _ -> options.flow());
-  }
-
   /**
    * Returns the chunk size of a group with these options.
    *

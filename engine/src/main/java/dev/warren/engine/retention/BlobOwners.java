@@ -66,15 +66,8 @@ public final class BlobOwners {
 
   /**
    * Returns those of some tasks that are stored or lead to a task, or whose values another task
-   * has. If an owner is gone, this reads all retries, children and steps, in slices.
-   */
-  public Set<UUID> needed(Collection<UUID> owners) {
-    return search(owners, FIRST, Deadline.NEVER).needed();
-  }
-
-  /**
-   * As {@link #needed}, from a task on. It stops after the first slice that ends behind the
-   * deadline.
+   * has. If an owner is gone, this reads all retries, children and steps, in slices, from a task
+   * on. It stops after the first slice that ends behind the deadline.
    */
   public Found search(Collection<UUID> owners, UUID from, Deadline deadline) {
     return database.read(() -> {

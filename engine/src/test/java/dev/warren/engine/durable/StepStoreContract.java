@@ -878,11 +878,12 @@ public abstract class StepStoreContract {
     UUID owner = BlobName.mentionedIn(wire.mapper().writeValueAsString(shared)).get(0).storedTask();
     Object argument = wire.payloads().encode(shared, new PayloadCodec.Owner("any", true, null));
     BlobOwners blobs = new BlobOwners(tasks.database);
-    assertThat(blobs.needed(List.of(owner))).isEmpty();
+    assertThat(blobs.search(List.of(owner), new UUID(0, 0), Deadline.NEVER).needed()).isEmpty();
 
     tasks.add(List.of(NewRow.due(row(UUID.randomUUID()).task(), "[" + argument + "]", "{}")));
 
-    assertThat(blobs.needed(List.of(owner))).containsExactly(owner);
+    assertThat(blobs.search(List.of(owner), new UUID(0, 0), Deadline.NEVER).needed())
+        .containsExactly(owner);
   }
 
   @Test

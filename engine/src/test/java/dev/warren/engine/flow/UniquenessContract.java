@@ -17,6 +17,7 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOptions;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
+import dev.warren.time.Deadline;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -408,9 +409,13 @@ public abstract class UniquenessContract extends FlowFixture {
     List<UUID> newest = List.of(calls.get(1).id());
 
     assertThat(new RelatedTasks(store.database).of(newest.get(0))).isPresent();
-    assertThat(new BlobOwners(store.database).needed(newest)).isNotEmpty();
+    assertThat(
+            new BlobOwners(store.database).search(newest, new UUID(0, 0), Deadline.NEVER).needed())
+        .isNotEmpty();
     delete(calls.get(0).id());
-    assertThat(new BlobOwners(store.database).needed(newest)).isEmpty();
+    assertThat(
+            new BlobOwners(store.database).search(newest, new UUID(0, 0), Deadline.NEVER).needed())
+        .isEmpty();
   }
 
   @Test

@@ -95,7 +95,7 @@ class ChunkerTest {
   }
 
   private Chunker cutter(int chunkSize, boolean star) {
-    NewGroup group = new NewGroup("a.task", "tasks", TaskOptions.NONE, star, chunkSize);
+    NewGroup group = GroupsFixture.group(TaskOptions.NONE, star, chunkSize);
     return new Chunker(group, MAX, wire, parts::add);
   }
 

@@ -90,8 +90,7 @@ class GroupUploadTest {
   void aGroupThatIsToBeginLaterIsScheduled() {
     Instant eta = Instant.now().plus(Duration.ofHours(1));
     TaskOptions options = new TaskOptions(null, eta, null, null, null, 0);
-    try (GroupUpload upload =
-        groups(store.groups).open(new NewGroup("a.task", "tasks", options, false, 10))) {
+    try (GroupUpload upload = groups(store.groups).open(GroupsFixture.group(options, false, 10))) {
       add(upload, 25);
       Taken taken = upload.seal(null);
 
@@ -228,7 +227,7 @@ class GroupUploadTest {
   }
 
   private static NewGroup group(int chunkSize) {
-    return new NewGroup("a.task", "tasks", TaskOptions.NONE, false, chunkSize);
+    return GroupsFixture.group(TaskOptions.NONE, false, chunkSize);
   }
 
   private static void add(GroupUpload upload, int items) {

@@ -1,6 +1,7 @@
 package dev.warren.engine.group;
 
 import dev.warren.engine.TaskStore;
+import dev.warren.engine.task.TaskOptions;
 import dev.warren.wire.WireFormat;
 import java.time.Clock;
 
@@ -27,5 +28,10 @@ public final class GroupsFixture {
         maxMessageBytes,
         Clock.systemUTC(),
         () -> null);
+  }
+
+  /** A group of {@code a.task} that nothing follows. */
+  public static NewGroup group(TaskOptions options, boolean star, int chunkSize) {
+    return new NewGroup("a.task", "tasks", options, star, chunkSize, null, _ -> options.flow());
   }
 }

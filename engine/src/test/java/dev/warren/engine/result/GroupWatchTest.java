@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.group.GroupUpload;
 import dev.warren.engine.group.GroupsFixture;
-import dev.warren.engine.group.NewGroup;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.TaskGroup;
 import dev.warren.engine.task.TaskOptions;
@@ -56,8 +55,7 @@ class GroupWatchTest {
 
   private UUID group() {
     try (GroupUpload upload =
-        GroupsFixture.on(store, 4096, 100)
-            .open(new NewGroup("a.task", "tasks", TaskOptions.NONE, false, 1))) {
+        GroupsFixture.on(store, 4096, 100).open(GroupsFixture.group(TaskOptions.NONE, false, 1))) {
       upload.add(JsonNodeFactory.instance.numberNode(1));
       return upload.seal(null).group().id();
     }

@@ -45,7 +45,7 @@ final class ScheduleFixture {
             RequestFixture.tasks(
                 WarrenSettings.defaults().withQueue("side", QueueSettings.AS_IT_IS), clock),
             RequestFixture.BINDER,
-            SchedulesProperties.defaults());
+            new SchedulesProperties(null, null, null, null, null));
     schedules = new Schedules(store, reader, clock);
     TickTasks tickTasks = new TickTasks(new WireFormat(1_000_000));
     TaskCapacity capacity = tasks.capacity(maxTasks);

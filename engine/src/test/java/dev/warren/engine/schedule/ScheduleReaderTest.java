@@ -26,7 +26,7 @@ class ScheduleReaderTest {
       new ScheduleReader(
           RequestFixture.tasks(WarrenSettings.defaults(), clock),
           RequestFixture.BINDER,
-          SchedulesProperties.defaults());
+          new SchedulesProperties(null, null, null, null, null));
 
   @Test
   void fieldsThatAreLeftOutHaveTheirDefaults() {
