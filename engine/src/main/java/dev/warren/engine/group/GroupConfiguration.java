@@ -3,10 +3,8 @@ package dev.warren.engine.group;
 import dev.warren.WarrenSettings;
 import dev.warren.concurrent.SerialScheduler;
 import dev.warren.engine.GroupProperties;
-import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.CallerTrace;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.result.GroupWatch;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.TaskCapacity;
 import dev.warren.wire.WireFormat;
@@ -50,10 +48,5 @@ class GroupConfiguration {
     SerialScheduler scheduler = new SerialScheduler("warren-group-releases");
     scheduler.whileBusy(Duration.ofSeconds(1), database.jobs().watching("group-releases", job));
     return () -> scheduler.close();
-  }
-
-  @Bean
-  GroupWatch groupWatch(ProducerProperties properties, QueryStore store) {
-    return new GroupWatch(properties.maxWaiters(), store);
   }
 }

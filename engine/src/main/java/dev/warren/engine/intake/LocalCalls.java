@@ -10,8 +10,10 @@ import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.logging.OncePerMinute;
+import dev.warren.rabbit.Broker;
 import dev.warren.time.RetryLoop;
 import dev.warren.transport.LocalEngine;
+import dev.warren.transport.Transport;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -55,7 +57,10 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
   private final ClientRequests requests;
   private final LocalWatches watches;
   private final OfferReader reader;
+
+  /** Whether a caller can leave its tasks with a broker (I2). */
   private final boolean hasFallback;
+
   private final boolean callersMayWrite;
   private final GroupCommit<Batch, List<Optional<String>>> commits;
   private final OncePerMinute logLimit = new OncePerMinute();
@@ -68,19 +73,16 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
    */
   private final ScheduledExecutorService answering = Threads.scheduler("warren-answers");
 
-  /**
-   * @param hasFallback whether a caller can leave its tasks with a broker (I2)
-   */
   LocalCalls(
       ClientRequests requests,
       LocalWatches watches,
       WireFormat wire,
       Database database,
-      boolean hasFallback) {
+      Transport transport) {
     this.reader = new OfferReader(wire);
     this.requests = requests;
     this.watches = watches;
-    this.hasFallback = hasFallback;
+    this.hasFallback = transport instanceof Broker;
     this.callersMayWrite =
         database.dialect() != Dialect.H2; // an interrupt would close a file of H2
     this.commits =

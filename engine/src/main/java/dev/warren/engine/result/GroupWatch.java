@@ -1,18 +1,21 @@
 package dev.warren.engine.result;
 
+import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.search.QueryStore;
 import dev.warren.engine.task.TaskGroup;
 import java.util.Collection;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.springframework.stereotype.Component;
 
 /** Notifies waiting callers of the progress of groups. */
+@Component
 public final class GroupWatch extends Watch<TaskGroup> {
 
   private final QueryStore store;
 
-  public GroupWatch(int max, QueryStore store) {
-    super("groups", max);
+  GroupWatch(ProducerProperties properties, QueryStore store) {
+    super("groups", properties.maxWaiters());
     this.store = store;
   }
 

@@ -12,6 +12,7 @@ import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
+import dev.warren.wire.WireFormat;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -24,7 +25,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Records the replies of workers, many in one transaction.
@@ -55,13 +55,13 @@ public final class ReplyRecorder implements ReplyBatches.Handler {
   public ReplyRecorder(
       ResultUpdates store,
       TaskRevoker revocations,
-      JsonMapper json,
+      WireFormat wire,
       Clock clock,
       MeterRegistry metrics) {
     this.store = store;
 
     this.revocations = revocations;
-    this.updateReader = new UpdateReader(json);
+    this.updateReader = new UpdateReader(wire.mapper());
     this.clock = clock;
     this.late = metrics.counter("warren.results.late");
     this.unknown = metrics.counter("warren.results.unknown");

@@ -21,7 +21,6 @@ import dev.warren.engine.queue.PausedQueues;
 import dev.warren.engine.result.OtherEngines;
 import dev.warren.engine.result.ReplyRecorder;
 import dev.warren.engine.result.ResultQueue;
-import dev.warren.engine.result.ResultUpdates;
 import dev.warren.engine.result.StoredCancellations;
 import dev.warren.engine.result.TaskRevoker;
 import dev.warren.engine.result.TaskWatch;
@@ -73,6 +72,7 @@ import org.springframework.context.annotation.Import;
   ChangedRetry.class,
   BulkOperations.class,
   ResultQueue.class,
+  ReplyRecorder.class,
   OtherEngines.class,
   StoredCancellations.class,
   HandedOutTasks.class,
@@ -191,15 +191,5 @@ class TaskConfiguration {
     });
     after.onChanged(watch::changed);
     return workers;
-  }
-
-  @Bean
-  ReplyRecorder results(
-      ResultUpdates store,
-      TaskRevoker revocations,
-      WireFormat wire,
-      Clock clock,
-      MeterRegistry metrics) {
-    return new ReplyRecorder(store, revocations, wire.mapper(), clock, metrics);
   }
 }

@@ -36,11 +36,7 @@ class ReplyRecorderTest {
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final ReplyRecorder results =
       new ReplyRecorder(
-          store.results,
-          revoked::addAll,
-          new WireFormat(1000).mapper(),
-          Clock.systemUTC(),
-          metrics);
+          store.results, revoked::addAll, new WireFormat(1000), Clock.systemUTC(), metrics);
 
   ReplyRecorderTest() {
     store.after.onChanged(taskWatch::changed);
