@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -55,8 +56,7 @@ final class OnceMarkers {
       if (!product.equals("H2")) {
         insert.setQueryTimeout(WAIT_SECONDS);
       }
-      bind(insert, 1, marker);
-      insert.setLong(4, expiresAt);
+      Statements.bind(insert, marker.id(), marker.name(), marker.item(), expiresAt);
       if (isPostgres) {
         insert.setLong(5, marker.label());
       }
@@ -69,28 +69,18 @@ final class OnceMarkers {
    * one.
    */
   static boolean endHolder(Connection connection, Marker marker) throws SQLException {
-    if (!connection.getMetaData().getDatabaseProductName().equals(POSTGRESQL)) {
-      return false;
-    }
-    try (PreparedStatement end = connection.prepareStatement(END_HOLDER)) {
-      end.setLong(1, marker.label());
-      try (ResultSet ended = end.executeQuery()) {
-        return ended.next();
-      }
-    }
+    return OutboxRows.isPostgres(connection)
+        && Statements.query(connection, END_HOLDER, ResultSet::next, marker.label());
   }
 
   /** Returns false if the marker is gone, because the database has rolled the transaction back. */
   static boolean complete(Connection connection, Marker marker, byte[] result, long expiresAt)
       throws SQLException {
-    try (PreparedStatement update =
-        connection.prepareStatement(
-            "update warren_once set result = ?, expires_at = ?" + OF_KEY + " and result is null")) {
-      update.setBytes(1, result);
-      update.setLong(2, expiresAt);
-      bind(update, 3, marker);
-      return update.executeUpdate() == 1;
-    }
+    String sql =
+        "update warren_once set result = ?, expires_at = ?" + OF_KEY + " and result is null";
+    return Statements.update(
+            connection, sql, result, expiresAt, marker.id(), marker.name(), marker.item())
+        == 1;
   }
 
   /**
@@ -102,26 +92,21 @@ final class OnceMarkers {
     byte[] result;
     long expiresAt;
     try (PreparedStatement select =
-        connection.prepareStatement("select result, expires_at from warren_once" + OF_KEY)) {
-      bind(select, 1, marker);
-      try (ResultSet row = select.executeQuery()) {
-        if (!row.next()) {
-          return Optional.empty();
-        }
-        result = row.getBytes(1);
-        expiresAt = row.getLong(2);
+            connection.prepareStatement("select result, expires_at from warren_once" + OF_KEY);
+        ResultSet row =
+            Statements.bind(select, marker.id(), marker.name(), marker.item()).executeQuery()) {
+      if (!row.next()) {
+        return Optional.empty();
       }
+      result = row.getBytes(1);
+      expiresAt = row.getLong(2);
     }
     if (result == null || !isStale.test(result)) {
       return Optional.of(result == null ? new byte[0] : result);
     }
     // Another copy may have replaced the marker since.
-    try (PreparedStatement delete =
-        connection.prepareStatement("delete from warren_once" + OF_KEY + " and expires_at = ?")) {
-      bind(delete, 1, marker);
-      delete.setLong(4, expiresAt);
-      delete.executeUpdate();
-    }
+    String delete = "delete from warren_once" + OF_KEY + " and expires_at = ?";
+    Statements.update(connection, delete, marker.id(), marker.name(), marker.item(), expiresAt);
     return Optional.empty();
   }
 
@@ -129,60 +114,39 @@ final class OnceMarkers {
    * Deletes all markers with these ids, and first those that they list. Returns the number of ids.
    */
   static int deleteWithListed(Connection connection, List<String> ids) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "select result from warren_once where item < 0 and task_id in (?"
-                + ", ?".repeat(ids.size() - 1)
-                + ")")) {
-      for (int i = 0; i < ids.size(); i++) {
-        select.setString(i + 1, ids.get(i));
-      }
-      try (ResultSet row = select.executeQuery()) {
-        while (row.next()) {
-          delete(
-              connection, List.of(new String(row.getBytes(1), StandardCharsets.UTF_8).split(",")));
-        }
+    String sql =
+        "select result from warren_once where item < 0 and task_id in (?"
+            + ", ?".repeat(ids.size() - 1)
+            + ")";
+    try (PreparedStatement select = connection.prepareStatement(sql);
+        ResultSet row = Statements.bind(select, ids.toArray()).executeQuery()) {
+      while (row.next()) {
+        delete(connection, List.of(new String(row.getBytes(1), StandardCharsets.UTF_8).split(",")));
       }
     }
     return delete(connection, ids);
   }
 
   private static int delete(Connection connection, List<String> ids) throws SQLException {
-    try (PreparedStatement delete =
-        connection.prepareStatement("delete from warren_once where task_id = ?")) {
-      for (String id : ids) {
-        delete.setString(1, id);
-        delete.addBatch();
-      }
-      return delete.executeBatch().length;
-    }
+    String sql = "delete from warren_once where task_id = ?";
+    return Statements.batch(connection, sql, ids, id -> new Object[] {id});
   }
 
   /** Deletes some markers that have expired, and returns their number. */
   static int deleteExpired(Connection connection, long now) throws SQLException {
-    try (PreparedStatement select =
-            connection.prepareStatement(
-                "select task_id, task_name, item from warren_once where expires_at < ?"
-                    + " order by expires_at limit "
-                    + BATCH
-                    + " for update skip locked");
-        PreparedStatement delete =
-            connection.prepareStatement("delete from warren_once" + OF_KEY)) {
-      select.setLong(1, now);
-      try (ResultSet row = select.executeQuery()) {
-        while (row.next()) {
-          bind(delete, 1, new Marker(row.getString(1), row.getString(2), row.getInt(3)));
-          delete.addBatch();
-        }
-      }
-      return delete.executeBatch().length;
-    }
+    String select =
+        "select task_id, task_name, item from warren_once where expires_at < ? order by expires_at limit "
+            + BATCH
+            + " for update skip locked";
+    List<Object[]> expired = Statements.query(connection, select, OnceMarkers::keys, now);
+    return Statements.batch(connection, "delete from warren_once" + OF_KEY, expired, key -> key);
   }
 
-  private static void bind(PreparedStatement statement, int first, Marker marker)
-      throws SQLException {
-    statement.setString(first, marker.id());
-    statement.setString(first + 1, marker.name());
-    statement.setInt(first + 2, marker.item());
+  private static List<Object[]> keys(ResultSet row) throws SQLException {
+    List<Object[]> keys = new ArrayList<>();
+    while (row.next()) {
+      keys.add(new Object[] {row.getString(1), row.getString(2), row.getInt(3)});
+    }
+    return keys;
   }
 }

@@ -71,11 +71,8 @@ final class OutboxRows {
                 entry.bytes().length,
                 series.of(entry));
         keys.add(key);
-        bind(insert, 1, key);
-        insert.setLong(3, dueAt);
-        insert.setBytes(4, entry.bytes());
-        insert.setString(5, Objects.toString(key.order(), null));
-        insert.addBatch();
+        Statements.bind(insert, key.task(), key.nonce(), dueAt, entry.bytes(), key.order())
+            .addBatch();
       }
       insert.executeBatch();
     }
@@ -84,12 +81,8 @@ final class OutboxRows {
 
   /** The rows of a task, and of the other calls with its idempotency key. */
   static List<RowKey> of(Connection connection, UUID task) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(SELECT_KEYS + "where task_id in (?, ?) order by place")) {
-      select.setString(1, TaskIds.stem(task).toString());
-      select.setString(2, task.toString()); // a row that an earlier release has written
-      return keys(select, Long.MAX_VALUE);
-    }
+    // The whole id finds a row that an earlier release has written.
+    return select(connection, "where task_id in (?, ?) order by place", TaskIds.stem(task), task);
   }
 
   /** The earliest row of each series that has one. */
@@ -100,8 +93,9 @@ final class OutboxRows {
         connection.prepareStatement(
             SELECT_KEYS + "where order_key = ? order by order_key, place limit 1")) {
       for (UUID order : orders) {
-        select.setString(1, order.toString());
-        keys(select, Long.MAX_VALUE).forEach(row -> firsts.put(order, row));
+        try (ResultSet rows = Statements.bind(select, order).executeQuery()) {
+          keys(rows, Long.MAX_VALUE).forEach(row -> firsts.put(order, row));
+        }
       }
     }
     return firsts;
@@ -114,20 +108,12 @@ final class OutboxRows {
    */
   static @Nullable UUID earlierSeries(Connection connection, RowKey row, UUID series)
       throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            SELECT_KEYS
-                + "where order_key "
-                + (series.equals(row.order()) ? "<>" : "=")
-                + " ? and place < (select place from warren_outbox where task_id = ? and nonce = ?) limit 1")) {
-      select.setString(1, series.toString());
-      bind(select, 2, row);
-      return keys(select, Long.MAX_VALUE).stream()
-          .map(RowKey::order)
-          .filter(Objects::nonNull)
-          .findFirst()
-          .orElse(null);
-    }
+    String earlier =
+        "where order_key "
+            + (series.equals(row.order()) ? "<>" : "=")
+            + " ? and place < (select place from warren_outbox where task_id = ? and nonce = ?) limit 1";
+    List<RowKey> found = select(connection, earlier, series, row.task(), row.nonce());
+    return found.isEmpty() ? null : found.getFirst().order();
   }
 
   /**
@@ -135,42 +121,39 @@ final class OutboxRows {
    * stays, so a row is left out while an earlier one of its task waits in another series.
    */
   static Map<RowKey, byte[]> read(Connection connection, List<RowKey> keys) throws SQLException {
-    Map<RowKey, byte[]> found = new LinkedHashMap<>();
     if (keys.isEmpty()) {
-      return found;
+      return Map.of();
     }
     boolean hasArrays = isPostgres(connection);
     String places =
         hasArrays
             ? ANY_ID
             : "in (" + String.join(", ", Collections.nCopies(keys.size(), "?")) + ")";
-    try (PreparedStatement select =
-        connection.prepareStatement(
+    Map<RowKey, byte[]> found =
+        Statements.query(
+            connection,
             "select task_id, nonce, message, order_key from warren_outbox where task_id "
                 + places
-                + " order by place")) {
-      if (hasArrays) {
-        select.setArray(1, ids(connection, keys));
-      } else {
-        for (int i = 0; i < keys.size(); i++) {
-          select.setString(i + 1, keys.get(i).task().toString());
-        }
-      }
-      try (ResultSet row = select.executeQuery()) {
-        Map<UUID, UUID> waitsIn = new HashMap<>();
-        while (row.next()) {
-          byte[] message = row.getBytes(3);
-          RowKey key =
-              new RowKey(
-                  UUID.fromString(row.getString(1)), row.getLong(2), message.length, order(row));
-          if (Objects.equals(
-              waitsIn.computeIfAbsent(key.task(), first -> key.order()), key.order())) {
-            found.put(key, message);
-          }
-        }
+                + " order by place",
+            OutboxRows::messages,
+            hasArrays
+                ? new Object[] {ids(connection, keys)}
+                : keys.stream().map(RowKey::task).toArray());
+    found.keySet().retainAll(new HashSet<>(keys));
+    return found;
+  }
+
+  private static Map<RowKey, byte[]> messages(ResultSet row) throws SQLException {
+    Map<RowKey, byte[]> found = new LinkedHashMap<>();
+    Map<UUID, UUID> waitsIn = new HashMap<>();
+    while (row.next()) {
+      byte[] message = row.getBytes(3);
+      RowKey key =
+          new RowKey(UUID.fromString(row.getString(1)), row.getLong(2), message.length, order(row));
+      if (Objects.equals(waitsIn.computeIfAbsent(key.task(), first -> key.order()), key.order())) {
+        found.put(key, message);
       }
     }
-    found.keySet().retainAll(new HashSet<>(keys));
     return found;
   }
 
@@ -182,66 +165,48 @@ final class OutboxRows {
   static List<RowKey> claim(
       Connection connection, DueBy dueBy, long until, int most, long mostBytes)
       throws SQLException {
-    List<RowKey> keys;
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            SELECT_KEYS
-                + "where due_at <= ? and (order_key is null or due_at <= ?) order by due_at limit "
-                + most
-                + " for update skip locked")) {
-      select.setLong(1, dueBy.any());
-      select.setLong(2, dueBy.ofSeries());
-      keys = keys(select, mostBytes);
-    }
-    if (keys.isEmpty()) {
-      return keys;
-    }
-    try (PreparedStatement update =
-        connection.prepareStatement(
-            "update warren_outbox set due_at = ? where task_id = ? and nonce = ?")) {
-      for (RowKey key : keys) {
-        update.setLong(1, until);
-        bind(update, 2, key);
-        update.addBatch();
-      }
-      update.executeBatch();
+    String due =
+        SELECT_KEYS
+            + "where due_at <= ? and (order_key is null or due_at <= ?) order by due_at limit "
+            + most
+            + " for update skip locked";
+    List<RowKey> keys =
+        Statements.query(
+            connection, due, rows -> keys(rows, mostBytes), dueBy.any(), dueBy.ofSeries());
+    if (!keys.isEmpty()) {
+      String hide = "update warren_outbox set due_at = ? where task_id = ? and nonce = ?";
+      Statements.batch(
+          connection, hide, keys, key -> new Object[] {until, key.task(), key.nonce()});
     }
     return keys;
   }
 
-  static int[] delete(Connection connection, Collection<RowKey> keys) throws SQLException {
+  static int delete(Connection connection, Collection<RowKey> keys) throws SQLException {
     if (isPostgres(connection)) {
-      try (PreparedStatement delete =
-          connection.prepareStatement(
-              "delete from warren_outbox where task_id "
-                  + ANY_ID
-                  + " and array_position(?::bigint[], nonce) is not null")) {
-        delete.setArray(1, ids(connection, keys));
-        delete.setArray(
-            2,
-            connection.createArrayOf(
-                "bigint", keys.stream().map(RowKey::nonce).toArray(Long[]::new)));
-        return new int[] {delete.executeUpdate()};
-      }
+      return Statements.update(
+          connection,
+          "delete from warren_outbox where task_id "
+              + ANY_ID
+              + " and array_position(?::bigint[], nonce) is not null",
+          ids(connection, keys),
+          connection.createArrayOf(
+              "bigint", keys.stream().map(RowKey::nonce).toArray(Long[]::new)));
     }
-    try (PreparedStatement delete =
-        connection.prepareStatement("delete from warren_outbox where task_id = ? and nonce = ?")) {
-      for (RowKey key : keys) {
-        bind(delete, 1, key);
-        delete.addBatch();
-      }
-      return delete.executeBatch();
-    }
+    String one = "delete from warren_outbox where task_id = ? and nonce = ?";
+    return Statements.batch(connection, one, keys, key -> new Object[] {key.task(), key.nonce()});
   }
 
-  private static List<RowKey> keys(PreparedStatement select, long mostBytes) throws SQLException {
+  private static List<RowKey> select(Connection connection, String rest, Object... values)
+      throws SQLException {
+    return Statements.query(
+        connection, SELECT_KEYS + rest, rows -> keys(rows, Long.MAX_VALUE), values);
+  }
+
+  private static List<RowKey> keys(ResultSet row, long mostBytes) throws SQLException {
     List<RowKey> keys = new ArrayList<>();
-    try (ResultSet row = select.executeQuery()) {
-      for (long bytes = 0; bytes < mostBytes && row.next(); bytes += row.getInt(3)) {
-        keys.add(
-            new RowKey(
-                UUID.fromString(row.getString(1)), row.getLong(2), row.getInt(3), order(row)));
-      }
+    for (long bytes = 0; bytes < mostBytes && row.next(); bytes += row.getInt(3)) {
+      keys.add(
+          new RowKey(UUID.fromString(row.getString(1)), row.getLong(2), row.getInt(3), order(row)));
     }
     return keys;
   }
@@ -252,46 +217,35 @@ final class OutboxRows {
   }
 
   static long count(Connection connection) throws SQLException {
-    try (PreparedStatement select =
-            connection.prepareStatement("select count(*) from warren_outbox");
-        ResultSet row = select.executeQuery()) {
-      return row.next() ? row.getLong(1) : 0;
-    }
+    String sql = "select count(*) from warren_outbox";
+    return Statements.query(connection, sql, row -> row.next() ? row.getLong(1) : 0);
   }
 
   /** The rows that were inserted first. */
   static List<RowKey> oldest(Connection connection, int most) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(SELECT_KEYS + "order by place limit " + most)) {
-      return keys(select, Long.MAX_VALUE);
-    }
+    return select(connection, "order by place limit " + most);
   }
 
   /** Empty if the row is gone. */
   static byte[] message(Connection connection, RowKey key) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "select message from warren_outbox where task_id = ? and nonce = ?")) {
-      bind(select, 1, key);
-      try (ResultSet row = select.executeQuery()) {
-        return row.next() ? row.getBytes(1) : new byte[0];
-      }
-    }
+    String sql = "select message from warren_outbox where task_id = ? and nonce = ?";
+    return Statements.query(
+        connection,
+        sql,
+        row -> row.next() ? row.getBytes(1) : new byte[0],
+        key.task(),
+        key.nonce());
   }
 
   /**
    * Looks for rows in one statement. Outside a transaction, that takes no lock at any isolation.
    */
   static boolean hasAny(DataSource source) throws SQLException {
+    String sql = "select min(due_at) from warren_outbox";
     return SqlWork.autoCommitted(
         source,
-        connection -> {
-          try (PreparedStatement select =
-                  connection.prepareStatement("select min(due_at) from warren_outbox");
-              ResultSet row = select.executeQuery()) {
-            return row.next() && row.getObject(1) != null;
-          }
-        });
+        connection ->
+            Statements.query(connection, sql, row -> row.next() && row.getObject(1) != null));
   }
 
   static boolean isPostgres(Connection connection) throws SQLException {
@@ -304,15 +258,6 @@ final class OutboxRows {
   }
 
   static boolean isEmpty(Connection connection) throws SQLException {
-    try (PreparedStatement select =
-            connection.prepareStatement("select 1 from warren_outbox limit 1");
-        ResultSet row = select.executeQuery()) {
-      return !row.next();
-    }
-  }
-
-  private static void bind(PreparedStatement statement, int first, RowKey key) throws SQLException {
-    statement.setString(first, key.task().toString());
-    statement.setLong(first + 1, key.nonce());
+    return !Statements.query(connection, "select 1 from warren_outbox limit 1", ResultSet::next);
   }
 }
