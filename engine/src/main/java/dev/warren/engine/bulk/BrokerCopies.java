@@ -12,7 +12,6 @@ import dev.warren.transport.Queues;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Claimers;
-import dev.warren.wire.step.OtherWorkers;
 import dev.warren.wire.step.PlanFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,18 +27,8 @@ import org.slf4j.LoggerFactory;
  * What the broker has of erased tasks. Thread-safe; blocks for the broker, so never call it in a
  * transaction.
  */
-final class BrokerCopies {
+record BrokerCopies(Queues broker, DeadLetters letters, Claimers claimers) {
   private static final Logger log = LoggerFactory.getLogger(BrokerCopies.class);
-
-  private final Queues broker;
-  private final DeadLetters letters;
-  private final OtherWorkers others;
-
-  BrokerCopies(Queues broker, DeadLetters letters, Claimers claimers) {
-    this.others = claimers.others();
-    this.broker = broker;
-    this.letters = letters;
-  }
 
   /**
    * Drops the dead letters of tasks, and counts the messages that may be left. Returns false if it
@@ -117,7 +106,8 @@ final class BrokerCopies {
               }
               return false;
             });
-        if (read.get() < broker.queueStatus(queue).dead() || !others.answers().isEmpty()) {
+        if (read.get() < broker.queueStatus(queue).dead()
+            || !claimers.others().answers().isEmpty()) {
           effect.skip(Leftover.DEAD_LETTERS_UNREAD.reason());
         }
       } catch (NoSuchQueueException e) {

@@ -39,7 +39,12 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>I2</b> What stays is counted as a {@link Leftover}.
  * </ol>
  */
-final class Erasure {
+record Erasure(
+    Database database,
+    BulkOperations operations,
+    TaskInserts inserts,
+    Retention retention,
+    BrokerCopies onBroker) {
   private static final int MOST_MATCHES = 100;
   private static final int MAX_ORPHANS = 500;
 
@@ -51,27 +56,6 @@ final class Erasure {
 
   /** How long the end of an operation waits for the workers. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-  private final Database database;
-  private final BulkOperations operations;
-  private final TaskInserts inserts;
-  private final Retention retention;
-  private final BrokerCopies onBroker;
-  private final WorkerCopies withWorkers;
-
-  Erasure(
-      Database database,
-      BulkOperations operations,
-      TaskInserts inserts,
-      Retention retention,
-      BrokerCopies broker) {
-    this.database = database;
-    this.operations = operations;
-    this.inserts = inserts;
-    this.retention = retention;
-    this.onBroker = broker;
-    this.withWorkers = new WorkerCopies(database);
-  }
 
   /** As {@link BulkOperations#advance}. */
   Optional<BulkOperation> advance(BulkOperation operation, TaskFilter filter, Instant now) {
@@ -123,7 +107,7 @@ final class Erasure {
     effect.skip(Leftover.PARENT.reason(), parents.size());
     effect.done = tasks.size();
     List<MatchedItems> items = matchedItems(tasks, filter, effect);
-    List<NewRow> orders = withWorkers.orders(tasks, items, now, effect);
+    List<NewRow> orders = new WorkerCopies(database).orders(tasks, items, now, effect);
     return commit(
         operation,
         effect,
@@ -178,7 +162,7 @@ final class Erasure {
   }
 
   private Optional<BulkOperation> finish(BulkOperation operation, Mentions mentions, Instant now) {
-    List<StoredTask> orders = withWorkers.open();
+    List<StoredTask> orders = new WorkerCopies(database).open();
     if (orders.stream()
         .anyMatch(order ->
             !order.state().isFinished() && now.isBefore(order.submittedAt().plus(PATIENCE)))) {

@@ -30,7 +30,7 @@ import org.springframework.jdbc.support.SqlArrayValue;
  * <p>A claimed row is handed out, as one that a broker has: {@code publish_at} is null, and {@code
  * heard_at} is the time since which it was due.
  */
-public final class DueTasks {
+public record DueTasks(Database database) {
 
   /** A claim ends with the task that reaches this many bytes of arguments. */
   static final int MAX_BYTES = 4_000_000;
@@ -175,12 +175,6 @@ public final class DueTasks {
   }
 
   private record Picked(UUID id, long bytes) {}
-
-  private final Database database;
-
-  public DueTasks(Database database) {
-    this.database = database;
-  }
 
   /** Returns the claimed tasks, those with a higher priority first. */
   List<Row> claim(Request request) {

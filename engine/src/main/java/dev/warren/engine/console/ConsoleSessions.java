@@ -10,15 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The table of the console's sessions. */
-public final class ConsoleSessions implements SessionStore, OldRows {
-
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public ConsoleSessions(Database database) {
-    this.database = database;
-  }
+/**
+ * The table of the console's sessions.
+ *
+ * <p>Uses a database that has its tables.
+ */
+public record ConsoleSessions(Database database) implements SessionStore, OldRows {
 
   @Override
   public void add(SessionStore.Entry session) {

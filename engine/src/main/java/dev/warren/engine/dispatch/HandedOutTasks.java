@@ -28,7 +28,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The tasks that a broker has, or a process that has claimed them. Thread-safe; blocks. */
-public final class HandedOutTasks {
+public record HandedOutTasks(
+    Database database, OutboxClaims claims, AfterCommit after, Clock clock) {
   public static final String IS_HANDED_OUT =
       "heard_at " + SqlValues.IS_SET + " and publish_at is null";
 
@@ -52,18 +53,6 @@ public final class HandedOutTasks {
    * @param owner the lease that has claimed it; 0 for none
    */
   public record Return(UUID id, long owner, int dispatch, GiveBack why) {}
-
-  private final Database database;
-  private final OutboxClaims claims;
-  private final AfterCommit after;
-  private final Clock clock;
-
-  public HandedOutTasks(Database database, OutboxClaims claims, AfterCommit after, Clock clock) {
-    this.database = database;
-    this.claims = claims;
-    this.after = after;
-    this.clock = clock;
-  }
 
   /**
    * Makes some of them due again, because the store's tasks now run in another way. Call it in a

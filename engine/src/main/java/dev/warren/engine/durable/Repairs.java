@@ -50,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * transaction, or joins the caller's, and throws {@link
  * dev.warren.engine.db.StoreUnavailableException} if that fails.
  */
-public final class Repairs {
+public record Repairs(
+    Database database, StepStore store, ResultUpdates results, Destinations destinations) {
   private static final String NEEDS_REPAIR =
       " from task where repair_since > :before and repair_since <= :now and ";
   private static final String OF_UNDO =
@@ -81,11 +82,6 @@ public final class Repairs {
       group by task
       """;
 
-  private final Database database;
-  private final StepStore store;
-  private final ResultUpdates results;
-  private final Destinations destinations;
-
   /**
    * Why a task cannot run again.
    *
@@ -112,14 +108,6 @@ public final class Repairs {
 
   /** Tasks of one name whose last attempt has failed, and all their failures so far. */
   public record Retrying(String task, long tasks, long failures) {}
-
-  public Repairs(
-      Database database, StepStore store, ResultUpdates results, Destinations destinations) {
-    this.destinations = destinations;
-    this.database = database;
-    this.store = store;
-    this.results = results;
-  }
 
   /**
    * Resumes those of the tasks that are held and need no choice, and returns how many that are.

@@ -56,7 +56,7 @@ import tools.jackson.databind.node.ArrayNode;
  *   <li><b>I4</b> That task waits until no descendant runs; the end of each one wakes it.
  * </ol>
  */
-public final class StepEnds {
+public record StepEnds(StepTables tables, Instant now) {
   private static final Logger log = LoggerFactory.getLogger(StepEnds.class);
 
   /** After every step of the task's own. */
@@ -64,14 +64,6 @@ public final class StepEnds {
 
   /** All steps of a task together have room for results of this size. */
   private static final int ALWAYS_FITS = StepRecord.MOST_BYTES_IN_ALL / StepRecord.MOST;
-
-  private final StepTables tables;
-  private final Instant now;
-
-  public StepEnds(StepTables tables, Instant now) {
-    this.tables = tables;
-    this.now = now;
-  }
 
   /** Whether {@link #changed} has anything to do for a task. */
   public static boolean concerns(StoredTask task) {

@@ -33,10 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The transactions of durable tasks. Thread-safe. Each call is one transaction, and throws {@link
  * dev.warren.engine.db.StoreUnavailableException} if that fails.
  */
-public final class StepStore implements Relatives {
-
-  private final Database database;
-  private final AfterCommit after;
+public record StepStore(Database database, AfterCommit after) implements Relatives {
 
   /**
    * Steps with what their children are now.
@@ -79,11 +76,6 @@ public final class StepStore implements Relatives {
       }
       return step.error() != null ? "FAILED" : step.hasTimedOut() ? "TIMED_OUT" : "SUCCEEDED";
     }
-  }
-
-  public StepStore(Database database, AfterCommit after) {
-    this.database = database;
-    this.after = after;
   }
 
   StepTables rows(Instant now) {

@@ -50,7 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Shows the unfinished tasks and their steps to a rehearsal. It only reads. Thread-safe; blocks,
  * and throws {@link dev.warren.engine.db.StoreUnavailableException}.
  */
-public final class UnfinishedTasks {
+public record UnfinishedTasks(Database database, StepStore store, Clock clock) {
   /** Begins the cursors of the second walk. A workflow of any queue may call the rehearsed ones. */
   private static final String WORKFLOWS = "workflows:";
 
@@ -64,16 +64,6 @@ public final class UnfinishedTasks {
       Stream.of(TaskState.values())
           .filter(state -> !state.isFinished())
           .collect(Collectors.toSet());
-
-  private final Database database;
-  private final StepStore store;
-  private final Clock clock;
-
-  public UnfinishedTasks(Database database, StepStore store, Clock clock) {
-    this.database = database;
-    this.store = store;
-    this.clock = clock;
-  }
 
   /**
    * Returns the next tasks of some queues that workers run, from new to old. The calls that

@@ -25,20 +25,12 @@ import tools.jackson.databind.json.JsonMapper;
  * The limits and their buckets. Thread-safe. Each public call is one transaction, and throws {@link
  * dev.warren.engine.db.StoreUnavailableException} if that fails.
  */
-public final class LimitRows implements OldRows {
+public record LimitRows(Database database, AfterCommit after) implements OldRows {
 
   /** With the length of a name, this bounds what each round of the admission reads. */
   public static final int MOST = 1000;
 
   private static final String TOTAL = "";
-
-  private final Database database;
-  private final AfterCommit after;
-
-  public LimitRows(Database database, AfterCommit after) {
-    this.after = after;
-    this.database = database;
-  }
 
   KeyLimits keys() {
     return new KeyLimits(database, after);

@@ -16,12 +16,10 @@ import java.util.UUID;
 import org.springframework.jdbc.core.RowCallbackHandler;
 
 /** The statements on the table {@code turn}. It has no joins whose plans depend on statistics. */
-public final class TurnRows {
+public record TurnRows(Database database) {
 
   private static final String HEAD =
       "select %s from turn where waits_in = %s order by waits_in, turn_rank, seq limit %s";
-
-  private final Database database;
 
   enum Stage {
     WAITING,
@@ -46,10 +44,6 @@ public final class TurnRows {
     TurnOf at(Stage other) {
       return new TurnOf(task, queue, turn, order, place, other);
     }
-  }
-
-  public TurnRows(Database database) {
-    this.database = database;
   }
 
   /** Reads the admitted turns, each with its task's state, which is null if that is deleted. */

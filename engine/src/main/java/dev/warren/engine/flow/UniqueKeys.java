@@ -50,7 +50,7 @@ import tools.jackson.databind.JsonNode;
  *       row of its own while another context holds that. The first row's lock covers both.
  * </ol>
  */
-public final class UniqueKeys {
+public record UniqueKeys(Database database, TaskReads reads) {
 
   private static final UUID KEYS = UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64");
 
@@ -59,9 +59,6 @@ public final class UniqueKeys {
 
   /** After this time, the store knows whether a task has begun. */
   private static final Duration START_IS_HEARD = Duration.ofSeconds(5);
-
-  private final Database database;
-  private final TaskReads reads;
 
   /**
    * New tasks without their duplicates.
@@ -88,11 +85,6 @@ public final class UniqueKeys {
     UUID own() {
       return context == null ? shared : hash("context", shared.toString(), context);
     }
-  }
-
-  public UniqueKeys(Database database, TaskReads reads) {
-    this.database = database;
-    this.reads = reads;
   }
 
   public Sifted sift(List<NewRow> rows) {

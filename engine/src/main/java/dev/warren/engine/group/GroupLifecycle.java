@@ -46,7 +46,8 @@ import org.slf4j.LoggerFactory;
  *       them.
  * </ol>
  */
-public final class GroupLifecycle {
+public record GroupLifecycle(
+    Database database, AfterCommit after, TaskInserts intake, Retention retention) {
 
   private static final Logger log = LoggerFactory.getLogger(GroupLifecycle.class);
 
@@ -61,19 +62,6 @@ public final class GroupLifecycle {
   private static final String UNRELEASED =
       "group_id = :group and publish_at is null and heard_at is null"
           + " and state in ('SCHEDULED', 'QUEUED') and (flow is null or accepted = false)";
-
-  private final Database database;
-  private final AfterCommit after;
-  private final TaskInserts intake;
-  private final Retention retention;
-
-  public GroupLifecycle(
-      Database database, AfterCommit after, TaskInserts intake, Retention retention) {
-    this.after = after;
-    this.database = database;
-    this.intake = intake;
-    this.retention = retention;
-  }
 
   /** Opens a group. Its parts are added with {@link #add}, and wait until the group is sealed. */
   public void open(UUID id, String task, String queue, int chunkSize, Instant now) {

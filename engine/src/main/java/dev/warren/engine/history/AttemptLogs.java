@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * What attempts have logged. A task keeps the logs of its newest ten attempts. Their size counts as
  * part of its contents.
  */
-public final class AttemptLogs {
+public record AttemptLogs(Database database) {
 
   private static final int MOST_ATTEMPTS = 10;
 
@@ -37,12 +37,6 @@ public final class AttemptLogs {
           + (" - coalesce((select sum(bytes) from task_log where " + OLD + "), 0) where id = ?");
 
   private static final String DELETE_OLD = "delete from task_log where " + OLD;
-
-  private final Database database;
-
-  public AttemptLogs(Database database) {
-    this.database = database;
-  }
 
   /**
    * The log of one attempt.

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What callers have changed, through any producer. Thread-safe; blocks for the database, and throws
  * {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Uses a database that has its tables.
  */
-public final class AuditTrail implements OldRows {
+public record AuditTrail(Database database) implements OldRows {
 
   private static final int PRUNE_AT_ONCE = 1_000;
 
@@ -30,13 +32,6 @@ public final class AuditTrail implements OldRows {
       insert into audit (id, changed_at, caller, action, subject, parameters, changed, status)
       values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
       """;
-
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public AuditTrail(Database database) {
-    this.database = database;
-  }
 
   /** Adds entries. A repetition has no effect. */
   public void add(List<AuditEntry> entries) {

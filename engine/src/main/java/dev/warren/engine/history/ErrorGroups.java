@@ -28,7 +28,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * The groups of equal failures, shared by all producers. Thread-safe; blocks for the database, and
  * throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
  */
-public final class ErrorGroups {
+public record ErrorGroups(Database database) {
 
   /** Groups that were not seen for so long are forgotten, and the oldest of too many. */
   private static final Duration KEPT = Duration.ofDays(30);
@@ -93,12 +93,6 @@ public final class ErrorGroups {
         select last_seen from (
           select last_seen from error_group order by last_seen desc limit 1 offset :most) last_kept)
       """;
-
-  private final Database database;
-
-  public ErrorGroups(Database database) {
-    this.database = database;
-  }
 
   // --- failures ----------------------------------------------------------------------------------
 

@@ -36,8 +36,10 @@ import org.jspecify.annotations.Nullable;
  *       the same transaction. So the rows of one step and the unmarked rows of all shorter steps
  *       have each count once. A chart reads these rows, however long its range is.
  * </ol>
+ *
+ * <p>Uses a database that has its tables.
  */
-public final class TaskSeries implements OldRows {
+public record TaskSeries(Database database) implements OldRows {
 
   /** The seconds of a new row, and the shortest step that outlives {@link #DETAILED}. */
   public static final int STEP = 5;
@@ -79,13 +81,6 @@ public final class TaskSeries implements OldRows {
         from (select task_series.*, sum(tasks) over (partition by flow) as of_key from task_series %s) s) ranked
       group by queue, task, worker, outcome, kept
       """;
-
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public TaskSeries(Database database) {
-    this.database = database;
-  }
 
   // --- counts ------------------------------------------------------------------------------------
 

@@ -24,19 +24,13 @@ import tools.jackson.databind.JsonNode;
 /**
  * Reads the messages of the intake: entries of Warren's clients, and Celery's tasks. Never throws.
  */
-final class OfferReader {
+record OfferReader(WireFormat wire) {
 
   /** The namespace of the ids of tasks whose own id the store cannot use. */
   private static final UUID NAMES = UUID.fromString("c1f0a6de-7b35-4c0b-8f6e-2d9b54a3e817");
 
   /** A client in this JVM, which gets its answer as a return value. */
   private static final Recipient LOCAL = new Recipient("", "", answer -> {});
-
-  private final WireFormat wire;
-
-  OfferReader(WireFormat wire) {
-    this.wire = wire;
-  }
 
   List<Offer> read(WireMessage message) {
     String replyTo = message.replyTo();

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>A task has a {@code reply_at} until the broker has its reply. So nothing that ends a task
  * needs to know about its recipient.
  */
-public final class Recipients {
+public record Recipients(Database database) {
 
   private static final String DUE =
       "select id, content_bytes + result_bytes as bytes from task where reply_at %s and reply_at <= :now and finished_at is not null limit :limit for update skip locked"
@@ -31,14 +31,8 @@ public final class Recipients {
   private static final String MOVE = "update task set reply_at = ? where id = ?";
   private static final long MOST_BYTES = 8_000_000;
 
-  private final Database database;
-
   /** A finished task whose reply is due. */
   public record Due(StoredTask task, Recipient recipient, @Nullable PythonError python) {}
-
-  public Recipients(Database database) {
-    this.database = database;
-  }
 
   /** Claims replies, which no other engine sends before the lease ends. */
   public List<Due> claim(Instant now, Instant leaseUntil, int limit) {

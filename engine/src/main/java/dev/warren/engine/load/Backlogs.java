@@ -17,8 +17,10 @@ import java.util.UUID;
 /**
  * Counts what waits in the outbox, for the load of queues. Thread-safe; blocks for a statement, and
  * throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Counts in a database that has its tables.
  */
-public final class Backlogs {
+public record Backlogs(Database database) {
 
   static final Duration SOON = Duration.ofMinutes(1);
 
@@ -76,13 +78,6 @@ public final class Backlogs {
           + " and publish_at is null and state = 'QUEUED' limit :most) later";
 
   private static final int MOST_COUNTED = 10_000;
-
-  private final Database database;
-
-  /** Counts in a database that has its tables. */
-  public Backlogs(Database database) {
-    this.database = database;
-  }
 
   /**
    * The tasks that the broker does not have yet, by queue. Queues without such tasks are left out.

@@ -31,8 +31,11 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @see <a href="https://docs.celeryq.dev/en/stable/userguide/monitoring.html#task-events">Celery's
  *     events</a>
+ * @param queueOf gives the queue of a worker that has only one; null for others
+ * @param unreadable called for each event that cannot be read, or is one too many
  */
-final class TaskEventReader {
+record TaskEventReader(
+    JsonMapper json, Function<String, @Nullable String> queueOf, Clock clock, Runnable unreadable) {
 
   /** Celery's and Warren's workers put at most 100 into a message. */
   private static final int MOST_EVENTS = 1_000;
@@ -60,26 +63,6 @@ final class TaskEventReader {
 
   /** One text in quotation marks, without escapes. */
   private static final Pattern QUOTED = Pattern.compile("(?s)(['\"])([^'\"\\\\]*+)\\1");
-
-  private final JsonMapper json;
-  private final Function<String, @Nullable String> queueOf;
-  private final Clock clock;
-  private final Runnable unreadable;
-
-  /**
-   * @param queueOf gives the queue of a worker that has only one; null for others
-   * @param unreadable called for each event that cannot be read, or is one too many
-   */
-  TaskEventReader(
-      JsonMapper json,
-      Function<String, @Nullable String> queueOf,
-      Clock clock,
-      Runnable unreadable) {
-    this.json = json;
-    this.queueOf = queueOf;
-    this.clock = clock;
-    this.unreadable = unreadable;
-  }
 
   /**
    * Reads a message, which has one event or a list. Anyone who may publish can send others, so only

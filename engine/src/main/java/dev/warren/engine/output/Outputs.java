@@ -17,7 +17,7 @@ import java.util.UUID;
  * Reads the values and streams of tasks. Thread-safe; blocks, and throws {@link
  * dev.warren.engine.db.StoreUnavailableException} if the database does not answer.
  */
-public final class Outputs {
+public record Outputs(Database database) {
   /** Why a reader gets nothing of a task that has had output. */
   public static final String REMOVED =
       "the store has removed the task's values and streams (warren.producer.max-finished-bytes)";
@@ -51,12 +51,6 @@ public final class Outputs {
   }
 
   private record Size(long offset, int bytes) {}
-
-  private final Database database;
-
-  public Outputs(Database database) {
-    this.database = database;
-  }
 
   /** The state of the task that an id leads to; empty if there is none. */
   public Optional<State> state(UUID id) {

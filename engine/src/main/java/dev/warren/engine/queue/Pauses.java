@@ -19,15 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The queues that operators have paused, shared by all producers. Thread-safe; blocks for a
  * transaction, and throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Uses a database that has its tables.
  */
-public final class Pauses {
-
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public Pauses(Database database) {
-    this.database = database;
-  }
+public record Pauses(Database database) {
 
   /** The latest change of each queue that was ever paused or resumed. */
   public List<QueuePause> all() {

@@ -11,13 +11,7 @@ import java.util.List;
  * The queues that workers have consumed. Thread-safe. Each call throws {@link
  * dev.warren.engine.db.StoreUnavailableException} if the database fails.
  */
-public final class QueueNames {
-
-  private final Database database;
-
-  public QueueNames(Database database) {
-    this.database = database;
-  }
+public record QueueNames(Database database) {
 
   /** Notes that workers consume queues now. */
   public void heard(Collection<String> queues, Instant now) {

@@ -52,7 +52,7 @@ import tools.jackson.databind.type.LogicalType;
  * </ul>
  */
 @Component
-public final class RequestBinder {
+public record RequestBinder(Validator validator) {
 
   public static final String TIMESTAMP_RULE =
       "must be a timestamp with an offset, such as 2026-01-31T12:00:00Z";
@@ -95,12 +95,6 @@ public final class RequestBinder {
               members.stream().map(Member::name).collect(Collectors.toUnmodifiableSet()));
         }
       };
-
-  private final Validator validator;
-
-  public RequestBinder(Validator validator) {
-    this.validator = validator;
-  }
 
   /** The names of the members that a request record accepts. */
   public static Set<String> names(Class<? extends Record> type) {

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Revokes tasks that have not started, and marks running ones as to be cancelled. */
-public final class CancelStatements {
+public record CancelStatements(Database database, AfterCommit after, Relatives relatives) {
 
   private static final int BATCH = 500;
 
@@ -47,19 +47,6 @@ public final class CancelStatements {
 
   private static final String REQUEST =
       "update task set cancel_requested = true, error_type = ?, error_message = ?, durable_state = ? where id = ?";
-
-  private final Database database;
-  private final TaskReads reads;
-
-  private final AfterCommit after;
-  private final Relatives relatives;
-
-  public CancelStatements(Database database, AfterCommit after, Relatives relatives) {
-    this.database = database;
-    this.reads = new TaskReads(database);
-    this.after = after;
-    this.relatives = relatives;
-  }
 
   /** Returns empty if the task is unknown. */
   public Optional<Cancelled> cancel(UUID id, Instant now) {
@@ -96,7 +83,8 @@ public final class CancelStatements {
   private List<Cancelled> cancelAll(List<UUID> ids, Instant timestamp, boolean maySkipReplay) {
     Instant now = DatabaseTime.micros(timestamp);
     List<Cancelled> all =
-        reads.lock(ids).stream().map(row -> cancelled(row, now, maySkipReplay)).toList();
+        new TaskReads(database)
+            .lock(ids).stream().map(row -> cancelled(row, now, maySkipReplay)).toList();
     List<StoredTask> ended = all.stream().filter(Cancelled::ended).map(Cancelled::task).toList();
     database.batch(
         TaskRows.UPDATE, ended, (to, task) -> TaskRows.bindUpdate(to, task, null, null, null));
@@ -122,7 +110,7 @@ public final class CancelStatements {
   private boolean needsReplay(StoredTask task) {
     return task.steps().isDurable()
         && !PlanFormat.is(task.task())
-        && !reads.withEffects(List.of(task.id())).isEmpty();
+        && !new TaskReads(database).withEffects(List.of(task.id())).isEmpty();
   }
 
   /** Returns whether a cancel would let a worker replay a waiting task before it ends. */

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Turns the replies of workers into what the store can hold. Thread-safe. */
-public final class UpdateReader {
+public record UpdateReader(JsonMapper json) {
 
   private static final Logger log = LoggerFactory.getLogger(UpdateReader.class);
 
@@ -23,12 +23,6 @@ public final class UpdateReader {
   private static final Pattern UNFIT = Pattern.compile("[\\x{D800}-\\x{DFFF}\\x00]");
 
   private static final Pattern LONE_SURROGATE = Pattern.compile("[\\x{D800}-\\x{DFFF}]");
-
-  private final JsonMapper json;
-
-  public UpdateReader(JsonMapper json) {
-    this.json = json;
-  }
 
   /** Returns null if the reply is about no task that the store can have. */
   public @Nullable TaskUpdate read(ReplyMessage reply) {

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells workers whose blobs the store still needs. Thread-safe; blocks for the database, and throws
  * {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Uses a database that has its tables.
  */
-public final class BlobOwners {
+public record BlobOwners(Database database) {
   /** The SQL pattern of a text whose Base64 {@link BlobName#mentionedIn} reads. */
   public static final String LIKE_WRAPPED = "%" + Envelope.MARK + "%\":[],%";
 
@@ -56,13 +58,6 @@ public final class BlobOwners {
    * @param next where the search goes on; null if it is complete
    */
   public record Found(Set<UUID> needed, @Nullable UUID next) {}
-
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public BlobOwners(Database database) {
-    this.database = database;
-  }
 
   /**
    * Returns those of some tasks that are stored or lead to a task, or whose values another task

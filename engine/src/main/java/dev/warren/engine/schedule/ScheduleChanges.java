@@ -29,7 +29,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Changes schedules, whose rows it locks before. */
-final class ScheduleChanges {
+record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements cancels) {
 
   private static final int MOST_RUNS = 1000;
 
@@ -54,24 +54,11 @@ final class ScheduleChanges {
           + ScheduleSituations.UNFINISHED
           + ") limit :limit for update skip locked";
 
-  private final Database database;
-  private final TaskInserts inserts;
-  private final CancelStatements cancels;
-  private final ScheduleSituations situations;
-
   /** A run, with its schedule. */
   private record RunOf(String schedule, ScheduleRun run) {}
 
   /** The key of a run, with its schedule. */
   private record RunKeyOf(String schedule, RunKey key) {}
-
-  ScheduleChanges(Database database, TaskInserts inserts, CancelStatements cancels) {
-    this.database = database;
-
-    this.inserts = inserts;
-    this.cancels = cancels;
-    this.situations = new ScheduleSituations(database);
-  }
 
   int change(String id, Function<@Nullable LockedSchedule, @Nullable ScheduleChange> decide) {
     return database.write(() -> {
@@ -81,7 +68,8 @@ final class ScheduleChanges {
               .param("id", id)
               .query(ScheduleRows::schedule)
               .list();
-      LockedSchedule locked = found.isEmpty() ? null : situations.of(found).get(0);
+      LockedSchedule locked =
+          found.isEmpty() ? null : new ScheduleSituations(database).of(found).get(0);
       ScheduleChange change = decide.apply(locked);
       return change == null ? 0 : write(id, locked != null, change);
     });
@@ -143,7 +131,7 @@ final class ScheduleChanges {
       List<StoredSchedule> found,
       Function<List<LockedSchedule>, List<ScheduleChange>> decide) {
     Map<String, ScheduleChange> changes = new LinkedHashMap<>();
-    for (ScheduleChange change : decide.apply(situations.of(found))) {
+    for (ScheduleChange change : decide.apply(new ScheduleSituations(database).of(found))) {
       changes.put(Objects.requireNonNull(change.schedule()).id(), change);
     }
     database.batch(

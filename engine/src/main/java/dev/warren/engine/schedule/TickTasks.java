@@ -10,16 +10,9 @@ import dev.warren.wire.WireFormat;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Creates the tasks of ticks. The outbox publishes them. Thread-safe. */
-public final class TickTasks {
-
-  private final JsonMapper json;
-
-  public TickTasks(WireFormat wire) {
-    this.json = wire.mapper();
-  }
+public record TickTasks(WireFormat wire) {
 
   /**
    * The task of a tick.
@@ -40,7 +33,7 @@ public final class TickTasks {
     TaskOrigin origin = new TaskOrigin(null, new ScheduledTick(schedule.id(), tick), null);
     return call.with(values::fill)
         .withOptions(call.options().withOrigin(origin))
-        .row(id, DatabaseTime.micros(now), json)
+        .row(id, DatabaseTime.micros(now), wire.mapper())
         .keyedBy(idempotency);
   }
 }

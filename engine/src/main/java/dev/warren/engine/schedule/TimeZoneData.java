@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Computes the next ticks anew if this producer has newer time-zone data than the one that computed
  * them. Governments change clocks at short notice. Blocks for the database.
  */
-public final class TimeZoneData {
+public record TimeZoneData(ScheduleStore store, ScheduleReader reader, Clock clock) {
 
   /** The version of this JVM's data, such as 2026a. */
   private static final String ZONES = ZoneRulesProvider.getVersions("Europe/London").lastKey();
@@ -28,16 +28,6 @@ public final class TimeZoneData {
 
   private static final int AT_ONCE = 500;
   private static final Logger log = LoggerFactory.getLogger(TimeZoneData.class);
-
-  private final ScheduleStore store;
-  private final ScheduleReader reader;
-  private final Clock clock;
-
-  public TimeZoneData(ScheduleStore store, ScheduleReader reader, Clock clock) {
-    this.store = store;
-    this.reader = reader;
-    this.clock = clock;
-  }
 
   /** Updates up to 500 schedules, so that others fire meanwhile; returns whether none is left. */
   boolean updateSome() {

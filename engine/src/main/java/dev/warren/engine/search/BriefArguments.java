@@ -21,8 +21,10 @@ import tools.jackson.core.JacksonException;
 /**
  * Reads the beginning of the arguments of tasks, for lists. Thread-safe; blocks for the database,
  * and throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Uses a database that has its tables.
  */
-public final class BriefArguments {
+public record BriefArguments(Database database) {
 
   private static final int LONGEST = 100;
 
@@ -42,13 +44,6 @@ public final class BriefArguments {
   /** Also one that is cut off. */
   private static final Pattern ENVELOPE =
       Pattern.compile("\\{\"" + Envelope.MARK + "\".*?(\"data\":\"[^\"]*\"}|$)");
-
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public BriefArguments(Database database) {
-    this.database = database;
-  }
 
   /** Up to 100 characters for each task that has its arguments, also for observed tasks. */
   public Map<UUID, String> of(Collection<UUID> tasks) {

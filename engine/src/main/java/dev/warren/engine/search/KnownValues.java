@@ -12,21 +12,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Names and values that tasks have, to suggest them for a search. Thread-safe; blocks for the
  * database, and throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Uses a database that has its tables.
  */
-public final class KnownValues {
+public record KnownValues(Database database) {
 
   private static final int OF_A_STATE = 10_000 / TaskState.values().length;
 
   private static final String NEWEST =
       "select task, queue, worker, error_type, schedule_id, labels from task where state = :state"
           + " order by state desc, submitted_at desc, id desc limit :limit";
-
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public KnownValues(Database database) {
-    this.database = database;
-  }
 
   /**
    * The values of 10,000 tasks: the newest ones of each state.

@@ -15,18 +15,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the tasks that belong to a task, each kind by an index. Thread-safe; blocks for the
  * database, and throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Uses a database that has its tables.
  */
-public final class RelatedTasks {
+public record RelatedTasks(Database database) {
 
   /** How many tasks of each kind are read. */
   private static final int MOST = 20;
-
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public RelatedTasks(Database database) {
-    this.database = database;
-  }
 
   /**
    * The tasks that belong to a task, without results and without the task itself; at most 20 of

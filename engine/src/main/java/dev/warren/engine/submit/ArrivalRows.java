@@ -48,22 +48,8 @@ import org.springframework.dao.DuplicateKeyException;
  *       call leads to the same task, or to its own refusal.
  * </ol>
  */
-public final class ArrivalRows {
-
-  private final Database database;
-  private final Identity identity;
-  private final Retention retention;
-  private final TaskInserts inserts;
-  private final ResultUpdates results;
-
-  public ArrivalRows(
-      Database database, TaskInserts inserts, ResultUpdates results, Retention retention) {
-    this.database = database;
-    this.identity = new Identity(database);
-    this.inserts = inserts;
-    this.results = results;
-    this.retention = retention;
-  }
+public record ArrivalRows(
+    Database database, TaskInserts inserts, ResultUpdates results, Retention retention) {
 
   /** Adds calls with different ids, and returns the verdict of each in the same order. */
   public List<Verdict> add(List<Arrival> arrivals, Instant now) {
@@ -116,7 +102,7 @@ public final class ArrivalRows {
           aliases.put(one.id(), task);
         }
       }
-      identity.addAliases(aliases);
+      new Identity(database).addAliases(aliases);
       others.keySet().removeIf(known(List.copyOf(others.values()))::has);
       refused.putAll(others);
       if (!refused.isEmpty()) {

@@ -28,19 +28,11 @@ import org.springframework.dao.DuplicateKeyException;
  * </ol>
  */
 @NullMarked
-public final class IdReservations implements OldRows {
+public record IdReservations(Database database, TaskInserts inserts) implements OldRows {
   private static final long PREFIX = 0x7265_7376L;
 
   /** A committed call may wait in its outbox for as long as its application is down. */
   private static final Duration KEPT = Duration.ofDays(7);
-
-  private final Database database;
-  private final TaskInserts inserts;
-
-  public IdReservations(Database database, TaskInserts inserts) {
-    this.database = database;
-    this.inserts = inserts;
-  }
 
   /**
    * Reserves the ids of calls, and returns the token that releases them.

@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads groups. Their progress is summed up from their parts each time. */
-public final class GroupRows {
+public record GroupRows(Database database) {
 
   private static final String KNOWN =
       "select id, task, queue, items, chunk_size, submitted_at from task_group"
@@ -27,12 +27,6 @@ public final class GroupRows {
         sum(failed) as failed, max(finished_at) as finished_at
       from task where group_id = any(:groups) group by group_id, state
       """;
-
-  private final Database database;
-
-  public GroupRows(Database database) {
-    this.database = database;
-  }
 
   public Optional<TaskGroup> find(UUID id) {
     return withSums(

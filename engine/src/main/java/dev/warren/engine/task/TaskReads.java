@@ -18,15 +18,9 @@ import java.util.function.UnaryOperator;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /** Reads tasks. */
-public final class TaskReads {
+public record TaskReads(Database database) {
 
   private static final int BATCH = 1000;
-
-  private final Database database;
-
-  public TaskReads(Database database) {
-    this.database = database;
-  }
 
   public Optional<StoredTask> find(UUID id) {
     return database

@@ -33,39 +33,19 @@ import tools.jackson.databind.JsonNode;
  * Asks the database, the broker and the workers about a task. Thread-safe; blocks for them, for
  * about a second if a worker does not answer.
  */
-public final class FactFinder {
+public record FactFinder(
+    Queues broker,
+    BrokerWatch watch,
+    Backlogs backlogs,
+    StoredBacklog rows,
+    PausedQueues paused,
+    WorkerRegistry workers,
+    RemoteControl commands,
+    Clock clock) {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final int MOST_LONG_TASKS = 3;
   private static final double MILLIS = 1_000;
-
-  private final Queues broker;
-  private final BrokerWatch watch;
-  private final Backlogs backlogs;
-  private final StoredBacklog rows;
-  private final PausedQueues paused;
-  private final WorkerRegistry workers;
-  private final RemoteControl commands;
-  private final Clock clock;
-
-  FactFinder(
-      Queues broker,
-      BrokerWatch watch,
-      Backlogs backlogs,
-      StoredBacklog rows,
-      PausedQueues paused,
-      WorkerRegistry workers,
-      RemoteControl commands,
-      Clock clock) {
-    this.broker = broker;
-    this.watch = watch;
-    this.backlogs = backlogs;
-    this.rows = rows;
-    this.paused = paused;
-    this.workers = workers;
-    this.commands = commands;
-    this.clock = clock;
-  }
 
   /**
    * Since when a task waits, runs or is finished, and all reasons, the most important one first.
