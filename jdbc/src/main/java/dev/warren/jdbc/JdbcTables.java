@@ -33,15 +33,13 @@ final class JdbcTables {
    * @throws ConfigurationException if they are missing, or the database is of an unknown kind
    */
   static String prepare(DataSource source, @Nullable Boolean create) {
-    try (Connection connection = source.getConnection()) {
-      boolean wasAutomatic = connection.getAutoCommit();
-      connection.setAutoCommit(true);
-      try {
-        prepare(connection, create);
-        return String.valueOf(connection.getCatalog());
-      } finally {
-        connection.setAutoCommit(wasAutomatic);
-      }
+    try {
+      return SqlWork.autoCommitted(
+          source,
+          connection -> {
+            prepare(connection, create);
+            return String.valueOf(connection.getCatalog());
+          });
     } catch (SQLException e) {
       if (Boolean.TRUE.equals(create)) {
         throw new ConfigurationException(

@@ -151,7 +151,7 @@ record ChildRetries(StepTables tables, Instant now) {
   }
 
   /** Returns the numbers of the children that were open when a task began to wait for them. */
-  private static BitSet awaited(StoredTask task) {
+  static BitSet awaited(StoredTask task) {
     Wait wait = task.waitsFor();
     return wait == null || wait.children() == null
         ? new BitSet()

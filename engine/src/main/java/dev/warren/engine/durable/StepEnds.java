@@ -23,7 +23,6 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
-import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -190,10 +189,7 @@ public record StepEnds(StepTables tables, Instant now) {
     children.forEach(
         child -> byStep.put(Objects.requireNonNull(child.steps().parent()).step(), child));
     Wait wait = parent.waitsFor();
-    BitSet awaited =
-        wait == null || wait.children() == null
-            ? new BitSet()
-            : StepRequest.Condition.numbers(wait.children());
+    BitSet awaited = ChildRetries.awaited(parent);
     // The parts of a group have no steps: the group has their results.
     int ended = (int) children.stream().filter(child -> child.part() != null).count();
     StepRecord first = null;
