@@ -47,13 +47,9 @@ final class BulkBatches {
 
   private static final int MOST_TASKS = 100;
 
-  private static final String PART = Repairs.Obstacle.PART;
-
   private static final String DUPLICATE = "duplicate";
   private static final String FINISHED = "finished";
   private static final String UNDO = "undo";
-
-  private static final String WITHOUT_ARGUMENTS = BulkOperations.WITHOUT_ARGUMENTS;
 
   /** Else the same failure would run again, also if its retry has succeeded. */
   private static final String NOT_RETRIED = " and retried_as is null";
@@ -250,11 +246,8 @@ final class BulkBatches {
 
   /** Whether an action with this filter applies to a task. */
   boolean appliesTo(Action action, TaskFilter filter, StoredTask task) {
-    List<TaskFilter.Condition> conditions = new ArrayList<>(filter.conditions());
-    conditions.add(
-        new TaskFilter.Condition(
-            TaskFilter.Field.ID, false, List.of(new TaskFilter.Id(task.id()))));
-    return !find(action, new TaskFilter(conditions), Place.FIRST, 1).tasks().isEmpty();
+    TaskFilter ofTask = filter.and(TaskFilter.Field.ID, new TaskFilter.Id(task.id()));
+    return !find(action, ofTask, Place.FIRST, 1).tasks().isEmpty();
   }
 
   /** As {@link BulkOperations#retryOnce}, within a transaction. */
@@ -280,7 +273,7 @@ final class BulkBatches {
           retries.obstacle(
               task, RetryRows.Rules.once(above -> appliesTo(Action.RETRY, filter, above)));
       if (obstacle != null || !withArguments.contains(task.id())) {
-        outcomes.add(obstacle == null ? WITHOUT_ARGUMENTS : obstacle.reason());
+        outcomes.add(obstacle == null ? RetryRows.WITHOUT_ARGUMENTS : obstacle.reason());
       } else {
         outcomes.add(repairs.keepsSteps(task) ? BulkForecast.RESUMED : BulkForecast.ANEW);
         if (task.state() == TaskState.REVOKED) {
@@ -331,7 +324,7 @@ final class BulkBatches {
       if (task.part() == null) {
         deleted.add(task);
       } else {
-        effect.skip(PART);
+        effect.skip(Repairs.Obstacle.PART);
       }
     }
     effect.done = retention.remove(ids(deleted));

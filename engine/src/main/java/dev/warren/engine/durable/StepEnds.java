@@ -23,7 +23,6 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.StepKeys;
 import dev.warren.wire.step.StepRecord;
 import dev.warren.wire.step.StepRecord.Kind;
-import dev.warren.wire.step.StepRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -56,7 +55,7 @@ import tools.jackson.databind.node.ArrayNode;
  *   <li><b>I4</b> That task waits until no descendant runs; the end of each one wakes it.
  * </ol>
  */
-public final class StepEnds {
+public record StepEnds(StepTables tables, Instant now) {
   private static final Logger log = LoggerFactory.getLogger(StepEnds.class);
 
   /** After every step of the task's own. */
@@ -64,14 +63,6 @@ public final class StepEnds {
 
   /** All steps of a task together have room for results of this size. */
   private static final int ALWAYS_FITS = StepRecord.MOST_BYTES_IN_ALL / StepRecord.MOST;
-
-  private final StepTables tables;
-  private final Instant now;
-
-  public StepEnds(StepTables tables, Instant now) {
-    this.tables = tables;
-    this.now = now;
-  }
 
   /** Whether {@link #changed} has anything to do for a task. */
   public static boolean concerns(StoredTask task) {
@@ -198,10 +189,7 @@ public final class StepEnds {
     children.forEach(
         child -> byStep.put(Objects.requireNonNull(child.steps().parent()).step(), child));
     Wait wait = parent.waitsFor();
-    BitSet awaited =
-        wait == null || wait.children() == null
-            ? new BitSet()
-            : StepRequest.Condition.numbers(wait.children());
+    BitSet awaited = ChildRetries.awaited(parent);
     // The parts of a group have no steps: the group has their results.
     int ended = (int) children.stream().filter(child -> child.part() != null).count();
     StepRecord first = null;
@@ -391,8 +379,7 @@ public final class StepEnds {
             new ParentStep(parent, step),
             claims,
             DurableState.NONE);
-    return new NewRow(
-        draft.done(), row.args(), row.kwargs(), row.publishAt(), row.accepted(), row.idempotency());
+    return row.with(draft.done());
   }
 
   /**
@@ -433,13 +420,7 @@ public final class StepEnds {
     StoredTask task =
         retry.task().with(steps.with(steps.durable().with(steps.durable().story().keyed(keys))));
     tables.noted(task);
-    return new NewRow(
-        task,
-        retry.args(),
-        retry.kwargs(),
-        retry.publishAt(),
-        retry.accepted(),
-        retry.idempotency());
+    return retry.with(task);
   }
 
   private static boolean keepsSteps(StoredTask earlier, List<StepRecord> outline) {

@@ -218,7 +218,7 @@ public final class StepTables {
         (to, one) -> {
           StepRecord step = one.step;
           to.id(one.task).text(step.name()).count(step.number()).text(step.kind().name());
-          bindError(to.count(bytes(step)), step.error());
+          TaskRows.bindError(to.count(bytes(step)), step.error());
           to.id(step.child())
               .timestamp(step.startedAt())
               .timestamp(step.endedAt())
@@ -231,7 +231,7 @@ public final class StepTables {
         END,
         ended,
         (to, one) -> {
-          bindError(to.text(one.step.value()).count(bytes(one.step)), one.step.error());
+          TaskRows.bindError(to.text(one.step.value()).count(bytes(one.step)), one.step.error());
           to.timestamp(one.step.endedAt())
               .flag(one.step.fromJava() != null)
               .id(one.task)
@@ -246,10 +246,6 @@ public final class StepTables {
     added.clear();
     ended.clear();
     loosened.clear();
-  }
-
-  private static void bindError(ParameterBinder to, @Nullable TaskError error) throws SQLException {
-    to.text(error == null ? null : error.type()).text(error == null ? null : error.message());
   }
 
   private static int bytes(StepRecord step) {
@@ -750,18 +746,5 @@ public final class StepTables {
         .param("to", to)
         .param("from", from)
         .update();
-  }
-
-  /** The oldest signals that no wait has taken. */
-  List<StepStore.Untaken> untaken(UUID task, int limit) {
-    return database
-        .sql(
-            "select name, reason from task_signal where task_id = :task"
-                + " and (signal_value is not null or reason is not null) order by arrival limit :limit")
-        .param("task", task)
-        .param("limit", limit)
-        .query((row, index) ->
-            new StepStore.Untaken(TaskRows.text(row, "name"), row.getString("reason")))
-        .list();
   }
 }

@@ -3,6 +3,7 @@ package dev.warren.engine.durable;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.search.FoundTasks;
 import dev.warren.engine.search.TaskFilter;
+import dev.warren.engine.search.TaskFilter.Exact;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.search.TaskWalk;
 import dev.warren.engine.task.Content;
@@ -49,7 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Shows the unfinished tasks and their steps to a rehearsal. It only reads. Thread-safe; blocks,
  * and throws {@link dev.warren.engine.db.StoreUnavailableException}.
  */
-public final class UnfinishedTasks {
+public record UnfinishedTasks(Database database, StepStore store, Clock clock) {
   /** Begins the cursors of the second walk. A workflow of any queue may call the rehearsed ones. */
   private static final String WORKFLOWS = "workflows:";
 
@@ -63,16 +64,6 @@ public final class UnfinishedTasks {
       Stream.of(TaskState.values())
           .filter(state -> !state.isFinished())
           .collect(Collectors.toSet());
-
-  private final Database database;
-  private final StepStore store;
-  private final Clock clock;
-
-  public UnfinishedTasks(Database database, StepStore store, Clock clock) {
-    this.database = database;
-    this.store = store;
-    this.clock = clock;
-  }
 
   /**
    * Returns the next tasks of some queues that workers run, from new to old. The calls that
@@ -89,13 +80,8 @@ public final class UnfinishedTasks {
       Place from = place(cursor.substring(WORKFLOWS.length()));
       return database.read(() -> planned(queues, from));
     }
-    TaskFilter filter =
-        new TaskFilter(
-            List.of(
-                new TaskFilter.Condition(
-                    TaskFilter.Field.QUEUE,
-                    false,
-                    queues.stream().<TaskFilter.Value>map(TaskFilter.Exact::new).toList())));
+    Exact[] names = queues.stream().map(Exact::new).toArray(Exact[]::new);
+    TaskFilter filter = TaskFilter.ALL.and(TaskFilter.Field.QUEUE, names);
     Place before = place(cursor);
     return database.read(() -> page(new TaskWalk(database).step(STATES, filter, "", before, PAGE)));
   }

@@ -17,8 +17,10 @@ import java.util.UUID;
 /**
  * Counts what waits in the outbox, for the load of queues. Thread-safe; blocks for a statement, and
  * throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Counts in a database that has its tables.
  */
-public final class Backlogs {
+public record Backlogs(Database database) {
 
   static final Duration SOON = Duration.ofMinutes(1);
 
@@ -77,13 +79,6 @@ public final class Backlogs {
 
   private static final int MOST_COUNTED = 10_000;
 
-  private final Database database;
-
-  /** Counts in a database that has its tables. */
-  public Backlogs(Database database) {
-    this.database = database;
-  }
-
   /**
    * The tasks that the broker does not have yet, by queue. Queues without such tasks are left out.
    */
@@ -91,16 +86,14 @@ public final class Backlogs {
     return database.readCached(
         "backlogs",
         () -> {
-          Map<String, Backlog> backlogs = new HashMap<>();
-          database
-              .sql(COUNTS)
-              .param("now", SqlValues.time(now))
-              .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
-              .param("waited", SqlValues.time(now.minus(WAITED)))
-              .param("soon", SqlValues.time(now.plus(SOON)))
-              .query(row -> {
-                backlogs.put(TaskRows.text(row, "queue"), backlog(row));
-              });
+          Map<String, Backlog> backlogs =
+              database
+                  .sql(COUNTS)
+                  .param("now", SqlValues.time(now))
+                  .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
+                  .param("waited", SqlValues.time(now.minus(WAITED)))
+                  .param("soon", SqlValues.time(now.plus(SOON)))
+                  .query(TaskRows.mapBy("queue", String.class, Backlogs::backlog));
           addTurns(backlogs, now);
           return Map.copyOf(backlogs);
         });
@@ -141,7 +134,7 @@ public final class Backlogs {
             (queue, tasks) -> backlogs.merge(queue, new Backlog(tasks, 0, 0, null), Backlog::plus));
   }
 
-  static Backlog backlog(ResultSet row) throws SQLException {
+  static Backlog backlog(ResultSet row, int index) throws SQLException {
     return new Backlog(
         row.getLong("due"),
         row.getLong("soon"),

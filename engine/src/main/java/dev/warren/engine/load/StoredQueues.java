@@ -93,23 +93,19 @@ public final class StoredQueues implements StoredBacklog, AutoCloseable {
   }
 
   private Map<String, Backlog> read(Instant now) {
-    Map<String, Backlog> backlogs = new HashMap<>();
-    database
+    return database
         .sql(COUNTS)
         .param("now", SqlValues.time(now))
         .param("soon", SqlValues.time(now.plus(Backlogs.SOON)))
-        .query(row -> {
-          backlogs.put(TaskRows.text(row, "queue"), Backlogs.backlog(row));
-        });
-    return Map.copyOf(backlogs);
+        .query(TaskRows.mapBy("queue", String.class, Backlogs::backlog));
   }
 
   private QueueStatus withStored(QueueStatus direct) {
     String queue = direct.name();
     Set<String> others = claimers.others().answers().keySet();
     int slots =
-        workers.live().stream()
-            .filter(one -> one.isOnline() && others.contains(one.name()) && listens(one, queue))
+        workers.online().stream()
+            .filter(one -> others.contains(one.name()) && listens(one, queue))
             .mapToInt(one -> Objects.requireNonNullElse(one.event().slots(), 0))
             .sum();
     return new QueueStatus(

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells workers whose blobs the store still needs. Thread-safe; blocks for the database, and throws
  * {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
+ *
+ * <p>Uses a database that has its tables.
  */
-public final class BlobOwners {
+public record BlobOwners(Database database) {
   /** The SQL pattern of a text whose Base64 {@link BlobName#mentionedIn} reads. */
   public static final String LIKE_WRAPPED = "%" + Envelope.MARK + "%\":[],%";
 
@@ -57,24 +59,10 @@ public final class BlobOwners {
    */
   public record Found(Set<UUID> needed, @Nullable UUID next) {}
 
-  private final Database database;
-
-  /** Uses a database that has its tables. */
-  public BlobOwners(Database database) {
-    this.database = database;
-  }
-
   /**
    * Returns those of some tasks that are stored or lead to a task, or whose values another task
-   * has. If an owner is gone, this reads all retries, children and steps, in slices.
-   */
-  public Set<UUID> needed(Collection<UUID> owners) {
-    return search(owners, FIRST, Deadline.NEVER).needed();
-  }
-
-  /**
-   * As {@link #needed}, from a task on. It stops after the first slice that ends behind the
-   * deadline.
+   * has. If an owner is gone, this reads all retries, children and steps, in slices, from a task
+   * on. It stops after the first slice that ends behind the deadline.
    */
   public Found search(Collection<UUID> owners, UUID from, Deadline deadline) {
     return database.read(() -> {
