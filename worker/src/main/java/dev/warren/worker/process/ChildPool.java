@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,10 +58,7 @@ final class ChildPool implements AutoCloseable {
   private final ChildStarter starter;
   private final ChildRetirement retirement;
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-
-  // guarded by the lock
+  // guarded by this
   private final Deque<Child> idle = new ArrayDeque<>();
   private final Set<Child> all = new HashSet<>(); // ready ones
   private final Set<Child> leaving = new HashSet<>(); // because the limit has fallen
@@ -96,27 +91,26 @@ final class ChildPool implements AutoCloseable {
   void resize(int count) {
     int few = WorkerProperties.MAX_PLATFORM_SLOTS;
     boolean followsSlots = count <= few || settings.most() > few;
-    var unused = locked(() -> most = followsSlots ? count : most);
+    synchronized (this) {
+      most = followsSlots ? count : most;
+    }
     retireExcess();
   }
 
   /** Replaces no more children that end. */
-  void stopping() {
-    var unused = locked(() -> isStopping = true);
+  synchronized void stopping() {
+    isStopping = true;
   }
 
   private void retireExcess() {
     List<Child> unwanted = new ArrayList<>();
-    lock.lock();
-    try {
+    synchronized (this) {
       while (isOneTooMany() && !idle.isEmpty()) {
         Child child = idle.pollFirst();
         leaving.add(child);
         unwanted.add(child);
       }
-      changed.signalAll(); // a waiting caller may start a child
-    } finally {
-      lock.unlock();
+      notifyAll(); // a waiting caller may start a child
     }
     unwanted.forEach(this::retire);
   }
@@ -127,21 +121,17 @@ final class ChildPool implements AutoCloseable {
       retirement.retire(child);
       return;
     }
-    lock.lock();
-    try {
+    synchronized (this) {
       all.remove(child);
       leaving.remove(child);
       mapping.add(child);
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
   }
 
   /** Returns whether a child has an unfinished map. */
-  boolean hasOpenMaps() {
-    return locked(() ->
-        Stream.concat(all.stream(), mapping.stream()).map(Child::pid).anyMatch(OpenMaps::has));
+  synchronized boolean hasOpenMaps() {
+    return Stream.concat(all.stream(), mapping.stream()).map(Child::pid).anyMatch(OpenMaps::has);
   }
 
   private boolean isOneTooMany() {
@@ -177,28 +167,27 @@ final class ChildPool implements AutoCloseable {
    * The queues of the tasks without which no child becomes free for this one; none while a child
    * works or starts.
    */
-  Set<String> awaitedQueues(String task) {
-    return locked(() ->
-        starting > 0 || busy.size() < limitFor(task) || waitingTasks().size() < busy.size()
-            ? Set.of()
-            : busy.keySet().stream()
-                .flatMap(child -> child.awaitedQueues().stream())
-                .collect(Collectors.toSet()));
+  synchronized Set<String> awaitedQueues(String task) {
+    return starting > 0 || busy.size() < limitFor(task) || waitingTasks().size() < busy.size()
+        ? Set.of()
+        : busy.keySet().stream()
+            .flatMap(child -> child.awaitedQueues().stream())
+            .collect(Collectors.toSet());
   }
 
   /** The process ids of the children that run a task or can take one. */
-  List<Long> pids() {
-    return locked(() -> all.stream().map(Child::pid).toList());
+  synchronized List<Long> pids() {
+    return all.stream().map(Child::pid).toList();
   }
 
   /** Whether children can be started, judging by the last starts. */
-  boolean isReady() {
-    return locked(failures::isReady);
+  synchronized boolean isReady() {
+    return failures.isReady();
   }
 
   /** The number of starts that have failed since a child started last. */
-  int failedInARow() {
-    return locked(failures::inARow);
+  synchronized int failedInARow() {
+    return failures.inARow();
   }
 
   /**
@@ -208,10 +197,12 @@ final class ChildPool implements AutoCloseable {
    * @throws ChildStartException if a start fails while this waits, or all children go on waiting
    *     for other tasks
    */
-  Child take(String task) throws InterruptedException, ChildStartException {
-    lock.lockInterruptibly();
+  synchronized Child take(String task) throws InterruptedException, ChildStartException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    takers++;
     try {
-      takers++;
       int failedBefore = failures.total();
       while (true) {
         int limit = limitFor(task);
@@ -235,18 +226,19 @@ final class ChildPool implements AutoCloseable {
           if (starting < takers) {
             startOneMore(limit);
           }
-          changed.await();
+          wait();
         }
       }
     } finally {
       takers--;
-      lock.unlock();
     }
   }
 
   /** Returns a child after its task. The child may have ended, too. */
   void release(Child child) {
-    var unused = locked(() -> busy.keySet().remove(child));
+    synchronized (this) {
+      busy.remove(child);
+    }
     if (child.isOver()) {
       return; // the pool replaces the child once its end is noticed
     }
@@ -257,15 +249,12 @@ final class ChildPool implements AutoCloseable {
       return;
     }
     boolean isUnwanted;
-    lock.lock();
-    try {
+    synchronized (this) {
       isUnwanted = isOneTooMany() && leaving.add(child);
       if (!isUnwanted) {
         idle.addLast(child);
-        changed.signalAll();
+        notifyAll();
       }
-    } finally {
-      lock.unlock();
     }
     if (isUnwanted) {
       retire(child);
@@ -300,25 +289,19 @@ final class ChildPool implements AutoCloseable {
    * Counts a killed start and starts a replacement; returns false if there were so many that they
    * count as a failure.
    */
-  private boolean isOneMoreKill() {
-    lock.lock();
-    try {
-      if (!failures.tolerateKill()) {
-        return false;
-      }
-      starting--;
-      startOneMore(most);
-      changed.signalAll();
-      return true;
-    } finally {
-      lock.unlock();
+  private synchronized boolean isOneMoreKill() {
+    if (!failures.tolerateKill()) {
+      return false;
     }
+    starting--;
+    startOneMore(most);
+    notifyAll();
+    return true;
   }
 
   private void isReady(Child child) {
     boolean unwanted;
-    lock.lock();
-    try {
+    synchronized (this) {
       starting--;
       failures.reset();
       unwanted = closed;
@@ -326,9 +309,7 @@ final class ChildPool implements AutoCloseable {
         all.add(child);
         idle.addLast(child);
       }
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     log.debug("{} takes tasks, {} ms after its start", child, child.age().toMillis());
     if (unwanted) {
@@ -338,29 +319,23 @@ final class ChildPool implements AutoCloseable {
   }
 
   private void startFailed(String why) {
-    lock.lock();
-    try {
+    synchronized (this) {
       starting--;
       failures.add(why);
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     log.warn("a child did not start: {}", why);
   }
 
   private void isOver(Child child, ChildProcess.End how) {
-    lock.lock();
-    try {
+    synchronized (this) {
       all.remove(child);
       idle.remove(child);
       leaving.remove(child);
       if (!isStopping) {
         startOneMore(most);
       }
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     log.debug("{}", how);
   }
@@ -384,13 +359,8 @@ final class ChildPool implements AutoCloseable {
     }
   }
 
-  private <T> T locked(Supplier<T> look) {
-    lock.lock();
-    try {
-      return look.get();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized <T> T locked(Supplier<T> look) {
+    return look.get();
   }
 
   /**
@@ -401,15 +371,12 @@ final class ChildPool implements AutoCloseable {
   public void close() {
     List<Child> working;
     List<Child> free;
-    lock.lock();
-    try {
+    synchronized (this) {
       closed = true;
       free = Stream.concat(idle.stream(), mapping.stream()).toList();
       working = all.stream().filter(child -> !idle.contains(child)).toList();
       idle.clear();
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     retirement.endAll(free, working);
   }
