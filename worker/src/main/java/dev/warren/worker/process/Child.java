@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>This class exchanges the frames. {@link ChildProcess} ends the process, and keeps rule C1. If
  * the child ends during a task, the waiting thread gets a {@link ChildLostException}.
  */
-final class Child {
+final class Child extends ChildProcess {
 
   private static final Logger log = LoggerFactory.getLogger(Child.class);
 
@@ -38,7 +38,6 @@ final class Child {
    */
   private static final Duration LAST_FRAMES = Duration.ofSeconds(10);
 
-  private final ChildProcess process;
   private final ServerSocketChannel listener;
   private final int mostBytes;
   private final ChunkLog chunks;
@@ -58,8 +57,8 @@ final class Child {
    * @param listener the socket that the child connects to; closed by this object
    */
   Child(Process process, ServerSocketChannel listener, int mostBytes, ChunkLog chunks) {
+    super(process);
     this.chunks = chunks;
-    this.process = new ChildProcess(process, this::afterEnd);
     this.listener = listener;
     this.mostBytes = mostBytes;
   }
@@ -67,18 +66,15 @@ final class Child {
   /**
    * Starts to read the output and frames of the child; {@code orders} is the first frame sent to
    * it.
+   *
+   * @param inbox the memory through which large arguments reach the child
    */
-  void attend(Frame orders) {
-    attend(orders, null);
-  }
-
-  /** As above, with the memory through which large arguments reach the child. */
   void attend(Frame orders, @Nullable ByteBuffer inbox) {
-    process.readOutput();
-    process.daemon("warren-child-", () -> start(orders, inbox));
-    process.onExit(() -> {
+    readOutput();
+    daemon("warren-child-", () -> start(orders, inbox));
+    onExit(() -> {
       close(listener, "listening socket"); // the child may end before it has connected
-      process.ended(null);
+      ended(null);
     });
   }
 
@@ -87,22 +83,9 @@ final class Child {
     return chunks;
   }
 
-  long pid() {
-    return process.pid();
-  }
-
   /** Completes when the child can take tasks; exceptionally with a {@link ChildStartException}. */
   CompletableFuture<Void> ready() {
     return ready;
-  }
-
-  /** Completes when the child is gone. */
-  CompletableFuture<ChildProcess.End> over() {
-    return process.over();
-  }
-
-  boolean isOver() {
-    return process.isOver();
   }
 
   Duration age() {
@@ -148,7 +131,7 @@ final class Child {
         } // the child is being killed
       }
     } catch (IOException | RuntimeException e) {
-      process.ended(e);
+      ended(e);
     }
     throw lost();
   }
@@ -197,14 +180,14 @@ final class Child {
       }
       return frame;
     } catch (IOException e) {
-      process.ended(e);
+      ended(e);
       return null;
     }
   }
 
   private ChildLostException lost() throws InterruptedException {
     try {
-      return new ChildLostException(process.over().get());
+      return new ChildLostException(over().get());
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
@@ -256,7 +239,7 @@ final class Child {
         heard(frame, null);
       }
     } catch (IOException e) {
-      process.ended(e);
+      ended(e);
     }
   }
 
@@ -267,17 +250,8 @@ final class Child {
     offer(Frame.of(Type.END));
   }
 
-  /** As {@link ChildProcess#kill}. */
-  void kill(String because) {
-    process.kill(because);
-  }
-
-  /** As {@link ChildProcess#awaitOver}. */
-  boolean awaitOver(Duration longest) {
-    return process.awaitOver(longest);
-  }
-
-  private void afterEnd(ChildProcess.End end) {
+  @Override
+  void afterEnd(End end) {
     ready.completeExceptionally(new ChildStartException(end.toString(), end.killedFromOutside()));
     ChildAttempt running = attempt;
     if (running == null) {
@@ -317,7 +291,7 @@ final class Child {
         default -> throw new IOException("its first frame is " + first.type());
       }
     } catch (IOException | InterruptedException | RuntimeException e) { // also a closed listener
-      process.ended(e);
+      ended(e);
     } finally {
       close(listener, "listening socket");
     }
@@ -345,10 +319,5 @@ final class Child {
           log.warn(
               "{} sent frame {}, which is unexpected in this state; ignored", this, frame.type());
     }
-  }
-
-  @Override
-  public String toString() {
-    return process.toString();
   }
 }

@@ -9,7 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>C1</b> A child is over when its process or its socket ends. If the child still lives, it is
  * killed, with all processes that it has started.
  */
-final class ChildProcess {
+abstract class ChildProcess {
 
   private static final Logger log = LoggerFactory.getLogger(ChildProcess.class);
 
@@ -43,7 +42,6 @@ final class ChildProcess {
   }
 
   private final Process process;
-  private final Consumer<End> afterEnd;
   private final ChildOutput output;
   private final CompletableFuture<End> over = new CompletableFuture<>();
   private final AtomicBoolean ending = new AtomicBoolean();
@@ -51,13 +49,14 @@ final class ChildProcess {
 
   /**
    * @param process its process group is killed when its standard input ends
-   * @param afterEnd called once, after {@link #over} has completed
    */
-  ChildProcess(Process process, Consumer<End> afterEnd) {
+  ChildProcess(Process process) {
     this.process = process;
-    this.afterEnd = afterEnd;
     this.output = new ChildOutput(this::toString);
   }
+
+  /** Is called once, after {@link #over} has completed. */
+  abstract void afterEnd(End end);
 
   long pid() {
     return process.pid();
@@ -164,7 +163,7 @@ final class ChildProcess {
             output.lastLines(),
             because == null && status != null && status.isFromOutside());
     over.complete(end);
-    afterEnd.accept(end);
+    afterEnd(end);
   }
 
   /** Returns null if the process does not exit in time. */

@@ -226,7 +226,7 @@ class ChildPoolTest {
     ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     door.bind(UnixDomainSocketAddress.of(socket()));
     Child child = new Child(process, door, MOST_BYTES, ChunkLog.in(ByteBuffer.allocateDirect(128)));
-    child.attend(ORDERS);
+    child.attend(ORDERS, null);
     return child;
   }
 

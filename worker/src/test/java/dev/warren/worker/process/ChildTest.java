@@ -31,7 +31,7 @@ class ChildTest {
     List<Progress> heard = new ArrayList<>();
     ChildAttempt attempt = child.begin(heard::add);
     var reaper = child.over().thenApply(end -> Thread.currentThread());
-    child.attend(Frame.of(Frame.Type.ORDERS));
+    child.attend(Frame.of(Frame.Type.ORDERS), null);
     try (Frames its = new Frames(SocketChannel.open(address), 1000)) {
       its.write(Frame.of(Frame.Type.READY));
       child.ready().get();
