@@ -101,11 +101,11 @@ public final class Chords {
         QueueType type = broker.settings().queue(delivery.queue()).type();
         ChordReplies.declareForCelery(broker.consuming().connection(), chord.queue(), type);
       }
-      return resolve(delivery, failed, task, chord);
+      return new Check(delivery, failed, task, chord).resolve();
     } catch (IOException | TimeoutException | RuntimeException e) {
       log.info(
           "Failed to check the results of chord {}; trying again: {}", task.id(), e.toString());
-      wait(delivery);
+      checkLater(delivery);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       republisher.requeue(delivery);
@@ -122,168 +122,17 @@ public final class Chords {
         && !ChordMessage.TASK.equals(delivery.message().headers().get("task"));
   }
 
-  private @Nullable TaskMessage resolve(
-      Delivery delivery,
-      BiConsumer<TaskMessage, String> failed,
-      TaskMessage task,
-      ChordMessage chord)
-      throws IOException, TimeoutException, InterruptedException {
-    ChordReplies found =
-        ChordReplies.take(
-            broker.consuming().connection(),
-            wire,
-            chord.queue(),
-            chord.parts(),
-            broker.settings().maxMessageBytes());
-    return switch (found.state()) {
-      case GONE -> gone(delivery, failed, task, chord);
-      case TOO_LARGE ->
-          fail(
-              delivery,
-              failed,
-              task,
-              chord,
-              "its results have together more bytes than warren.max-message-bytes allows (%d)"
-                  .formatted(broker.settings().maxMessageBytes()));
-      case TAKEN, WAITING -> await(delivery, failed, task, chord, found);
-      default -> call(delivery, failed, task, chord, found);
-    };
-  }
-
-  /**
-   * Handles a chord whose queue does not exist. If the callback has run, its caller has the reply
-   * and ignores this one, and the follow-up tasks are sent. Otherwise the queue was deleted or has
-   * expired. A broker that starts may not know all of its queues yet, so workers check again first.
-   */
-  private @Nullable TaskMessage gone(
-      Delivery delivery,
-      BiConsumer<TaskMessage, String> failed,
-      TaskMessage task,
-      ChordMessage chord) {
-    int times = count(delivery, MISSED);
-    if (times < CHECKS_BEFORE_GONE) {
-      settlement.delayChord(delivery, LONGEST_PAUSE, Map.of(MISSED, times + 1));
-      return null;
-    }
-    String why =
-        "there is no queue '%s' with its results: it has run before, or the queue was deleted, or has expired"
-            .formatted(chord.queue());
-    log.info("chord {} is not called: {}", task.id(), why);
-    failed.accept(task.in(Canvas.NONE), why);
-    return null;
-  }
-
   private static int count(Delivery delivery, String header) {
     return Math.min(30, delivery.history().count(header));
   }
 
-  private @Nullable TaskMessage await(
-      Delivery delivery,
-      BiConsumer<TaskMessage, String> failed,
-      TaskMessage task,
-      ChordMessage chord,
-      ChordReplies found) {
-    Instant now = broker.clock().instant();
-    if (found.state() == ChordReplies.State.WAITING && !now.isBefore(chord.until())) {
-      return fail(
-          delivery,
-          failed,
-          task,
-          chord,
-          "%d of its %d tasks had not ended at %s"
-              .formatted(
-                  chord.parts().size() - found.ready(), chord.parts().size(), chord.until()));
-    }
-    if (found.ready() > 0) {
-      Map<String, Integer> progress =
-          Map.of("current", found.ready(), "total", chord.parts().size());
-      replies.announce(delivery, task, new TaskReport(TaskStatus.PROGRESS, progress, null, null));
-    }
-    wait(delivery);
-    return null;
-  }
-
-  private void wait(Delivery delivery) {
+  private void checkLater(Delivery delivery) {
     int checks = count(delivery, CHECKS);
     Duration longer = FIRST_PAUSE.multipliedBy(1L + checks / 2);
     settlement.delayChord(
         delivery,
         longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE,
         Map.of(CHECKS, checks + 1, MISSED, 0));
-  }
-
-  private @Nullable TaskMessage call(
-      Delivery delivery,
-      BiConsumer<TaskMessage, String> failed,
-      TaskMessage task,
-      ChordMessage chord,
-      ChordReplies found) {
-    CompletableFuture<Void> reported = forwardResults(delivery, chord, found);
-    ChordResults results = ChordResults.of(chord, found::reply);
-    String failure = results.failure();
-    if (failure != null) {
-      found.close();
-      return fail(delivery, failed, task, chord, failure);
-    }
-    whenEnded(
-        delivery,
-        () -> {
-          if (!delivery.comesAgain()) {
-            delete(chord.queue());
-            discardBlobs(chord, results);
-          }
-          found.close();
-        });
-    if (chord.callback() != null) {
-      return chord.call(task, results.values());
-    }
-    TaskMessage header = header(chord, task);
-    settlement.endChord(delivery, reported, header, chord.arranged(results.values()));
-    return null;
-  }
-
-  /**
-   * Deletes the blobs of results that only the callback has got. A task of Celery's own passes them
-   * on as they are.
-   */
-  private void discardBlobs(ChordMessage chord, ChordResults results) {
-    Signature callback = chord.callback();
-    if (callback != null && chord.listener() == null && !callback.task().startsWith("celery.")) {
-      results.values().forEach(value -> wire.payloads().discard(wire.payloads().blobsIn(value)));
-    }
-  }
-
-  /** The task that precedes a callback that has no call of its own. */
-  private static TaskMessage header(ChordMessage chord, TaskMessage task) {
-    String last = chord.parts().get(chord.parts().size() - 1);
-    return TaskMessage.of(last, task.task(), List.of(), Map.of())
-        .in(task.canvas())
-        .withHeaders(task.headers());
-  }
-
-  /** Forwards the results of the header to a client that waits for them. */
-  private CompletableFuture<Void> forwardResults(
-      Delivery delivery, ChordMessage chord, ChordReplies found) {
-    String listener = chord.listener();
-    return listener == null
-        ? CompletableFuture.completedFuture(null)
-        : CompletableFuture.allOf(
-            chord.parts().stream()
-                .map(found::reply)
-                .filter(Objects::nonNull)
-                .map(reply -> replies.forward(delivery, listener, reply))
-                .toArray(CompletableFuture<?>[]::new));
-  }
-
-  private @Nullable TaskMessage fail(
-      Delivery delivery,
-      BiConsumer<TaskMessage, String> failed,
-      TaskMessage task,
-      ChordMessage chord,
-      String why) {
-    whenEnded(delivery, () -> delete(chord.queue()));
-    failed.accept(task, why);
-    return null;
   }
 
   /**
@@ -315,6 +164,147 @@ public final class Chords {
           .run(() -> Channels.delete(broker.consuming().connection(), queue));
     } catch (Exception e) {
       log.info("queue '{}' stays until it expires: {}", queue, e.toString());
+    }
+  }
+
+  /** One check of a chord's results, for one delivery of its callback. */
+  private final class Check {
+
+    private final Delivery delivery;
+    private final BiConsumer<TaskMessage, String> failed;
+    private final TaskMessage task;
+    private final ChordMessage chord;
+
+    Check(
+        Delivery delivery,
+        BiConsumer<TaskMessage, String> failed,
+        TaskMessage task,
+        ChordMessage chord) {
+      this.delivery = delivery;
+      this.failed = failed;
+      this.task = task;
+      this.chord = chord;
+    }
+
+    @Nullable TaskMessage resolve() throws IOException, TimeoutException, InterruptedException {
+      ChordReplies found =
+          ChordReplies.take(
+              broker.consuming().connection(),
+              wire,
+              chord.queue(),
+              chord.parts(),
+              broker.settings().maxMessageBytes());
+      return switch (found.state()) {
+        case GONE -> gone();
+        case TOO_LARGE ->
+            fail(
+                "its results have together more bytes than warren.max-message-bytes allows (%d)"
+                    .formatted(broker.settings().maxMessageBytes()));
+        case TAKEN, WAITING -> await(found);
+        default -> call(found);
+      };
+    }
+
+    /**
+     * Handles a chord whose queue does not exist. If the callback has run, its caller has the reply
+     * and ignores this one, and the follow-up tasks are sent. Otherwise the queue was deleted or
+     * has expired. A broker that starts may not know all of its queues yet, so workers check again
+     * first.
+     */
+    private @Nullable TaskMessage gone() {
+      int times = count(delivery, MISSED);
+      if (times < CHECKS_BEFORE_GONE) {
+        settlement.delayChord(delivery, LONGEST_PAUSE, Map.of(MISSED, times + 1));
+        return null;
+      }
+      String why =
+          "there is no queue '%s' with its results: it has run before, or the queue was deleted, or has expired"
+              .formatted(chord.queue());
+      log.info("chord {} is not called: {}", task.id(), why);
+      failed.accept(task.in(Canvas.NONE), why);
+      return null;
+    }
+
+    private @Nullable TaskMessage await(ChordReplies found) {
+
+      Instant now = broker.clock().instant();
+      if (found.state() == ChordReplies.State.WAITING && !now.isBefore(chord.until())) {
+        return fail(
+            "%d of its %d tasks had not ended at %s"
+                .formatted(
+                    chord.parts().size() - found.ready(), chord.parts().size(), chord.until()));
+      }
+      if (found.ready() > 0) {
+        Map<String, Integer> progress =
+            Map.of("current", found.ready(), "total", chord.parts().size());
+        replies.announce(delivery, task, new TaskReport(TaskStatus.PROGRESS, progress, null, null));
+      }
+      checkLater(delivery);
+      return null;
+    }
+
+    private @Nullable TaskMessage call(ChordReplies found) {
+
+      CompletableFuture<Void> reported = forwardResults(found);
+      ChordResults results = ChordResults.of(chord, found::reply);
+      String failure = results.failure();
+      if (failure != null) {
+        found.close();
+        return fail(failure);
+      }
+      whenEnded(
+          delivery,
+          () -> {
+            if (!delivery.comesAgain()) {
+              delete(chord.queue());
+              discardBlobs(results);
+            }
+            found.close();
+          });
+      if (chord.callback() != null) {
+        return chord.call(task, results.values());
+      }
+      settlement.endChord(delivery, reported, header(), chord.arranged(results.values()));
+      return null;
+    }
+
+    /**
+     * Deletes the blobs of results that only the callback has got. A task of Celery's own passes
+     * them on as they are.
+     */
+    private void discardBlobs(ChordResults results) {
+      Signature callback = chord.callback();
+      if (callback != null && chord.listener() == null && !callback.task().startsWith("celery.")) {
+        results.values().forEach(value -> wire.payloads().discard(wire.payloads().blobsIn(value)));
+      }
+    }
+
+    /** The task that precedes a callback that has no call of its own. */
+    private TaskMessage header() {
+      String last = chord.parts().get(chord.parts().size() - 1);
+      return TaskMessage.of(last, task.task(), List.of(), Map.of())
+          .in(task.canvas())
+          .withHeaders(task.headers());
+    }
+
+    /** Forwards the results of the header to a client that waits for them. */
+    private CompletableFuture<Void> forwardResults(ChordReplies found) {
+      String listener = chord.listener();
+      return listener == null
+          ? CompletableFuture.completedFuture(null)
+          : CompletableFuture.allOf(
+              chord.parts().stream()
+                  .map(found::reply)
+                  .filter(Objects::nonNull)
+                  .map(reply -> replies.forward(delivery, listener, reply))
+                  .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private @Nullable TaskMessage fail(String why) {
+
+      whenEnded(delivery, () -> delete(chord.queue()));
+      failed.accept(task, why);
+      return null;
     }
   }
 }
