@@ -5,11 +5,8 @@ import dev.warren.transport.ControlBus;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.ControlReply;
 import dev.warren.wire.celery.ControlRequest;
-import dev.warren.wire.celery.LamportClock;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.codec.WireMessage;
-import dev.warren.worker.WorkerProperties;
-import dev.warren.worker.event.Events;
 import dev.warren.worker.slot.Slots;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,7 +41,6 @@ public final class CommandDispatcher implements ControlBus.Listener {
 
   private static final Logger log = LoggerFactory.getLogger(CommandDispatcher.class);
 
-  private final LamportClock clock;
   private final Map<String, Command> questions = new LinkedHashMap<>();
   private final Map<String, Command> changes = new LinkedHashMap<>();
   private final AllowedCommands allowed;
@@ -56,7 +52,6 @@ public final class CommandDispatcher implements ControlBus.Listener {
   private final WorkerPauses pauses;
 
   /**
-   * @param clock orders the events and answers of this worker, as Celery's clock does
    * @param background runs commands that block for the broker
    * @param shutdown begins the graceful shutdown of the worker
    */
@@ -64,34 +59,25 @@ public final class CommandDispatcher implements ControlBus.Listener {
       ControlSubjects subjects,
       ControlBus bus,
       WireFormat wire,
-      Events events,
-      String defaultQueue,
-      LamportClock clock,
       Executor background,
       Runnable shutdown) {
     this.subjects = subjects;
     this.bus = bus;
     this.wire = wire;
-    this.clock = clock;
     this.background = background;
-    WorkerProperties properties = subjects.lifecycle().properties();
     Slots slots = subjects.lifecycle().slots();
-    this.allowed = new AllowedCommands(properties.control().allow());
+    this.allowed = new AllowedCommands(subjects.properties().control().allow());
     this.pauses =
         new WorkerPauses(
             subjects.source(), subjects.queues(), slots.clock(), slots.timer(), background);
-    this.control =
-        new ControlCommands(subjects, events, subjects.lifecycle().events(), pauses, shutdown);
+    this.control = new ControlCommands(subjects, pauses, shutdown);
     control.addTo(changes);
-    RequestInfo info = new RequestInfo(wire, subjects.registry().secrets(), properties.name());
-    WorkerStats stats = new WorkerStats(subjects, defaultQueue, clock);
-    new InspectCommands(subjects, info, stats, properties.name(), events, clock, allowed)
-        .addTo(questions);
+    new InspectCommands(subjects, wire, allowed).addTo(questions);
   }
 
   @Override
   public String name() {
-    return subjects.lifecycle().properties().name();
+    return subjects.properties().name();
   }
 
   @Override
@@ -107,7 +93,7 @@ public final class CommandDispatcher implements ControlBus.Listener {
   /** Executes a command, and answers if the client wants a reply. Does not block. */
   @Override
   public void execute(ControlRequest command) {
-    clock.adjust(command.clock());
+    subjects.clock().adjust(command.clock());
     String method = command.method();
     Command question = questions.get(method);
     Command change = changes.get(method);
@@ -179,7 +165,7 @@ public final class CommandDispatcher implements ControlBus.Listener {
       written = wire.writeControlReply(new ControlReply(to.ticket(), name(), error));
     }
     Map<String, @Nullable Object> headers = new LinkedHashMap<>(written.headers());
-    headers.put("clock", clock.forward());
+    headers.put("clock", subjects.clock().forward());
     bus.answer(to, written.withHeaders(headers));
   }
 }

@@ -8,11 +8,6 @@ import dev.warren.wire.celery.PythonText;
 import dev.warren.wire.codec.OneLine;
 import dev.warren.wire.step.Life;
 import dev.warren.worker.ConsumedQueue;
-import dev.warren.worker.event.Events;
-import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.job.Source;
-import dev.warren.worker.slot.Revocations;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,35 +34,22 @@ public final class ControlCommands {
 
   private static final Logger log = LoggerFactory.getLogger(ControlCommands.class);
 
-  private final Revocations revocations;
-  private final TaskRegistry registry;
-  private final Source source;
-  private final Events events;
-  private final TaskEvents taskEvents;
+  private final ControlSubjects subjects;
   private final WorkerPauses pauses;
-  private final RunCommands runs;
+
   private final Runnable shutdown;
 
   /**
    * @param shutdown begins the graceful shutdown of this process
    */
-  public ControlCommands(
-      ControlSubjects subjects,
-      Events events,
-      TaskEvents taskEvents,
-      WorkerPauses pauses,
-      Runnable shutdown) {
-    this.revocations = subjects.revocations();
-    this.registry = subjects.registry();
-    this.source = subjects.source();
-    this.runs = new RunCommands(subjects.lifecycle().running(), subjects.executor());
-    this.events = events;
-    this.taskEvents = taskEvents;
+  ControlCommands(ControlSubjects subjects, WorkerPauses pauses, Runnable shutdown) {
+    this.subjects = subjects;
     this.pauses = pauses;
     this.shutdown = shutdown;
   }
 
   void addTo(Map<String, CommandDispatcher.Command> table) {
+    RunCommands runs = new RunCommands(subjects.lifecycle().running(), subjects.executor());
     table.put("revoke", this::revoke);
     table.put(AllowedCommands.REVOKE_STAMPED, this::revokeStamped);
     table.put("terminate", arguments -> revoke(arguments.texts("task_id"), Map.of(), true));
@@ -117,8 +99,9 @@ public final class ControlCommands {
   }
 
   private Object revoke(List<String> ids, Map<String, String> lives, boolean terminate) {
-    List<String> terminated = ids.stream().distinct().filter(revocations::isRunning).toList();
-    revocations.revoke(ids, lives, terminate);
+    List<String> terminated =
+        ids.stream().distinct().filter(subjects.revocations()::isRunning).toList();
+    subjects.revocations().revoke(ids, lives, terminate);
     log.debug("{} tasks are revoked", ids.size());
     if (!terminate) {
       return ok("tasks " + set(ids) + " flagged as revoked");
@@ -136,7 +119,7 @@ public final class ControlCommands {
   private Object revokeStamped(CommandArguments arguments) {
     Map<String, List<Object>> stamps = arguments.stamps("headers");
     boolean terminate = arguments.flag("terminate");
-    Map<String, Set<Object>> terminated = revocations.revokeStamped(stamps, terminate);
+    Map<String, Set<Object>> terminated = subjects.revocations().revokeStamped(stamps, terminate);
     String text = "headers " + PythonText.of(terminated.isEmpty() ? stamps : terminated, LONGEST);
     return ok(
         terminate
@@ -153,7 +136,7 @@ public final class ControlCommands {
             || rate.matches("0+([./]0*[A-Za-z]*)?")
             || (given != null && given.count().signum() == 0);
     String text = !rate.matches("[0-9.]+") ? rate : rate.replaceFirst("\\.0*$", "") + "/s";
-    if (!registry.limitRate(task, isNone ? "" : text)) {
+    if (!subjects.registry().limitRate(task, isNone ? "" : text)) {
       throw new IllegalArgumentException("unknown task");
     }
     log.info("task {} has another rate limit: {}", task, isNone ? "none" : text);
@@ -162,7 +145,9 @@ public final class ControlCommands {
 
   private Object timeLimit(CommandArguments arguments) {
     String task = arguments.text("task_name");
-    if (!registry.limitTime(task, arguments.seconds("soft"), arguments.seconds("hard"))) {
+    if (!subjects
+        .registry()
+        .limitTime(task, arguments.seconds("soft"), arguments.seconds("hard"))) {
       throw new IllegalArgumentException("unknown task");
     }
     log.info(
@@ -176,16 +161,16 @@ public final class ControlCommands {
   // --- events ------------------------------------------------------------------------------------
 
   private Object enableEvents() {
-    if (!taskEvents.enable(true)) {
+    if (!subjects.lifecycle().events().enable(true)) {
       return ok("task events already enabled");
     }
-    events.online();
+    subjects.events().online();
     log.info("events of tasks are enabled by a command");
     return ok("task events enabled");
   }
 
   private Object disableEvents() {
-    if (!taskEvents.enable(false)) {
+    if (!subjects.lifecycle().events().enable(false)) {
       return ok("task events already disabled");
     }
     log.info("events of tasks are disabled by a command");
@@ -203,7 +188,7 @@ public final class ControlCommands {
   }
 
   private Object resize(int more, String done) {
-    log.info("this worker has {} slots now, by a command", source.resize(more));
+    log.info("this worker has {} slots now, by a command", subjects.source().resize(more));
     return ok(done);
   }
 
@@ -217,7 +202,7 @@ public final class ControlCommands {
     if (!AmqpMessages.fitsShortString(Topology.delay(queue)) || queue.startsWith("amq.")) {
       throw new IllegalArgumentException("that cannot be a task queue: " + OneLine.of(queue));
     }
-    if (!source.add(new ConsumedQueue(queue, 1))) {
+    if (!subjects.source().add(new ConsumedQueue(queue, 1))) {
       return ok("already consuming from '" + queue + "'");
     }
     log.info("this worker takes tasks from '{}', too, by a command", OneLine.of(queue));
@@ -226,7 +211,7 @@ public final class ControlCommands {
 
   private Object cancelConsumer(CommandArguments arguments) {
     String queue = arguments.text("queue");
-    if (source.cancel(queue)) {
+    if (subjects.source().cancel(queue)) {
       log.info("this worker takes no more tasks from '{}', by a command", OneLine.of(queue));
     }
     return ok("no longer consuming from " + queue);
@@ -240,7 +225,7 @@ public final class ControlCommands {
   }
 
   private void note(WorkerPauses.Change change) {
-    source.noteVersion(change.queue(), change.version());
+    subjects.source().noteVersion(change.queue(), change.version());
     pauses.note(change);
   }
 

@@ -1,12 +1,10 @@
 package dev.warren.worker.control;
 
-import dev.warren.wire.celery.LamportClock;
-import dev.warren.worker.event.Events;
+import dev.warren.wire.WireFormat;
 import dev.warren.worker.job.HeldTask;
 import dev.warren.worker.job.RunningTasks;
 import dev.warren.worker.job.UnsettledJobs;
 import dev.warren.worker.reflect.TaskParameter;
-import dev.warren.worker.slot.Revocations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,40 +36,27 @@ public final class InspectCommands {
   private static final double NANOS_OF_A_SECOND = 1e9;
 
   private final ControlSubjects subjects;
-  private final Revocations revocations;
+
   private final UnsettledJobs unsettled;
   private final RequestInfo info;
   private final WorkerStats stats;
-  private final String worker;
-  private final Events events;
-  private final LamportClock clock;
+
   private final AllowedCommands allowed;
 
   /** Distinguishes two workers with the same name. */
   private final String process = UUID.randomUUID().toString();
 
-  public InspectCommands(
-      ControlSubjects subjects,
-      RequestInfo info,
-      WorkerStats stats,
-      String worker,
-      Events events,
-      LamportClock clock,
-      AllowedCommands allowed) {
+  InspectCommands(ControlSubjects subjects, WireFormat wire, AllowedCommands allowed) {
     this.subjects = subjects;
-    this.revocations = subjects.revocations();
     this.unsettled = subjects.lifecycle().unsettled();
-    this.info = info;
-    this.stats = stats;
-    this.worker = worker;
-    this.events = events;
-    this.clock = clock;
+    this.info = new RequestInfo(wire, subjects.registry().secrets(), subjects.properties().name());
+    this.stats = new WorkerStats(subjects);
     this.allowed = allowed;
   }
 
   void addTo(Map<String, CommandDispatcher.Command> table) {
     table.put("ping", arguments -> Map.of("ok", "pong"));
-    table.put("clock", arguments -> Map.of("clock", clock.value()));
+    table.put("clock", arguments -> Map.of("clock", subjects.clock().value()));
     table.put("hello", this::hello);
     table.put("query_task", this::queryTask);
     table.put("stats", arguments -> stats.stats());
@@ -83,7 +68,8 @@ public final class InspectCommands {
     putWithAlias(table, "active", "dump_active", arguments -> active());
     putWithAlias(table, "reserved", "dump_reserved", arguments -> reserved());
     putWithAlias(table, "scheduled", "dump_schedule", arguments -> scheduled());
-    putWithAlias(table, "revoked", "dump_revoked", arguments -> revocations.last(MOST_REVOKED));
+    putWithAlias(
+        table, "revoked", "dump_revoked", arguments -> subjects.revocations().last(MOST_REVOKED));
     putWithAlias(table, "registered", "dump_tasks", this::registered);
     table.put("declared_schedules", arguments -> subjects.registry().schedules().answer());
     table.put("task_parameters", this::parameters);
@@ -101,22 +87,22 @@ public final class InspectCommands {
   }
 
   private @Nullable Object heartbeat(CommandArguments arguments) {
-    events.heartbeat();
+    subjects.events().heartbeat();
     return null;
   }
 
   /** Exchanges revocations with a Celery worker that starts. */
   private @Nullable Object hello(CommandArguments arguments) {
-    if (arguments.textOr("from_node", "").equals(worker)) {
+    if (arguments.textOr("from_node", "").equals(subjects.properties().name())) {
       return null;
     }
     if (allowed.contains("revoke")) {
-      revocations.revoke(arguments.texts("revoked"), false);
+      subjects.revocations().revoke(arguments.texts("revoked"), false);
     }
     double now = System.nanoTime() / NANOS_OF_A_SECOND; // Python's monotonic clock
     Map<String, Double> revoked = new LinkedHashMap<>();
-    revocations.last(MOST_REVOKED).forEach(id -> revoked.put(id, now));
-    return Map.of("revoked", revoked, "clock", clock.forward());
+    subjects.revocations().last(MOST_REVOKED).forEach(id -> revoked.put(id, now));
+    return Map.of("revoked", revoked, "clock", subjects.clock().forward());
   }
 
   // --- tasks -------------------------------------------------------------------------------------
@@ -167,7 +153,7 @@ public final class InspectCommands {
     Map<String, Object> answer = new LinkedHashMap<>();
     boolean isMoving = subjects.source().movesDelays();
     for (String id : subjects.source().heldOf(asked)) {
-      String state = revocations.isRunning(id) ? "active" : "reserved";
+      String state = subjects.revocations().isRunning(id) ? "active" : "reserved";
       answer.put(id, List.of(state, infoOf(id, described.get(id))));
     }
     if (arguments.flag(WARREN)) {
@@ -178,7 +164,9 @@ public final class InspectCommands {
   }
 
   private Map<String, ? extends @Nullable Object> infoOf(String id, @Nullable HeldTask task) {
-    return task == null ? Map.of("id", id, "hostname", worker) : info.of(task, startedAt(task));
+    return task == null
+        ? Map.of("id", id, "hostname", subjects.properties().name())
+        : info.of(task, startedAt(task));
   }
 
   private List<String> registered(CommandArguments arguments) {

@@ -1,13 +1,8 @@
 package dev.warren.worker.control;
 
 import dev.warren.logging.HostName;
-import dev.warren.wire.celery.LamportClock;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.event.HostFacts;
-import dev.warren.worker.event.TaskEvents;
-import dev.warren.worker.execute.TaskExecutor;
-import dev.warren.worker.job.Source;
-import dev.warren.worker.job.WorkerQueues;
 import dev.warren.worker.slot.SlotThreads;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -24,42 +19,32 @@ public final class WorkerStats {
   private static final double NANOS_OF_A_SECOND = 1e9;
   private static final long MILLIS = 1_000;
 
-  private final String defaultQueue;
+  private final ControlSubjects subjects;
   private final WorkerProperties properties;
-  private final Source source;
   private final SlotThreads slots;
-  private final WorkerQueues queues;
-  private final TaskExecutor executor;
-  private final TaskEvents tasks;
-  private final LamportClock clock;
 
-  public WorkerStats(ControlSubjects subjects, String defaultQueue, LamportClock clock) {
-    this.defaultQueue = defaultQueue;
-    this.properties = subjects.lifecycle().properties();
-    this.source = subjects.source();
+  WorkerStats(ControlSubjects subjects) {
+    this.subjects = subjects;
+    this.properties = subjects.properties();
     this.slots = subjects.lifecycle().slots().threads();
-    this.queues = subjects.queues();
-    this.executor = subjects.executor();
-    this.tasks = subjects.lifecycle().events();
-    this.clock = clock;
   }
 
   Map<String, Object> stats() {
     Map<String, Object> stats = new LinkedHashMap<>();
-    stats.put("total", tasks.begun());
+    stats.put("total", subjects.lifecycle().events().begun());
     stats.put("pid", ProcessHandle.current().pid());
-    stats.put("clock", String.valueOf(clock.value()));
+    stats.put("clock", String.valueOf(subjects.clock().value()));
     stats.put("uptime", ManagementFactory.getRuntimeMXBean().getUptime() / MILLIS);
     stats.put("pool", pool());
     stats.put("broker", broker());
-    stats.put("prefetch_count", slots.count() * queues.served().size());
+    stats.put("prefetch_count", slots.count() * subjects.queues().served().size());
     stats.put("rusage", usage());
     stats.putAll(HostFacts.software());
     return stats;
   }
 
   private Map<String, Object> pool() {
-    List<Long> children = executor.processes();
+    List<Long> children = subjects.executor().processes();
     Map<String, Object> pool = new LinkedHashMap<>();
     pool.put("implementation", "warren:" + properties.isolation().name().toLowerCase(Locale.ROOT));
     pool.put("max-concurrency", slots.count());
@@ -80,7 +65,7 @@ public final class WorkerStats {
 
   /** The address of the broker, without credentials. */
   private Map<String, Object> broker() {
-    Map<String, String> connection = source.connection();
+    Map<String, String> connection = subjects.source().connection();
     String addresses = connection.getOrDefault("spring.rabbitmq.addresses", "");
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("hostname", addresses);
@@ -110,7 +95,7 @@ public final class WorkerStats {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("warren.worker.name", properties.name());
     fields.put("warren.worker.concurrency", properties.concurrency());
-    fields.put("warren.worker.queues", queues.served());
+    fields.put("warren.worker.queues", subjects.queues().served());
     fields.put("warren.worker.isolation", properties.isolation().name().toLowerCase(Locale.ROOT));
     fields.put("warren.worker.drain-timeout", text(properties.drainTimeout()));
     fields.put("warren.worker.unknown-task-ttl", text(properties.unknownTaskTtl()));
@@ -140,7 +125,7 @@ public final class WorkerStats {
     fields.put("include", List.of());
     fields.put("result_backend", "rpc://");
     fields.put("result_serializer", "json");
-    fields.put("task_default_queue", defaultQueue);
+    fields.put("task_default_queue", subjects.defaultQueue());
     fields.put("task_serializer", "json");
     fields.put("timezone", properties.celery().timeZone().getId());
     fields.put("worker_concurrency", slots.count());

@@ -46,11 +46,11 @@ public final class HeartbeatFields {
   private final Map<String, Supplier<?>> more = new ConcurrentHashMap<>();
   private volatile boolean draining;
 
-  HeartbeatFields(ControlSubjects subjects, Events events, IntSupplier blocked, Queues transport) {
+  HeartbeatFields(ControlSubjects subjects, IntSupplier blocked, Queues transport) {
     this.lifecycle = subjects.lifecycle();
     this.source = subjects.source();
     this.served = subjects.queues();
-    this.events = events;
+    this.events = subjects.events();
     this.tasks = lifecycle.events();
     this.signs = lifecycle.signs();
     this.blocked = blocked;

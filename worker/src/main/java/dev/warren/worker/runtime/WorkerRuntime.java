@@ -128,18 +128,11 @@ public final class WorkerRuntime {
     this.spare = new SpareSlots(slots.threads(), LENDING_GRACE, queues::served, source::resize);
     this.health = new WorkerHealth(transport, slots, source, timer);
     this.sweeper = new BlobSweeper(transport, sharedWire, lifecycle.signs().jobs());
-    ControlSubjects subjects = new ControlSubjects(lifecycle, source, queues);
-    this.heartbeat = new HeartbeatFields(subjects, events, spare::blocked, transport);
-    this.commands =
-        new CommandDispatcher(
-            subjects,
-            bus,
-            wire,
-            events,
-            transport.settings().defaultQueue(),
-            lamport,
-            upkeep,
-            () -> spent.complete(null));
+    ControlSubjects subjects =
+        new ControlSubjects(
+            lifecycle, source, queues, events, lamport, transport.settings().defaultQueue());
+    this.heartbeat = new HeartbeatFields(subjects, spare::blocked, transport);
+    this.commands = new CommandDispatcher(subjects, bus, wire, upkeep, () -> spent.complete(null));
     this.gracefulStop = new GracefulStop(lifecycle, source, transport.settings().publishTimeout());
   }
 
