@@ -18,7 +18,6 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.declare.Initializer;
 import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.IsolationRouter;
-import dev.warren.worker.execute.TaskExecutor;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
 import dev.warren.worker.execute.ThreadExecutor;
@@ -33,7 +32,6 @@ import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -87,13 +85,9 @@ public class WorkerAutoConfiguration {
 
   @Bean
   Initializer warrenInitializer(
-      TaskRegistry registry,
-      WireFormat wire,
-      ListableBeanFactory beans,
-      WorkerProperties properties) {
+      TaskRegistry registry, ListableBeanFactory beans, WorkerProperties properties) {
     return new Initializer(
         registry,
-        wire.mapper(),
         () -> TaskBeans.initialize(beans),
         properties.initializer(),
         properties.initializerArgs());
@@ -117,7 +111,6 @@ public class WorkerAutoConfiguration {
     @Bean
     WorkerRuntime warrenWorkerRuntime(
         Transport transport,
-        WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
         ApplicationContext application,
@@ -126,11 +119,20 @@ public class WorkerAutoConfiguration {
       WorkerRuntime runtime =
           new WorkerRuntime(
               transport,
-              wire,
+              registry.wire(),
               registry,
               TaskBeans.withQueues(properties, application, transport.settings().defaultQueue()),
               // Never virtual: tasks that compute would occupy the carriers of the web requests.
-              timer -> executor(transport, wire, registry, properties, application, timer),
+              timer ->
+                  new IsolationRouter(
+                      registry,
+                      TaskRules.of(properties),
+                      new ThreadExecutor(
+                          registry,
+                          timer,
+                          TaskLogs.orWarning(properties.captureLogs()),
+                          properties.stackAt()),
+                      () -> processes(transport, registry, properties, application)),
               telemetry.getIfAvailable(() -> WorkerTelemetry.NONE),
               spans.getIfAvailable(() -> WarrenTelemetry.NONE));
       Map<String, String> identity = identity(application);
@@ -159,26 +161,8 @@ public class WorkerAutoConfiguration {
       return Map.copyOf(identity);
     }
 
-    private static TaskExecutor executor(
-        Transport transport,
-        WireFormat wire,
-        TaskRegistry registry,
-        WorkerProperties properties,
-        ApplicationContext beans,
-        ScheduledExecutorService timer) {
-      ThreadExecutor threads =
-          new ThreadExecutor(
-              registry, timer, TaskLogs.orWarning(properties.captureLogs()), properties.stackAt());
-      return new IsolationRouter(
-          registry,
-          TaskRules.of(properties),
-          threads,
-          () -> processes(transport, wire, registry, properties, beans));
-    }
-
     private static ProcessExecutor processes(
         Transport transport,
-        WireFormat wire,
         TaskRegistry registry,
         WorkerProperties properties,
         ApplicationContext beans) {
@@ -194,7 +178,7 @@ public class WorkerAutoConfiguration {
       }
       return new ProcessExecutor(
               registry,
-              wire,
+              registry.wire(),
               ChildSettings.of(
                   properties,
                   application.inherited(System.getenv().keySet()),
@@ -300,23 +284,20 @@ public class WorkerAutoConfiguration {
 
     @Bean
     ChildTasks warrenChildTasks(
-        WireFormat wire,
         TaskRegistry registry,
         TaskBeans tasks,
         Initializer initializer,
         WorkerProperties properties,
         Environment environment,
         ObjectProvider<WarrenTelemetry> telemetry) {
-      ScheduledExecutorService timer = ChildTasks.timer();
       return new ChildTasks(
-          wire,
-          new ThreadExecutor(
-              registry, timer, TaskLogs.of(properties.captureLogs()), properties.stackAt()),
+          registry,
+          properties.captureLogs(),
+          properties.stackAt(),
           () -> {
             tasks.register(environment.getProperty(TaskBeans.NAMES, ""));
             initializer.run();
           },
-          timer,
           telemetry.getIfAvailable(() -> WarrenTelemetry.NONE));
     }
   }

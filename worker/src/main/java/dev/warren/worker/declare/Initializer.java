@@ -17,7 +17,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The initialization that each process with tasks runs once, before its first task. */
 public final class Initializer {
@@ -25,7 +24,7 @@ public final class Initializer {
   private static final Logger log = LoggerFactory.getLogger(Initializer.class);
 
   private final TaskRegistry registry;
-  private final JsonMapper mapper;
+
   private final @Nullable String task;
   private final @Nullable String args;
   private final Runnable methods;
@@ -36,14 +35,11 @@ public final class Initializer {
    * @param args a JSON list; null or empty for no arguments
    */
   public Initializer(
-      TaskRegistry registry,
-      JsonMapper mapper,
-      Runnable methods,
-      @Nullable String task,
-      @Nullable String args) {
+      TaskRegistry registry, Runnable methods, @Nullable String task, @Nullable String args) {
+
     this.methods = methods;
     this.registry = registry;
-    this.mapper = mapper;
+
     this.task = task;
     this.args = args;
   }
@@ -113,7 +109,7 @@ public final class Initializer {
       return values;
     }
     try {
-      JsonNode list = mapper.readTree(args);
+      JsonNode list = registry.wire().mapper().readTree(args);
       if (list.isArray()) {
         list.forEach(values::add);
         return values;

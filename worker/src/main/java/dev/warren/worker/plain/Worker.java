@@ -231,11 +231,7 @@ public final class Worker implements AutoCloseable {
     public Worker start() {
       Parts parts = assemble();
       new Initializer(
-              parts.registry,
-              parts.registry.wire().mapper(),
-              () -> {},
-              parts.own.initializer(),
-              parts.own.initializerArgs())
+              parts.registry, () -> {}, parts.own.initializer(), parts.own.initializerArgs())
           .run();
       if (owner != null) {
         return inMemory(parts, (MemoryHub) owner.workers());

@@ -9,6 +9,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.PackedValues;
+import dev.warren.worker.CaptureLogs;
 import dev.warren.worker.Task;
 import dev.warren.worker.chunk.ChunkLog;
 import dev.warren.worker.declare.PlainTasks;
@@ -17,6 +18,7 @@ import dev.warren.worker.execute.ProgressReports;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.log.TaskLogContext;
+import dev.warren.worker.log.TaskLogs;
 import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.step.StepLine;
 import java.time.Duration;
@@ -38,32 +40,29 @@ public final class ChildTasks {
   private final WireFormat wire;
   private final ThreadExecutor executor;
   private final Runnable preparation;
-  private final ScheduledExecutorService timer;
+
   private final WarrenTelemetry telemetry;
   private final OrphanReaper descendants = new OrphanReaper();
 
+  /** Interrupts tasks at their soft time limits. */
+  private final ScheduledExecutorService timer = Threads.scheduler("warren-child-timer");
+
   /**
+   * @param stackAt as for {@link ThreadExecutor}
    * @param preparation runs once, before the first task
-   * @param timer interrupts tasks at their soft time limits
    * @param telemetry continues the trace of each task
    */
   public ChildTasks(
-      WireFormat wire,
-      ThreadExecutor executor,
+      TaskRegistry registry,
+      CaptureLogs logs,
+      double stackAt,
       Runnable preparation,
-      ScheduledExecutorService timer,
       WarrenTelemetry telemetry) {
     this.telemetry = telemetry;
+    this.wire = registry.wire();
     this.frames = new TaskFrames(wire);
-    this.wire = wire;
-    this.executor = executor;
+    this.executor = new ThreadExecutor(registry, timer, TaskLogs.of(logs), stackAt);
     this.preparation = preparation;
-    this.timer = timer;
-  }
-
-  /** Creates the timer of a child. */
-  public static ScheduledExecutorService timer() {
-    return Threads.scheduler("warren-child-timer");
   }
 
   void prepare(ChunkLog chunks) {

@@ -18,8 +18,6 @@ import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.declare.Initializer;
 import dev.warren.worker.declare.PlainTasks;
 import dev.warren.worker.execute.TaskRegistry;
-import dev.warren.worker.execute.ThreadExecutor;
-import dev.warren.worker.log.TaskLogs;
 import dev.warren.worker.reflect.BeanMethod;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -32,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -158,18 +155,15 @@ public record PlainChild(
     Initializer initializer =
         new Initializer(
             registry,
-            wire.mapper(),
             () -> objects.forEach(PlainChild::initialize),
             task.isEmpty() ? null : task,
             text(orders, INITIALIZER_ARGS));
-    ScheduledExecutorService timer = ChildTasks.timer();
-    ThreadExecutor executor =
-        new ThreadExecutor(
-            registry,
-            timer,
-            TaskLogs.of(CaptureLogs.valueOf(text(orders, LOGS))),
-            Double.parseDouble(text(orders, STACK_AT)));
-    return new ChildTasks(wire, executor, initializer::run, timer, WarrenTelemetry.NONE);
+    return new ChildTasks(
+        registry,
+        CaptureLogs.valueOf(text(orders, LOGS)),
+        Double.parseDouble(text(orders, STACK_AT)),
+        initializer::run,
+        WarrenTelemetry.NONE);
   }
 
   private static String text(ProcessOrders orders, String name) {

@@ -74,6 +74,6 @@ class InitializerTest {
   }
 
   private Initializer initializer(String task, String args) {
-    return new Initializer(registry, mapper, () -> methods++, task, args);
+    return new Initializer(registry, () -> methods++, task, args);
   }
 }
