@@ -11,7 +11,10 @@ import dev.warren.worker.declare.DeclaredTask;
 import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.DeclaredSchedules.Declared;
 import dev.warren.worker.execute.TaskRegistry;
+import dev.warren.worker.runtime.WorkerRuntime;
+import java.io.File;
 import java.lang.annotation.Annotation;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.HashSet;
@@ -22,6 +25,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.info.BuildProperties;
+import org.springframework.boot.system.ApplicationHome;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import tools.jackson.databind.JsonNode;
@@ -37,11 +42,17 @@ final class ScheduleBeans {
   private final String application;
   private final ScheduleFields fields;
   private final ScheduledFields scheduled;
-  private final BuildTime build;
+  private final @Nullable BuildProperties build;
   private final JsonMapper json;
 
+  /**
+   * @param build Spring Boot's build information, or null
+   */
   ScheduleBeans(
-      ListableBeanFactory beans, Environment environment, BuildTime build, JsonMapper json) {
+      ListableBeanFactory beans,
+      Environment environment,
+      @Nullable BuildProperties build,
+      JsonMapper json) {
     this.beans = beans;
     this.application =
         environment.getProperty(
@@ -53,6 +64,16 @@ final class ScheduleBeans {
     this.scheduled = new ScheduledFields(new BeanClasses(beans).placeholders());
     this.build = build;
     this.json = json;
+  }
+
+  /** Finds and checks the schedules, and lets a worker announce them. */
+  void declare(WorkerRuntime runtime) {
+    DeclaredSchedules found = find();
+    requireFit(found, runtime.registry());
+    runtime.registry().declare(found);
+    if (!found.equals(DeclaredSchedules.NONE)) {
+      runtime.heartbeat().add("schedules", () -> found.summary(runtime.intake()));
+    }
   }
 
   /**
@@ -86,7 +107,23 @@ final class ScheduleBeans {
     return type[0] == null
         ? DeclaredSchedules.NONE
         : new DeclaredSchedules(
-            application, build.of(type[0]), found.isEmpty() ? "" : hash(found), found);
+            application, buildTime(type[0]), found.isEmpty() ? "" : hash(found), found);
+  }
+
+  /**
+   * Returns when the application was built: the time in the build information, else that of the
+   * application's jar. Classes that are in no jar are under development: they are as new as this
+   * process. Of the schedules that several builds declare, the newest counts.
+   */
+  private Instant buildTime(Class<?> type) {
+    if (build != null && build.getTime() != null) {
+      return build.getTime();
+    }
+    File jar = new ApplicationHome(type).getSource();
+    return Instant.ofEpochMilli(
+        jar != null && jar.isFile()
+            ? jar.lastModified()
+            : ManagementFactory.getRuntimeMXBean().getStartTime());
   }
 
   /** Adds the schedules of Spring's own annotation, and returns whether there are any. */

@@ -16,7 +16,6 @@ import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.declare.Initializer;
-import dev.warren.worker.execute.DeclaredSchedules;
 import dev.warren.worker.execute.IsolationRouter;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.TaskRules;
@@ -201,8 +200,7 @@ public class WorkerAutoConfiguration {
         Environment environment,
         ObjectProvider<BuildProperties> build,
         WireFormat wire) {
-      return new ScheduleBeans(
-          beans, environment, new BuildTime(build.getIfAvailable()), wire.mapper());
+      return new ScheduleBeans(beans, environment, build.getIfAvailable(), wire.mapper());
     }
 
     @Bean
@@ -226,7 +224,6 @@ public class WorkerAutoConfiguration {
         WorkerRuntime runtime,
         TaskBeans tasks,
         IdleWorker idle,
-        TaskRegistry registry,
         ScheduleBeans schedules,
         Initializer initializer,
         WorkerProperties properties,
@@ -237,22 +234,12 @@ public class WorkerAutoConfiguration {
           idle,
           () -> {
             if (properties.declareSchedules()) {
-              DeclaredSchedules found = schedules.find();
-              schedules.requireFit(found, registry);
-              declare(found, registry, runtime);
+              schedules.declare(runtime);
             }
+            initializer.run();
+            rehearsal.run();
           },
-          initializer,
-          rehearsal,
           properties.readyFile());
-    }
-
-    private static void declare(
-        DeclaredSchedules schedules, TaskRegistry registry, WorkerRuntime runtime) {
-      registry.declare(schedules);
-      if (!schedules.equals(DeclaredSchedules.NONE)) {
-        runtime.heartbeat().add("schedules", () -> schedules.summary(runtime.intake()));
-      }
     }
 
     /**

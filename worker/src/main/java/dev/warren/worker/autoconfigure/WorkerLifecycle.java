@@ -3,7 +3,6 @@ package dev.warren.worker.autoconfigure;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.process.ProcessOrders;
-import dev.warren.worker.declare.Initializer;
 import dev.warren.worker.process.Signals;
 import dev.warren.worker.runtime.WorkerRuntime;
 import java.nio.file.Path;
@@ -33,30 +32,25 @@ final class WorkerLifecycle
   private final WorkerRuntime runtime;
   private final TaskBeans tasks;
   private final IdleWorker idle;
-  private final Runnable schedules;
-  private final Initializer initializer;
-  private final StartRehearsal rehearsal;
+  private final Runnable preparation;
   private final @Nullable ReadyFile readyFile;
   private volatile boolean running;
   private @Nullable BeanFactory beans;
 
   /**
-   * @param schedules registers the schedules of the tasks
+   * @param preparation runs once the tasks are registered, and before the first one begins
    */
   WorkerLifecycle(
       WorkerRuntime runtime,
       TaskBeans tasks,
       IdleWorker idle,
-      Runnable schedules,
-      Initializer initializer,
-      StartRehearsal rehearsal,
+      Runnable preparation,
       @Nullable Path readyFile) {
-    this.rehearsal = rehearsal;
+
     this.runtime = runtime;
     this.tasks = tasks;
     this.idle = idle;
-    this.schedules = schedules;
-    this.initializer = initializer;
+    this.preparation = preparation;
     this.readyFile =
         readyFile == null
             ? null
@@ -76,9 +70,7 @@ final class WorkerLifecycle
           "this worker knows no task: annotate a public method of the pool's classes with @Task(\"name\")",
           null);
     }
-    schedules.run();
-    initializer.run();
-    rehearsal.run();
+    preparation.run();
     if (hasTasks) {
       runtime.start();
     } else {

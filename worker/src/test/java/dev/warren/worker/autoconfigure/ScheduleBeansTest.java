@@ -153,7 +153,7 @@ class ScheduleBeansTest {
     try (var context = new AnnotationConfigApplicationContext(Ambiguous.class)) {
       TaskRegistry registry = new TaskRegistry(new WireFormat(1 << 20));
       new TaskBeans(context, registry).register();
-      ScheduleBeans beans = new ScheduleBeans(context, environment, new BuildTime(null), JSON);
+      ScheduleBeans beans = new ScheduleBeans(context, environment, null, JSON);
       DeclaredSchedules all = beans.find();
 
       beans.requireFit(
@@ -187,7 +187,7 @@ class ScheduleBeansTest {
 
   private DeclaredSchedules find(Class<?> bean) {
     try (var context = new AnnotationConfigApplicationContext(bean)) {
-      return new ScheduleBeans(context, environment, new BuildTime(null), JSON).find();
+      return new ScheduleBeans(context, environment, null, JSON).find();
     }
   }
 }

@@ -493,8 +493,7 @@ class StoringProxiesTest {
       beans.register(StoredMethodsAutoConfiguration.class, bean);
       beans.refresh();
       new TaskBeans(beans, registry).register();
-      return new ScheduleBeans(beans, beans.getEnvironment(), new BuildTime(null), WIRE.mapper())
-          .find();
+      return new ScheduleBeans(beans, beans.getEnvironment(), null, WIRE.mapper()).find();
     }
   }
 }
