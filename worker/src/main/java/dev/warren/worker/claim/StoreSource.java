@@ -135,7 +135,7 @@ public final class StoreSource implements Claimer {
     boolean sharesSlots = calls.stream().anyMatch(call -> registry.slotsOf(call) > 1);
     Map<Boolean, Set<String>> atOnce =
         calls.stream()
-            .filter(call -> !sharesSlots && !registry.hasQuota(call))
+            .filter(call -> !sharesSlots && registry.quota(call) == null)
             .map(TaskMessage::task)
             .collect(Collectors.partitioningBy(registry::isDurable, Collectors.toSet()));
     return new Names(

@@ -334,28 +334,9 @@ public final class TaskRegistry {
     return called.equals(task.task()) || ChunkMessage.isItemized(task) ? its : its.withoutRetries();
   }
 
-  /** Returns whether a task has a limit on its concurrency or rate in this worker. */
-  public boolean hasQuota(TaskMessage task) {
-    return rules(task).quota() != null;
-  }
-
-  /**
-   * Reserves a place for a task within the limits of its name. After a successful call, the caller
-   * must call {@link #releasePermit} once, whether or not the task has run.
-   *
-   * @return null if the place is reserved; otherwise the wait before the next attempt
-   */
-  public @Nullable Duration acquirePermit(TaskMessage task) {
-    TaskRateLimit quota = rules(task).quota();
-    return quota == null ? null : quota.begin();
-  }
-
-  /** Releases the place of a task that has ended or does not run. */
-  public void releasePermit(TaskMessage task) {
-    TaskRateLimit quota = rules(task).quota();
-    if (quota != null) {
-      quota.end();
-    }
+  /** Returns the limits on a task's concurrency and rate in this worker; null if it has none. */
+  public @Nullable TaskRateLimit quota(TaskMessage task) {
+    return rules(task).quota();
   }
 
   /** Returns the format of values. */

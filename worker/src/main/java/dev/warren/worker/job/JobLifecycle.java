@@ -250,8 +250,8 @@ public final class JobLifecycle {
       settle(job, task, Outcome.expired(), null);
       return;
     }
-    boolean runsCode = registry.apart(task) == null;
-    Duration wait = runsCode ? registry.acquirePermit(task) : null;
+    TaskRateLimit quota = registry.apart(task) == null ? registry.quota(task) : null;
+    Duration wait = quota == null ? null : quota.begin();
     if (wait != null) {
       defer(job, task, TaskRateLimit.spread(wait));
       return;
@@ -259,8 +259,8 @@ public final class JobLifecycle {
     try {
       claim(job, task, false);
     } finally {
-      if (runsCode) {
-        registry.releasePermit(task);
+      if (quota != null) {
+        quota.end();
       }
     }
   }

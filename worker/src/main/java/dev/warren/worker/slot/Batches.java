@@ -341,7 +341,7 @@ public final class Batches {
     TaskMessage task = next.calls.get(0).task;
     // Calls for other batches hold permits, too, and maxConcurrent may be as low as the size.
     int max =
-        registry.hasQuota(task)
+        registry.quota(task) != null
             ? Objects.requireNonNull(registry.batchRules(task.task())).size()
             : FEW_CALLS;
     return parked.size() < max ? task.task() : null;
