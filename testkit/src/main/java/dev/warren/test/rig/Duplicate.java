@@ -1,6 +1,5 @@
 package dev.warren.test.rig;
 
-import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.Turn;
@@ -74,8 +73,7 @@ final class Duplicate extends OwnedJob {
     if (!StoreRuns.isStored(call) || Life.of(call.headers()) == null) {
       return null;
     }
-    StoreRuns runs =
-        new StoreRuns(lifecycle.slots().registry(), lifecycle.properties(), WarrenTelemetry.NONE);
+    StoreRuns runs = lifecycle.storeRuns();
     return runs.open(call, UUID.randomUUID(), request -> new Released(), () -> {})
         .claimingLater(
             () -> runs.claim(call, Ticket.of(call.headers(), 0), 0, Instant.EPOCH, null));
@@ -96,11 +94,6 @@ final class Duplicate extends OwnedJob {
 
   @Override
   public void retry(TaskMessage call, TaskMessage next, TaskReport why) {
-    forget();
-  }
-
-  @Override
-  public void defer(TaskMessage call, Duration wait) {
     forget();
   }
 

@@ -14,6 +14,7 @@ import dev.warren.wire.step.StepAnswer.Released;
 import dev.warren.wire.step.StepRequest.RunClaim;
 import dev.warren.worker.execute.TaskRateLimit;
 import dev.warren.worker.job.OwnedJob;
+import dev.warren.worker.job.StoreRuns;
 import dev.warren.worker.job.Suspects;
 import dev.warren.worker.job.TaskReport;
 import dev.warren.worker.step.StepRun;
@@ -118,11 +119,10 @@ final class ClaimedJob extends OwnedJob {
   @Override
   public StepRun openRun(TaskMessage call) {
     int losses = call.lostAttempts();
-    return source
-        .runs
-        .open(call, facts.run(), this::ask, () -> forgiven = losses)
+    StoreRuns runs = lifecycle.storeRuns();
+    return runs.open(call, facts.run(), this::ask, () -> forgiven = losses)
         .beginningIf(claim::isOwned)
-        .claimingFirst(source.runs.claim(call, facts.ticket(), losses, now(), null));
+        .claimingFirst(runs.claim(call, facts.ticket(), losses, now(), null));
   }
 
   /** Code that returns after its interrupt may have left work undone, so nothing of it counts. */
@@ -195,11 +195,6 @@ final class ClaimedJob extends OwnedJob {
   public void handOver(
       TaskMessage call, Map<String, Object> headers, TaskReport waits, Consumer<String> refused) {
     throw new IllegalStateException("the store has this task already");
-  }
-
-  @Override
-  public void defer(TaskMessage call, Duration wait) {
-    giveBack(GiveBack.after(wait));
   }
 
   @Override

@@ -3,13 +3,11 @@ package dev.warren.worker.claim;
 import dev.warren.client.stored.StepClient;
 import dev.warren.concurrent.SerialScheduler;
 import dev.warren.memory.LocalTransport;
-import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Claimer;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.job.JobLifecycle;
 import dev.warren.worker.job.Source;
-import dev.warren.worker.job.StoreRuns;
 import dev.warren.worker.job.WorkerQueues;
 import dev.warren.worker.local.MemoryHub;
 import dev.warren.worker.local.MemorySource;
@@ -45,16 +43,15 @@ public final class EmbeddedSource implements Source {
       WireFormat wire,
       JobLifecycle lifecycle,
       WorkerQueues queues,
-      WarrenTelemetry spans,
       SerialScheduler upkeep) {
     this.transport = transport;
     this.lifecycle = lifecycle;
     this.queues = queues;
     this.upkeep = upkeep;
     this.direct = new MemorySource((MemoryHub) transport.workers(), lifecycle, true);
-    StoreRuns runs = new StoreRuns(lifecycle.slots().registry(), lifecycle.properties(), spans);
+
     StepClient engine = new StepClient(transport, wire, lifecycle.slots().timer());
-    this.stored = new StoreSource(transport.claimers(), lifecycle, queues, runs, engine, direct);
+    this.stored = new StoreSource(transport.claimers(), lifecycle, queues, engine, direct);
     this.claimer = stored;
     if (lifecycle.properties().celery().delayedDelivery() != null) {
       log.warn(

@@ -10,7 +10,6 @@ import dev.warren.wire.step.GiveBack;
 import dev.warren.worker.ConsumedQueue;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.job.JobLifecycle;
-import dev.warren.worker.job.StoreRuns;
 import dev.warren.worker.job.UnwrittenBytes;
 import dev.warren.worker.job.WorkerQueues;
 import dev.warren.worker.local.MemorySource;
@@ -58,7 +57,7 @@ public final class StoreSource implements Claimer {
 
   final JobLifecycle lifecycle;
   final WorkerQueues queues;
-  final StoreRuns runs;
+
   final StepClient engine;
   final MemorySource direct;
   final UnwrittenBytes unwritten = new UnwrittenBytes();
@@ -81,13 +80,12 @@ public final class StoreSource implements Claimer {
       Claimers engines,
       JobLifecycle lifecycle,
       WorkerQueues queues,
-      StoreRuns runs,
       StepClient engine,
       MemorySource direct) {
     this.engines = engines;
     this.lifecycle = lifecycle;
     this.queues = queues;
-    this.runs = runs;
+
     this.engine = engine;
     this.direct = direct;
   }

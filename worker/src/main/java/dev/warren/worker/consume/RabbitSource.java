@@ -6,7 +6,6 @@ import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.delay.DelayMover;
 import dev.warren.rabbit.publish.DelayQueues;
-import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.transport.QueueCounts;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.ConsumedQueue;
@@ -18,7 +17,6 @@ import dev.warren.worker.delivery.WaitingDeliveries;
 import dev.warren.worker.job.HeldTask;
 import dev.warren.worker.job.JobLifecycle;
 import dev.warren.worker.job.Source;
-import dev.warren.worker.job.StoreRuns;
 import dev.warren.worker.job.WorkerQueues;
 import dev.warren.worker.settle.Chords;
 import dev.warren.worker.settle.Continuations;
@@ -79,7 +77,6 @@ public final class RabbitSource implements Source {
       WireFormat wire,
       JobLifecycle lifecycle,
       WorkerQueues queues,
-      WarrenTelemetry spans,
       SerialScheduler upkeep) {
     this.broker = broker;
     this.lifecycle = lifecycle;
@@ -100,7 +97,7 @@ public final class RabbitSource implements Source {
             replies,
             Set.copyOf(names),
             shared,
-            spans,
+            lifecycle.storeRuns().spans(),
             timer,
             properties.celery().inheritPriority());
     Settlement settlement =
@@ -109,10 +106,7 @@ public final class RabbitSource implements Source {
         new LostAttempts(lifecycle.suspects(), republisher, broker, renewals::recordStart);
     losses.exempt(slots.registry()::isDurable);
     this.claims =
-        new TaskClaims(
-            new StoreRuns(slots.registry(), properties, spans),
-            new StepClient(broker, wire, timer),
-            broker.clock());
+        new TaskClaims(lifecycle.storeRuns(), new StepClient(broker, wire, timer), broker.clock());
     Chords chords = new Chords(broker, wire, settlement, republisher, replies);
     this.waiting =
         new WaitingDeliveries(

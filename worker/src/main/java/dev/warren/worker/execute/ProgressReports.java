@@ -1,7 +1,9 @@
 package dev.warren.worker.execute;
 
 import dev.warren.Progress;
+import dev.warren.concurrent.Threads;
 import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -39,16 +41,24 @@ public final class ProgressReports implements Consumer<Progress>, AutoCloseable 
 
   /** Runs an action once after a pause, on a thread that must not be blocked. */
   @FunctionalInterface
-  public interface Alarm {
+  interface Alarm {
     /** May throw if the alarm is shut down. */
     void after(Duration pause, Runnable action);
+  }
+
+  /** Creates reports whose pauses end on a timer. */
+  public ProgressReports(Consumer<Progress> send, ScheduledExecutorService timer) {
+    this(
+        send,
+        System::nanoTime,
+        (pause, action) -> Threads.later(timer, pause.toMillis() + 1, action));
   }
 
   /**
    * @param send sends one report; must not block
    * @param nanos a clock that only goes forward, in nanoseconds
    */
-  public ProgressReports(Consumer<Progress> send, LongSupplier nanos, Alarm alarm) {
+  ProgressReports(Consumer<Progress> send, LongSupplier nanos, Alarm alarm) {
     this.send = send;
     this.nanos = nanos;
     this.alarm = alarm;

@@ -1,6 +1,5 @@
 package dev.warren.worker.job;
 
-import dev.warren.concurrent.Threads;
 import dev.warren.logging.OncePerMinute;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.transport.DeadLetter;
@@ -78,6 +77,7 @@ public final class JobLifecycle {
   private final MaxTasks maxTasks;
   private final Clock clock;
   private final StallSigns signs;
+  private final StoreRuns storeRuns;
   private final RunningTasks running = new RunningTasks();
   private final UnsettledJobs unsettled = new UnsettledJobs();
   private final ClosedLimits closedLimits;
@@ -110,6 +110,7 @@ public final class JobLifecycle {
     this.signs = new StallSigns(clock);
     this.closedLimits = new ClosedLimits(clock);
     this.suspects = new Suspects(properties);
+    this.storeRuns = new StoreRuns(registry, properties.name(), suspects.maxLosses(), spans);
   }
 
   /** Takes a job through its life, in the calling slot. Never throws. */
@@ -313,7 +314,9 @@ public final class JobLifecycle {
         job.report(task, new TaskReport(TaskStatus.STARTED, null, null, startedAt));
       }
       events.started(job.queue(), task, job.waited(startedAt));
-      ProgressReports progress = progressOf(job, task, startedAt);
+      ProgressReports progress =
+          new ProgressReports(
+              reached -> job.report(task, TaskReport.progress(reached, startedAt)), slots.timer());
       RunningTasks.Run run =
           new RunningTasks.Run(
               job,
@@ -348,13 +351,6 @@ public final class JobLifecycle {
         run.end(outcome);
       }
     }
-  }
-
-  private ProgressReports progressOf(Job job, TaskMessage task, Instant startedAt) {
-    return new ProgressReports(
-        reached -> job.report(task, TaskReport.progress(reached, startedAt)),
-        System::nanoTime,
-        (pause, action) -> Threads.later(slots.timer(), pause.toMillis() + 1, action));
   }
 
   private Batches.Arrival arrival(Job job) {
@@ -610,6 +606,10 @@ public final class JobLifecycle {
 
   public Suspects suspects() {
     return suspects;
+  }
+
+  public StoreRuns storeRuns() {
+    return storeRuns;
   }
 
   public RunningTasks running() {

@@ -1,8 +1,10 @@
 package dev.warren.worker.job;
 
+import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.wire.step.GiveBack;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -26,6 +28,11 @@ public abstract class OwnedJob implements Job, HeldTask {
 
   protected final WireFormat wire() {
     return lifecycle.slots().registry().wire();
+  }
+
+  @Override
+  public final void defer(TaskMessage task, Duration wait) {
+    giveBack(GiveBack.after(wait));
   }
 
   @Override

@@ -12,7 +12,6 @@ import dev.warren.wire.step.StepAnswer.Silent;
 import dev.warren.wire.step.StepAnswer.Unfit;
 import dev.warren.wire.step.StepRequest;
 import dev.warren.wire.step.Ticket;
-import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.step.StepRun;
 import java.time.Instant;
@@ -24,10 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Makes what the runs of stored tasks say to their store. Thread-safe. */
 public record StoreRuns(
     TaskRegistry registry, String worker, int maxLosses, WarrenTelemetry spans) {
-
-  public StoreRuns(TaskRegistry registry, WorkerProperties properties, WarrenTelemetry spans) {
-    this(registry, properties.name(), new Suspects(properties).maxLosses(), spans);
-  }
 
   static boolean repliesToStore(TaskMessage task) {
     return task.replyTo() != null && task.replyTo().startsWith(WireFormat.STORE_REPLIES);

@@ -1,7 +1,6 @@
 package dev.warren.worker.local;
 
 import dev.warren.Progress;
-import dev.warren.concurrent.Threads;
 import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskIds;
@@ -93,11 +92,7 @@ final class CallRun {
             whenOver.accept(end(outcome));
           }
         };
-    try (ProgressReports progress =
-        new ProgressReports(
-            this::progressed,
-            System::nanoTime,
-            (pause, action) -> Threads.later(slots.timer(), pause.toMillis() + 1, action))) {
+    try (ProgressReports progress = new ProgressReports(this::progressed, slots.timer())) {
       Slots.Listener listener =
           new Slots.Listener(
               progress,

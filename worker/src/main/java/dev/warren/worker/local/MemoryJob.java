@@ -176,11 +176,6 @@ final class MemoryJob extends OwnedJob {
   }
 
   @Override
-  public void defer(TaskMessage task, Duration wait) {
-    delay(entry, wait);
-  }
-
-  @Override
   public void deferUnknown(TaskMessage task, Instant since, Duration wait, TaskError why) {
     delay(
         new TaskQueue.Entry(entry.queue(), entry.task(), entry.bytes(), since, entry.dueNanos()),

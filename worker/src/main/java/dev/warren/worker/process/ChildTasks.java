@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -127,10 +126,7 @@ public final class ChildTasks {
     Outcome outcome;
     WarrenTelemetry.Scope trace = telemetry.resume(task);
     try (ProgressReports reports =
-        new ProgressReports(
-            progress -> line.say(TaskFrames.progress(progress)),
-            System::nanoTime,
-            (pause, action) -> timer.schedule(action, pause.toNanos(), TimeUnit.NANOSECONDS))) {
+        new ProgressReports(progress -> line.say(TaskFrames.progress(progress)), timer)) {
       outcome =
           isDurable
               ? StepLine.during(

@@ -4,7 +4,6 @@ import dev.warren.concurrent.SerialScheduler;
 import dev.warren.control.RabbitControlBus;
 import dev.warren.memory.LocalTransport;
 import dev.warren.rabbit.Broker;
-import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.transport.ControlBus;
 import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
@@ -24,8 +23,7 @@ import dev.warren.worker.slot.Revocations;
 record Wiring(ControlBus bus, Revocations revocations, SourceFactory sources) {
 
   interface SourceFactory {
-    Source create(
-        JobLifecycle lifecycle, WorkerQueues queues, WarrenTelemetry spans, SerialScheduler upkeep);
+    Source create(JobLifecycle lifecycle, WorkerQueues queues, SerialScheduler upkeep);
   }
 
   static Wiring of(Transport transport, WireFormat wire) {
@@ -33,14 +31,12 @@ record Wiring(ControlBus bus, Revocations revocations, SourceFactory sources) {
       return new Wiring(
           new RabbitControlBus(broker, wire),
           new Revocations(),
-          (lifecycle, queues, spans, upkeep) ->
-              new RabbitSource(broker, wire, lifecycle, queues, spans, upkeep));
+          (lifecycle, queues, upkeep) -> new RabbitSource(broker, wire, lifecycle, queues, upkeep));
     }
     LocalTransport memory = (LocalTransport) transport;
     return new Wiring(
         memory.openBus(),
         ((MemoryHub) memory.workers()).revocations(),
-        (lifecycle, queues, spans, upkeep) ->
-            new EmbeddedSource(memory, wire, lifecycle, queues, spans, upkeep));
+        (lifecycle, queues, upkeep) -> new EmbeddedSource(memory, wire, lifecycle, queues, upkeep));
   }
 }

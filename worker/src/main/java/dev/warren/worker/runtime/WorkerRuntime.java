@@ -122,9 +122,11 @@ public final class WorkerRuntime {
             properties,
             timer,
             transport.clock());
-    WarrenTelemetry onNode = spans.on(transport::node);
-    this.lifecycle = new JobLifecycle(slots, properties, taskEvents, onNode, this::takeNoMore);
-    this.source = wiring.sources().create(lifecycle, queues, onNode, upkeep);
+
+    this.lifecycle =
+        new JobLifecycle(
+            slots, properties, taskEvents, spans.on(transport::node), this::takeNoMore);
+    this.source = wiring.sources().create(lifecycle, queues, upkeep);
     this.spare = new SpareSlots(slots.threads(), LENDING_GRACE, queues::served, source::resize);
     this.health = new WorkerHealth(transport, slots, source, timer);
     this.sweeper = new BlobSweeper(transport, sharedWire, lifecycle.signs().jobs());

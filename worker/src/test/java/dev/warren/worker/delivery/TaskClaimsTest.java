@@ -16,7 +16,6 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.Ticket;
-import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.job.StoreRuns;
@@ -47,7 +46,7 @@ class TaskClaimsTest {
   private final StepClient engine = mock();
   private final TaskClaims runs =
       new TaskClaims(
-          new StoreRuns(new TaskRegistry(wire), WorkerProperties.defaults(), WarrenTelemetry.NONE),
+          new StoreRuns(new TaskRegistry(wire), "worker", 3, WarrenTelemetry.NONE),
           engine,
           Clock.systemUTC());
 
