@@ -111,7 +111,7 @@ public final class RabbitSource implements Source {
     this.waiting =
         new WaitingDeliveries(
             new WaitingDeliveries.Parts(
-                lifecycle, settlement, losses, claims, chords, prefetching::ran),
+                lifecycle, settlement, republisher, losses, claims, chords, prefetching::ran),
             queues.all(),
             wire);
     this.throttle = new RedeliveryThrottle(broker, waiting);

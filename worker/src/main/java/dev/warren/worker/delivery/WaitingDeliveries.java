@@ -11,6 +11,7 @@ import dev.warren.worker.settle.Chords;
 import dev.warren.worker.settle.ContinuationPublisher;
 import dev.warren.worker.settle.Delivery;
 import dev.warren.worker.settle.DeliveryHistory;
+import dev.warren.worker.settle.Republisher;
 import dev.warren.worker.settle.Settlement;
 import dev.warren.worker.slot.SlotThreads;
 import java.time.Duration;
@@ -41,6 +42,7 @@ public final class WaitingDeliveries {
   private final FairQueue waiting;
   private final LostAttempts lostAttempts;
   private final Settlement settlement;
+  private final Republisher republisher;
   private final WireFormat wire;
   private final Set<String> withRedeliveries = ConcurrentHashMap.newKeySet();
   private final Parts parts;
@@ -55,6 +57,7 @@ public final class WaitingDeliveries {
   public record Parts(
       JobLifecycle lifecycle,
       Settlement settlement,
+      Republisher republisher,
       LostAttempts lostAttempts,
       TaskClaims claims,
       Chords chords,
@@ -67,6 +70,7 @@ public final class WaitingDeliveries {
     this.waiting = new FairQueue(queues, parts.lifecycle.suspects());
     this.lostAttempts = parts.lostAttempts;
     this.settlement = parts.settlement;
+    this.republisher = parts.republisher;
     this.earlierRuns = new EarlierRuns(parts.lifecycle.running());
     parts.lifecycle.suspects().onRoom(() -> reconsider(1));
   }
@@ -83,7 +87,7 @@ public final class WaitingDeliveries {
 
   /** Requeues the tasks of a queue that no slot has begun, and those that still arrive. */
   public void requeueWaitingOf(String queue) {
-    waiting.close(queue).forEach(settlement::requeue);
+    waiting.close(queue).forEach(republisher::requeue);
   }
 
   /** Begins tasks of a queue again. */
@@ -128,7 +132,7 @@ public final class WaitingDeliveries {
 
   private void enqueue(Delivery delivery) {
     if (stopping || !waiting.add(delivery)) {
-      settlement.requeue(delivery); // the delivery was on its way when its consumer was cancelled
+      republisher.requeue(delivery); // the delivery was on its way when its consumer was cancelled
     } else {
       threads.execute(this::takeNext);
     }
@@ -219,7 +223,7 @@ public final class WaitingDeliveries {
           held.taskId());
       held.ack();
     } else {
-      settlement.requeueLater(held); // the pause lets the store read that run's reply
+      republisher.requeueLater(held); // the pause lets the store read that run's reply
     }
   }
 
@@ -247,7 +251,7 @@ public final class WaitingDeliveries {
         .filter(delivery -> delivery.isHeldFor(MAX_PASSED_OVER))
         .limit(idle())
         .filter(waiting::remove)
-        .forEach(settlement::requeue);
+        .forEach(republisher::requeue);
   }
 
   /** The number of slots that could begin a task at once. */
@@ -264,7 +268,7 @@ public final class WaitingDeliveries {
     waiting.heldFor(longest).stream()
         .filter(Delivery::leavesNoRoom)
         .filter(waiting::remove)
-        .forEach(settlement::requeue);
+        .forEach(republisher::requeue);
   }
 
   /**
@@ -286,7 +290,7 @@ public final class WaitingDeliveries {
 
   private void offer(Delivery delivery) {
     var _ =
-        settlement
+        republisher
             .offer(delivery)
             .thenAccept(isTaken -> {
               if (!isTaken) {
@@ -303,7 +307,7 @@ public final class WaitingDeliveries {
   public int requeueWaiting() {
     stopping = true;
     List<Delivery> notBegun = waiting.drain();
-    notBegun.forEach(settlement::requeue);
+    notBegun.forEach(republisher::requeue);
     return notBegun.size();
   }
 }

@@ -91,7 +91,7 @@ public final class Republisher {
    *
    * @return completes with whether the task is requeued, so that this worker no longer holds it
    */
-  CompletableFuture<Boolean> offer(Delivery delivery) {
+  public CompletableFuture<Boolean> offer(Delivery delivery) {
     if (!delivery.isOpen()) {
       delivery.abandon();
       return CompletableFuture.completedFuture(true);

@@ -216,21 +216,6 @@ public final class Settlement {
     }
   }
 
-  /** Requeues a task that has not begun, ahead of new ones. */
-  public void requeue(Delivery delivery) {
-    republisher.requeue(delivery);
-  }
-
-  /** As {@link #requeue}, after a short pause. */
-  public void requeueLater(Delivery delivery) {
-    republisher.requeueLater(delivery);
-  }
-
-  /** Offers a task that waits for a slot to other workers, see {@link Republisher#offer}. */
-  public CompletableFuture<Boolean> offer(Delivery delivery) {
-    return republisher.offer(delivery);
-  }
-
   /**
    * Forwards a task to another queue, which was full. A task that has waited for too long is
    * dead-lettered, and its caller gets a failure.

@@ -210,7 +210,7 @@ public final class Batches {
 
   private void run(Open batch) {
     List<Call> again;
-    try (SlotNumbers.Held held = slots.take(slotsOf(batch), () -> isUnwanted(batch))) {
+    try (SlotNumbers.Held held = slots.numbers.take(slotsOf(batch), () -> isUnwanted(batch))) {
       List<Call> calls = taken(batch);
       Instant now = clock.instant();
       calls.forEach(call -> call.expireAt(now));

@@ -168,6 +168,7 @@ final class SlotNumbers {
     return spare;
   }
 
+  /** Sets how many of the slots stand in for blocked ones. Call it before their number changes. */
   synchronized void setSpare(int count) {
     spare = count;
   }

@@ -3,14 +3,12 @@ package dev.warren.worker.slot;
 import dev.warren.concurrent.DeferredInterrupts;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +25,11 @@ public final class SlotThreads {
 
   private static final Logger log = LoggerFactory.getLogger(SlotThreads.class);
 
+  /** Which slots the running tasks have. */
+  final SlotNumbers numbers;
+
   private final ExecutorService threads;
-  private final SlotNumbers numbers;
+
   private volatile Runnable onFree = () -> {}; // set once
 
   // All are written under this lock.
@@ -146,25 +147,6 @@ public final class SlotThreads {
   void resize(int count) {
     numbers.resize(count);
     change(() -> slots = count);
-  }
-
-  /** As {@link SlotNumbers#take}, for the task that the calling slot runs next. */
-  SlotNumbers.Held take(int wanted, BooleanSupplier isRevoked) throws InterruptedException {
-    return numbers.take(wanted, isRevoked);
-  }
-
-  /** As {@link SlotNumbers#countBlocked}. */
-  public int countBlocked(Collection<String> queues, Duration age) {
-    return numbers.countBlocked(queues, age);
-  }
-
-  /** Sets how many of the slots stand in for blocked ones. Call it before their number changes. */
-  public void setSpare(int count) {
-    numbers.setSpare(count);
-  }
-
-  int spare() {
-    return numbers.spare();
   }
 
   /** As {@link SlotNumbers#regular}. */

@@ -124,7 +124,7 @@ public final class Slots {
    */
   public synchronized int resize(int more) {
     long count = (long) threads.count() + more;
-    if (count < 1 || count - threads.spare() > WorkerProperties.MAX_SLOTS) {
+    if (count < 1 || count - threads.numbers.spare() > WorkerProperties.MAX_SLOTS) {
       throw new IllegalArgumentException(
           "this worker can have 1 to %d slots; it has %d"
               .formatted(WorkerProperties.MAX_SLOTS, threads.count()));
@@ -136,7 +136,7 @@ public final class Slots {
 
   /** Runs work with so many slots. Returns false if the worker stops before it has them. */
   public boolean hold(int count, BooleanSupplier isRevoked, Runnable work) {
-    try (SlotNumbers.Held held = threads.take(count, isRevoked)) {
+    try (SlotNumbers.Held held = threads.numbers.take(count, isRevoked)) {
       holding.set(held);
       work.run();
       return true;

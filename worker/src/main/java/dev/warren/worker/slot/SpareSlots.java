@@ -18,7 +18,7 @@ public final class SpareSlots {
 
   private static final Logger log = LoggerFactory.getLogger(SpareSlots.class);
 
-  private final SlotThreads threads;
+  private final SlotNumbers numbers;
   private final Duration grace;
   private final Supplier<Collection<String>> queues;
   private final IntConsumer resizeBy;
@@ -36,23 +36,23 @@ public final class SpareSlots {
       Duration grace,
       Supplier<Collection<String>> queues,
       IntConsumer resizeBy) {
-    this.threads = threads;
+    this.numbers = threads.numbers;
     this.grace = grace;
     this.queues = queues;
     this.resizeBy = resizeBy;
   }
 
   public void update() {
-    blocked = threads.countBlocked(queues.get(), spare == 0 ? grace : Duration.ZERO);
-    int wanted = Math.min(blocked, Math.max(FEW_SPARE, threads.regular()));
+    blocked = numbers.countBlocked(queues.get(), spare == 0 ? grace : Duration.ZERO);
+    int wanted = Math.min(blocked, Math.max(FEW_SPARE, numbers.regular()));
     try {
       if (wanted != spare) {
-        threads.setSpare(wanted);
+        numbers.setSpare(wanted);
         resizeBy.accept(wanted - spare);
         spare = wanted;
       }
     } catch (IllegalArgumentException outOfRange) {
-      threads.setSpare(spare);
+      numbers.setSpare(spare);
     }
     if (blocked > spare && warnings.tryAcquire("spare")) {
       log.warn(

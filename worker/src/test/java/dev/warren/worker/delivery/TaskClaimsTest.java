@@ -149,7 +149,7 @@ class TaskClaimsTest {
     Delivery delivery = mock();
     when(delivery.isOpen()).thenReturn(staysOpen);
     WaitingDeliveries.Parts parts =
-        new WaitingDeliveries.Parts(mock(), mock(), mock(), runs, mock(), nanos -> {});
+        new WaitingDeliveries.Parts(mock(), mock(), mock(), mock(), runs, mock(), nanos -> {});
     DeliveredJob job = new DeliveredJob(delivery, stored(), parts, mock());
 
     assertThat(job.granted(mock(RETURNS_MOCKS))).isEqualTo(staysOpen);
@@ -166,7 +166,8 @@ class TaskClaimsTest {
     Settlement settlement =
         new Settlement(mock(), wire, mock(), mock(), mock(), mock(RETURNS_MOCKS));
     WaitingDeliveries.Parts parts =
-        new WaitingDeliveries.Parts(mock(), settlement, mock(), claims, mock(), nanos -> {});
+        new WaitingDeliveries.Parts(
+            mock(), settlement, mock(), mock(), claims, mock(), nanos -> {});
 
     new DeliveredJob(delivery, task, parts, mock())
         .complete(task, new TaskReport(TaskStatus.REVOKED, null, Outcome.expired().error(), null));

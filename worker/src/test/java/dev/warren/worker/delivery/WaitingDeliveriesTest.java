@@ -22,6 +22,7 @@ import dev.warren.worker.job.RunningTasks;
 import dev.warren.worker.job.Suspects;
 import dev.warren.worker.settle.ContinuationPublisher;
 import dev.warren.worker.settle.Delivery;
+import dev.warren.worker.settle.Republisher;
 import dev.warren.worker.settle.Settlement;
 import dev.warren.worker.settle.TestDeliveries;
 import dev.warren.worker.slot.SlotThreads;
@@ -56,6 +57,7 @@ class WaitingDeliveriesTest {
   private final JobLifecycle lifecycle = mock(RETURNS_DEEP_STUBS);
   private final LostAttempts lostAttempts = mock();
   private final Settlement settlement = mock();
+  private final Republisher republisher = mock();
   private final WaitingDeliveries waiting;
 
   WaitingDeliveriesTest() {
@@ -65,7 +67,7 @@ class WaitingDeliveriesTest {
     waiting =
         new WaitingDeliveries(
             new WaitingDeliveries.Parts(
-                lifecycle, settlement, lostAttempts, mock(), mock(), nanos -> {}),
+                lifecycle, settlement, republisher, lostAttempts, mock(), mock(), nanos -> {}),
             List.of(new ConsumedQueue("q", 1)),
             new WireFormat(10_000));
   }
@@ -181,9 +183,9 @@ class WaitingDeliveriesTest {
     waiting.accept(late);
     end.complete(null);
 
-    verify(settlement).requeue(unbegun);
-    verify(settlement).requeue(late);
-    verify(settlement, never()).requeue(running);
+    verify(republisher).requeue(unbegun);
+    verify(republisher).requeue(late);
+    verify(republisher, never()).requeue(running);
   }
 
   private static Job jobOf(Delivery delivery) {

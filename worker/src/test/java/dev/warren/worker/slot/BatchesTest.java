@@ -31,8 +31,8 @@ class BatchesTest {
     TaskExecutor executor = mock();
     SlotThreads slots = new SlotThreads(2, false);
     Batches batches = new Batches(registry, executor, slots, mock(), Clock.systemUTC());
-    var running = new FutureTask<>(() -> slots.take(1, () -> false));
-    var next = new FutureTask<>(() -> slots.take(1, () -> false));
+    var running = new FutureTask<>(() -> slots.numbers.take(1, () -> false));
+    var next = new FutureTask<>(() -> slots.numbers.take(1, () -> false));
     var call = new FutureTask<>(() -> batches.join(new Batches.Arrival(1, false, null), task));
     try {
       slots.execute(running);
