@@ -1,6 +1,5 @@
 package dev.warren.worker.execute;
 
-import dev.warren.Progress;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
@@ -14,8 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -88,15 +85,10 @@ public final class IsolationRouter implements TaskExecutor {
   }
 
   @Override
-  public Outcome run(
-      TaskMessage task,
-      BooleanSupplier revoked,
-      Consumer<Progress> reports,
-      Consumer<Outcome> stuck,
-      @Nullable ChunkRun chunk) {
+  public Outcome run(TaskMessage task, Controls controls, @Nullable ChunkRun chunk) {
     TaskRules rules = registry.rules(task).or(byDefault);
     TaskExecutor executor = rules.isolation() == Isolation.PROCESS ? processExecutor() : threads;
-    Outcome outcome = executor.run(rules.limiting(task), revoked, reports, stuck, chunk);
+    Outcome outcome = executor.run(rules.limiting(task), controls, chunk);
     if (!(outcome instanceof Outcome.Failed failed && failed.hasTimeLimitError())) {
       return outcome;
     }

@@ -18,6 +18,18 @@ import org.jspecify.annotations.Nullable;
  */
 public interface TaskExecutor extends AutoCloseable {
 
+  /**
+   * What connects a run to its slot.
+   *
+   * @param revoked whether an interrupt came because the task was revoked. A task that ends because
+   *     of that interrupt counts as revoked, not as failed
+   * @param reports receives the task's progress, on any thread, until the task has ended
+   * @param stuck receives the outcome of a task that ignores its interrupt, on any thread, at most
+   *     once. The call of {@code run} still blocks until the task ends, and its return value must
+   *     then be ignored
+   */
+  record Controls(BooleanSupplier revoked, Consumer<Progress> reports, Consumer<Outcome> stuck) {}
+
   /** Where {@link #run} would run the task: in a thread or in a process. */
   default Isolation isolation(TaskMessage task) {
     return Isolation.THREAD;
@@ -26,19 +38,13 @@ public interface TaskExecutor extends AutoCloseable {
   /**
    * Runs one task that was read from the wire, and blocks until its attempt is over. Never throws.
    * An interrupt of the calling thread asks the task to end.
-   *
-   * @param revoked whether an interrupt came because the task was revoked. A task that ends because
-   *     of that interrupt counts as revoked, not as failed
-   * @param reports receives the task's progress, on any thread, until the task has ended
-   * @param stuck receives the outcome of a task that ignores its interrupt, on any thread, at most
-   *     once. The call still blocks until the task ends, and its return value must then be ignored
    */
   default Outcome run(
       TaskMessage task,
       BooleanSupplier revoked,
       Consumer<Progress> reports,
       Consumer<Outcome> stuck) {
-    return run(task, revoked, reports, stuck, null);
+    return run(task, new Controls(revoked, reports, stuck), null);
   }
 
   /**
@@ -47,12 +53,7 @@ public interface TaskExecutor extends AutoCloseable {
    *
    * @param chunk gets the log of the items; null for any other task
    */
-  Outcome run(
-      TaskMessage task,
-      BooleanSupplier revoked,
-      Consumer<Progress> reports,
-      Consumer<Outcome> stuck,
-      @Nullable ChunkRun chunk);
+  Outcome run(TaskMessage task, Controls controls, @Nullable ChunkRun chunk);
 
   /** Makes tasks that end because of an interrupt count as abandoned, not as failed. */
   void stopping();

@@ -97,19 +97,14 @@ public final class ThreadExecutor implements TaskExecutor {
   }
 
   @Override
-  public Outcome run(
-      TaskMessage task,
-      BooleanSupplier revoked,
-      Consumer<Progress> reports,
-      Consumer<Outcome> stuck,
-      @Nullable ChunkRun chunk) {
+  public Outcome run(TaskMessage task, Controls controls, @Nullable ChunkRun chunk) {
     if (chunk == null) {
-      return runLogged(task, null, revoked, reports, stuck);
+      return runLogged(task, null, controls);
     }
     ChunkLog items = LOGS.get();
     chunk.begin(items, task, timer);
     try {
-      return runLogged(task, items, revoked, reports, stuck);
+      return runLogged(task, items, controls);
     } finally {
       chunk.end();
     }
@@ -122,26 +117,22 @@ public final class ThreadExecutor implements TaskExecutor {
    */
   public Outcome runInChild(
       TaskMessage task, Consumer<Progress> reports, @Nullable ChunkLog items) {
-    return runLogged(task, items, () -> false, reports, outcome -> {});
+    return runLogged(task, items, new Controls(() -> false, reports, outcome -> {}));
   }
 
-  private Outcome runLogged(
-      TaskMessage task,
-      @Nullable ChunkLog items,
-      BooleanSupplier revoked,
-      Consumer<Progress> reports,
-      Consumer<Outcome> stuck) {
+  private Outcome runLogged(TaskMessage task, @Nullable ChunkLog items, Controls controls) {
     ChunkItems packed = ChunkItems.in(task);
     if (items != null && packed != null && packed.areCalls()) {
-      return callEach(task, packed, items, call -> call(call, null, revoked, reports, stuck));
+      return callEach(task, packed, items, call -> call(call, null, controls));
     }
     TaskLog log = logs.begin(task);
     if (log == null) {
-      return call(task, items, revoked, reports, stuck);
+      return call(task, items, controls);
     }
     try {
+      Consumer<Outcome> stuck = early -> controls.stuck().accept(logs.with(log, early));
       return logs.with(
-          log, call(task, items, revoked, reports, early -> stuck.accept(logs.with(log, early))));
+          log, call(task, items, new Controls(controls.revoked(), controls.reports(), stuck)));
     } finally {
       logs.end(task, log);
     }
@@ -170,17 +161,13 @@ public final class ThreadExecutor implements TaskExecutor {
         : Outcome.succeeded(results.value());
   }
 
-  private Outcome call(
-      TaskMessage task,
-      @Nullable ChunkLog items,
-      BooleanSupplier revoked,
-      Consumer<Progress> reports,
-      Consumer<Outcome> stuck) {
+  private Outcome call(TaskMessage task, @Nullable ChunkLog items, Controls controls) {
     if (!StepLine.currentMayBegin()) {
       return Outcome.staleClaim();
     }
     ThreadState before = ThreadState.now();
-    TimeLimits limits = TimeLimits.begin(task, timer, stackAt, stuck);
+    BooleanSupplier revoked = controls.revoked();
+    TimeLimits limits = TimeLimits.begin(task, timer, stackAt, controls.stuck());
     RunningTask.Watch watch =
         new RunningTask.Watch(
             () -> stopping || limits.havePassed() || revoked.getAsBoolean(),
@@ -190,7 +177,7 @@ public final class ThreadExecutor implements TaskExecutor {
                     && (isLast ? limits.mayCommit() : limits.hard() == null),
             () -> stopping,
             () -> limits.hard() != null);
-    RunningTask context = new RunningTask(task, reports, watch);
+    RunningTask context = new RunningTask(task, controls.reports(), watch);
     context.callsAt(registry.clock());
     context.logsItemsIn(items);
     CurrentTask.set(context);

@@ -1,6 +1,5 @@
 package dev.warren.worker.process;
 
-import dev.warren.Progress;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.concurrent.TaskWaits;
 import dev.warren.concurrent.Threads;
@@ -148,12 +147,7 @@ public final class ProcessExecutor implements TaskExecutor {
 
   @Override
   @SuppressWarnings("try") // the wait is only closed
-  public Outcome run(
-      TaskMessage task,
-      BooleanSupplier revoked,
-      Consumer<Progress> reports,
-      Consumer<Outcome> stuck,
-      @Nullable ChunkRun chunk) {
+  public Outcome run(TaskMessage task, Controls controls, @Nullable ChunkRun chunk) {
     if (!registry.knows(task)) {
       return registry.unknown(task);
     }
@@ -166,7 +160,7 @@ public final class ProcessExecutor implements TaskExecutor {
     } catch (EncodingException e) { // a chord's callback nests the results deeper
       return Outcome.failedAs("ArgumentsNotEncodable", String.valueOf(e.getMessage()));
     } catch (InterruptedException e) {
-      return revoked.getAsBoolean() ? Outcome.revoked() : Outcome.abandoned();
+      return controls.revoked().getAsBoolean() ? Outcome.revoked() : Outcome.abandoned();
     } catch (ChildStartException e) {
       return withoutChild(String.valueOf(e.getMessage()));
     }
@@ -174,9 +168,7 @@ public final class ProcessExecutor implements TaskExecutor {
       if (chunk != null) {
         chunk.begin(child.chunks(), task, limits);
       }
-      return StepLine.currentMayBegin()
-          ? run(child, task, run, revoked, reports)
-          : Outcome.staleClaim();
+      return StepLine.currentMayBegin() ? run(child, task, run, controls) : Outcome.staleClaim();
     } finally {
       if (chunk != null) {
         chunk.end();
@@ -186,20 +178,15 @@ public final class ProcessExecutor implements TaskExecutor {
   }
 
   @SuppressWarnings("try") // the wait is only closed
-  private Outcome run(
-      Child child,
-      TaskMessage task,
-      Frame run,
-      BooleanSupplier revoked,
-      Consumer<Progress> reports) {
-    ChildAttempt attempt = child.begin(reports);
+  private Outcome run(Child child, TaskMessage task, Frame run, Controls controls) {
+    ChildAttempt attempt = child.begin(controls.reports());
 
     Run running = new Run(child, attempt, task);
     runs.put(Thread.currentThread(), running);
     try (TaskWaits.Wait waiting = TaskWaits.awaiting(() -> attempt.awaitedQueues)) {
       return frames.outcome(task, child.run(run, attempt));
     } catch (InterruptedException e) {
-      return interrupted(child, task, attempt, revoked);
+      return interrupted(child, task, attempt, controls.revoked());
     } catch (ChildLostException e) {
       Duration exceeded = running.passed();
       return exceeded == null

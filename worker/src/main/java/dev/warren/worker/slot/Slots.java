@@ -206,7 +206,8 @@ public final class Slots {
             revoked ->
                 batches.gathers(task)
                     ? batches.join(listener.arrival.get(), task)
-                    : executor.run(task, revoked, listener.progress, stuck, chunk));
+                    : executor.run(
+                        task, new TaskExecutor.Controls(revoked, listener.progress, stuck), chunk));
     if (outcome instanceof Outcome.Replaced) {
       registry.keepApart(ChunkMessage.called(task));
     }

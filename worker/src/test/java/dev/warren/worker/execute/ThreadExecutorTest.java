@@ -305,7 +305,10 @@ class ThreadExecutorTest {
     TaskMessage chunk = message("celery.map", mapOf("positive", 4, 5, -1, 6)).wantingPartial();
     ChunkRun run = new ChunkRun(registry.wire(), cut -> {});
 
-    Outcome outcome = run.outcome(executor.run(chunk, () -> false, reports::add, stuck -> {}, run));
+    Outcome outcome =
+        run.outcome(
+            executor.run(
+                chunk, new TaskExecutor.Controls(() -> false, reports::add, stuck -> {}), run));
 
     Outcome stored = ((ChunkOutcome) outcome).forStore(4);
     assertThat(stored.error().message()).isEqualTo("not positive: -1");
