@@ -326,30 +326,27 @@ public final class ThreadExecutor implements TaskExecutor {
 
   /** Whether a Java program has sent this call through a pool. */
   static boolean isDirectFromJava(TaskMessage task) {
-    String queue = task.replyTo();
     return !isStored(task)
-        && (task.headers().containsKey(CustomHeaders.FROM_JAVA)
-            || (queue != null && queue.startsWith("warren.")));
+        && (task.headers().containsKey(CustomHeaders.FROM_JAVA) || repliesTo(task, "warren."));
   }
 
   private static boolean isStored(TaskMessage task) {
+    return repliesTo(task, WireFormat.STORE_REPLIES);
+  }
+
+  private static boolean repliesTo(TaskMessage task, String prefix) {
     String queue = task.replyTo();
-    return queue != null && queue.startsWith(WireFormat.STORE_REPLIES);
+    return queue != null && queue.startsWith(prefix);
   }
 
   /** Whether a Java program reads the result. REST and Celery take it as JSON. */
   static boolean isReadInJava(TaskMessage task) {
-    String queue = task.replyTo();
-    return queue != null && queue.startsWith(WireFormat.STORE_REPLIES)
-        ? isStoredByJava(task)
-        : queue != null && queue.startsWith("warren.");
+    return isStored(task) ? isStoredByJava(task) : repliesTo(task, "warren.");
   }
 
   /** Whether the reply goes to a client or a producer of Warren, in whatever version. */
   private static boolean hasJavaCaller(TaskMessage task) {
-    String queue = task.replyTo();
-    return queue != null
-        && (queue.startsWith("warren.reply.") || queue.startsWith(WireFormat.STORE_REPLIES));
+    return repliesTo(task, "warren.reply.") || isStored(task);
   }
 
   private static boolean wasInterrupted(Throwable thrown) {

@@ -342,9 +342,7 @@ final class TaskQueues {
     List<TaskQueue.Entry> removed = new ArrayList<>();
     for (TaskQueue queue : queues.values()) {
       while (queue.workers.isEmpty() && queue.peek() != null) {
-        TaskQueue.Entry entry = queue.remove();
-        bytes -= entry.bytes();
-        removed.add(entry);
+        removed.add(remove(queue));
       }
       for (TaskQueue.Entry entry : List.copyOf(queue.delayed.keySet())) {
         if (queue.workers.isEmpty() || entry.unknownSince() != null) {

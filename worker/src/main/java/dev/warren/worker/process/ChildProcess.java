@@ -144,17 +144,13 @@ abstract class ChildProcess {
   }
 
   private void reap() {
-    try {
-      if (!process.waitFor(LAST_WORDS_MILLIS, TimeUnit.MILLISECONDS)) {
-        log.debug("{} has closed its socket, but is still running", this);
-      }
-    } catch (InterruptedException e) {
-      log.debug("Failed to wait for the exit of {}", this);
+    if (awaitExit(LAST_WORDS_MILLIS) == null) {
+      log.debug("{} has closed its socket, but is still running", this);
     }
     String because = killedBecause;
     kill("it has closed its socket");
     output.awaitEnd(LAST_WORDS_MILLIS);
-    ExitStatus status = awaitExit();
+    ExitStatus status = awaitExit(REAP.toMillis());
     End end =
         new End(
             this
@@ -167,9 +163,9 @@ abstract class ChildProcess {
   }
 
   /** Returns null if the process does not exit in time. */
-  private @Nullable ExitStatus awaitExit() {
+  private @Nullable ExitStatus awaitExit(long millis) {
     try {
-      if (process.waitFor(REAP.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (process.waitFor(millis, TimeUnit.MILLISECONDS)) {
         return new ExitStatus(process.exitValue());
       }
     } catch (InterruptedException e) {

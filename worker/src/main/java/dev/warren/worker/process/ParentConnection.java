@@ -44,14 +44,8 @@ final class ParentConnection {
     if (first.type() != Type.ORDERS) {
       throw new IOException("the worker sent no settings");
     }
-    daemon("warren-child-reader", this::lookNowAndThen);
+    Thread.ofPlatform().daemon().name("warren-child-reader").start(this::lookNowAndThen);
     return OrderFrames.orders(first);
-  }
-
-  private static void daemon(String name, Runnable work) {
-    Thread thread = new Thread(work, name);
-    thread.setDaemon(true);
-    thread.start();
   }
 
   /** Sets what answers the question LOG. */
@@ -168,7 +162,7 @@ final class ParentConnection {
       case LOG -> say(log.apply(frame));
       case END -> {
         isEnding = true;
-        daemon("warren-child-end", () -> System.exit(0));
+        Thread.ofPlatform().daemon().name("warren-child-end").start(() -> System.exit(0));
       }
       default ->
           throw new IllegalStateException("the worker sent the unexpected frame " + frame.type());

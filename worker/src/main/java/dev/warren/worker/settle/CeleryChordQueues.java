@@ -1,15 +1,16 @@
 package dev.warren.worker.settle;
 
+import dev.warren.collection.BoundedMaps;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.Signature;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,8 @@ public final class CeleryChordQueues {
   private final Broker broker;
 
   /** Queues that are known to exist. */
-  private final Set<String> declared = ConcurrentHashMap.newKeySet();
+  private final Set<String> declared =
+      Collections.synchronizedSet(Collections.newSetFromMap(BoundedMaps.fifo(MOST_REMEMBERED)));
 
   public CeleryChordQueues(Broker broker) {
     this.broker = broker;
@@ -62,13 +64,6 @@ public final class CeleryChordQueues {
     BrokerLink.Opener opener =
         connection ->
             ChordReplies.declareForCelery(connection, queue, broker.settings().queue(from).type());
-    return broker.consuming().openOnce(opener).thenRun(() -> remember(queue));
-  }
-
-  private void remember(String queue) {
-    if (declared.size() >= MOST_REMEMBERED) {
-      declared.clear();
-    }
-    declared.add(queue);
+    return broker.consuming().openOnce(opener).thenRun(() -> declared.add(queue));
   }
 }

@@ -79,7 +79,7 @@ public final class Replies {
                 new ReplyCoalescer.Thrift(
                     queue -> queue.startsWith(WireFormat.STORE_REPLIES), timer),
                 this::deliver,
-                new LateQueues(unavailable),
+                unavailable,
                 System::nanoTime),
             unavailable,
             new ReplyQueueChecks(broker::queueState, System::nanoTime),
@@ -91,19 +91,6 @@ public final class Replies {
     this.clock = broker.clock();
     this.timer = timer;
     this.starts = new StartNotices(timer);
-  }
-
-  /** Marks reply queues as unavailable while their publisher confirms are overdue. */
-  private record LateQueues(UnavailableReplyQueues unavailable) implements ReplyCoalescer.Watch {
-    @Override
-    public void isOverdue(String queue) {
-      unavailable.add(queue, "does not confirm replies");
-    }
-
-    @Override
-    public void isLate(String queue) {
-      unavailable.available(queue);
-    }
   }
 
   /** Starts the retries of replies whose queues are unavailable. */
@@ -169,13 +156,13 @@ public final class Replies {
   CompletableFuture<Void> neverRun(Delivery delivery, UnsentTask task, TaskReport report) {
     String id = task.id();
     String replyTo = task.replyTo();
-    if (id == null || replyTo == null || !isAllowed(replyTo)) {
+    if (id == null || replyTo == null) {
       return CompletableFuture.completedFuture(null);
     }
     ReplyMessage reply =
         new ReplyMessage(
             id, report.status(), null, report.error(), worker, 0, null, clock.instant());
-    return send(delivery, replyTo, id, encode(reply, id));
+    return forward(delivery, replyTo, reply);
   }
 
   /** Forwards a task's reply to another reply queue. Completes as {@link #end} does. */

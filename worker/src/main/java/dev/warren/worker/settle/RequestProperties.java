@@ -3,6 +3,7 @@ package dev.warren.worker.settle;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The properties of a delivery by Celery's names. */
@@ -25,22 +26,16 @@ final class RequestProperties {
             priority,
             "redelivered",
             redelivered));
-    putIfSet(fields, "app_id", properties.getAppId());
-    putIfSet(fields, "message_id", properties.getMessageId());
-    putIfSet(fields, "type", properties.getType());
-    putIfSet(fields, "user_id", properties.getUserId());
-    putIfSet(fields, "expiration", properties.getExpiration());
-    putIfSet(fields, "correlation_id", properties.getCorrelationId());
-    putIfSet(fields, "reply_to", properties.getReplyTo());
-    putIfSet(fields, "priority", properties.getPriority());
-    putIfSet(fields, "delivery_mode", properties.getDeliveryMode());
+    fields.put("app_id", properties.getAppId());
+    fields.put("message_id", properties.getMessageId());
+    fields.put("type", properties.getType());
+    fields.put("user_id", properties.getUserId());
+    fields.put("expiration", properties.getExpiration());
+    fields.put("correlation_id", properties.getCorrelationId());
+    fields.put("reply_to", properties.getReplyTo());
+    fields.put("priority", properties.getPriority());
+    fields.put("delivery_mode", properties.getDeliveryMode());
+    fields.values().removeIf(Objects::isNull);
     return fields;
-  }
-
-  private static void putIfSet(
-      Map<String, @Nullable Object> fields, String name, @Nullable Object value) {
-    if (value != null) {
-      fields.put(name, value);
-    }
   }
 }

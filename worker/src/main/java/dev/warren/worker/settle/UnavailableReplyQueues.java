@@ -1,6 +1,7 @@
 package dev.warren.worker.settle;
 
 import dev.warren.collection.BoundedMaps;
+import dev.warren.rabbit.reply.ReplyCoalescer;
 import dev.warren.wire.codec.OneLine;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *       dropped, and counts as available until its replies fail again.
  * </ul>
  */
-final class UnavailableReplyQueues {
+final class UnavailableReplyQueues implements ReplyCoalescer.Watch {
 
   /** How long a reply queue may reject or not confirm replies before it counts as unavailable. */
   static final Duration GRACE = Duration.ofSeconds(3);
@@ -73,6 +74,17 @@ final class UnavailableReplyQueues {
           DeferredReplies.PAUSE.toSeconds(),
           DeferredReplies.LONGEST.toMinutes());
     }
+  }
+
+  /** Marks a queue as unavailable while its publisher confirms are overdue. */
+  @Override
+  public void isOverdue(String queue) {
+    add(queue, "does not confirm replies");
+  }
+
+  @Override
+  public void isLate(String queue) {
+    available(queue);
   }
 
   /** Records that a queue has accepted a reply. */

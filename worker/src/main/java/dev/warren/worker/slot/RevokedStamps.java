@@ -1,8 +1,10 @@
 package dev.warren.worker.slot;
 
+import dev.warren.collection.BoundedMaps;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.PythonText;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,16 +22,15 @@ final class RevokedStamps {
   static final int MOST = 10_000;
 
   /** Header values as Python writes them, so that 1 differs from "1". */
-  private final Set<String> revoked = new LinkedHashSet<>(); // guarded by itself
+  private final Set<String> revoked = // guarded by itself
+      Collections.newSetFromMap(BoundedMaps.fifo(MOST));
 
   private volatile boolean isEmpty = true;
 
   void add(Map<String, ? extends Collection<?>> stamps) {
     synchronized (revoked) {
       stamps.forEach((name, values) -> values.forEach(value -> revoked.add(key(name, value))));
-      while (revoked.size() > MOST) {
-        revoked.remove(revoked.iterator().next());
-      }
+
       isEmpty = revoked.isEmpty();
     }
   }
