@@ -386,7 +386,7 @@ public final class WarrenProbe implements AutoCloseable {
       if (uri != null) {
         return startOn(uri, calls, queues);
       }
-      registry.intercept(interceptors);
+      registry.intercept(List.of(), interceptors);
       Rig rig = Rig.withWorker(settings, wire, registry, queues, isInline);
       return new WarrenProbe(
           rig.warren(calls::add, UnaryOperator.identity()), calls, rig, rig::close);

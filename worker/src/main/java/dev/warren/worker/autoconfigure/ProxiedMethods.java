@@ -59,7 +59,8 @@ final class ProxiedMethods {
     if (!way.isStored
         && (!Modifier.isPublic(method.getModifiers())
             || Modifier.isStatic(method.getModifiers()))) {
-      return new BeanMethod(bean, method, method, targetClass, declared); // no proxy takes part
+      // No proxy takes part.
+      return new BeanMethod(bean, method, method, targetClass, declared, false, null);
     }
     Object receiver = way.receiver(bean);
     Method invocable = way.invocable(receiver);
@@ -70,7 +71,7 @@ final class ProxiedMethods {
               ? "its bean's proxy has only the methods of its interfaces; add it to one of them"
               : "it is final, so its bean's proxy cannot pass the call on; remove final");
     }
-    return new BeanMethod(receiver, method, invocable, targetClass, declared, way.isStored);
+    return new BeanMethod(receiver, method, invocable, targetClass, declared, way.isStored, null);
   }
 
   @SuppressWarnings("ReferenceEquality") // the same bean, whatever its equals says

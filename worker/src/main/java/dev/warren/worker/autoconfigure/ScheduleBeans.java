@@ -200,7 +200,10 @@ final class ScheduleBeans {
       }
       boolean isOff = fields.isOff(schedule);
       return new Declared(
-          isOff ? Map.of() : fields.of(id, task.name(), schedule), schedule.override(), isOff);
+          isOff ? Map.of() : fields.of(id, task.name(), schedule),
+          schedule.override(),
+          isOff,
+          null);
     } catch (IllegalArgumentException e) {
       throw wrong(method, String.valueOf(e.getMessage()), e);
     }

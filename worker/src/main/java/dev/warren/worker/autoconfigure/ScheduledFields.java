@@ -32,7 +32,7 @@ final class ScheduledFields {
 
   private static final Duration LONGEST = Duration.ofDays(366);
   private static final int MOST_CRONS = 10;
-  private static final Declared OFF = new Declared(Map.of(), false, true);
+  private static final Declared OFF = new Declared(Map.of(), false, true, null);
 
   private final StringValueResolver placeholders;
 
@@ -111,7 +111,7 @@ final class ScheduledFields {
     Map<String, Object> fields = fields(task, when);
     fields.put("zone", shared);
     fields.put("dialect", CronDialect.SPRING.toString());
-    return new Declared(fields, false, false);
+    return new Declared(fields, false, false, null);
   }
 
   /** As in Spring, the JVM's by default. The engine knows an offset only by its IANA name. */

@@ -32,12 +32,7 @@ public record DeclaredSchedules(
       Map<String, Object> definition,
       boolean override,
       boolean off,
-      @Nullable String initialDelay) {
-
-    public Declared(Map<String, Object> definition, boolean override, boolean off) {
-      this(definition, override, off, null);
-    }
-  }
+      @Nullable String initialDelay) {}
 
   /** What heartbeats contain. Only the store with this intake takes the schedules. */
   public Map<String, String> summary(String intake) {

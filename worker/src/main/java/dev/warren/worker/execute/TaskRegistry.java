@@ -296,13 +296,6 @@ public final class TaskRegistry {
     return durable.isEmpty() ? null : build.code(hasSteps);
   }
 
-  /** As below, inside the context that carriers restore. */
-  public void intercept(List<ContextCarrier> carriers, List<TaskInterceptor> interceptors) {
-    intercept(
-        Stream.concat(carriers.stream().map(TaskRegistry::restoring), interceptors.stream())
-            .toList());
-  }
-
   @SuppressWarnings("try") // the scope is only closed
   private static TaskInterceptor restoring(ContextCarrier carrier) {
     return (context, next) -> {
@@ -312,10 +305,15 @@ public final class TaskRegistry {
     };
   }
 
-  /** Puts interceptors around all methods that are registered, with the first one outermost. */
-  public void intercept(List<TaskInterceptor> interceptors) {
-    for (int i = interceptors.size() - 1; i >= 0; i--) {
-      TaskInterceptor interceptor = interceptors.get(i);
+  /**
+   * Puts interceptors around all methods that are registered, with the first one outermost, inside
+   * the context that carriers restore.
+   */
+  public void intercept(List<ContextCarrier> carriers, List<TaskInterceptor> interceptors) {
+    List<TaskInterceptor> all =
+        Stream.concat(carriers.stream().map(TaskRegistry::restoring), interceptors.stream())
+            .toList();
+    for (TaskInterceptor interceptor : all.reversed()) {
       around.add(interceptor);
       for (String name : methods.keySet()) {
         handlers.computeIfPresent(name, (task, inner) -> new InterceptedTask(interceptor, inner));

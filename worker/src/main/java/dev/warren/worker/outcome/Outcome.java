@@ -258,15 +258,10 @@ public sealed interface Outcome
     return failedAs("ChildDoesNotStart", remedy + bounded(why));
   }
 
-  /** The task was killed at its time limit. */
-  static Failed timeLimitExceeded(Duration limit) {
-    return timeLimitExceeded(limit, null);
-  }
-
   /**
    * The task exceeded its time limit, whether it then threw or returned.
    *
-   * @param thrown the exception that the task threw; null if it returned
+   * @param thrown the exception that the task threw; null if it returned, or was killed
    */
   static Failed timeLimitExceeded(Duration limit, @Nullable Throwable thrown) {
     return exceeded(TaskError.TIME_LIMIT_EXCEEDED, "time limit", limit, thrown);
@@ -279,7 +274,7 @@ public sealed interface Outcome
 
   /** The task exceeded its time limit, ignores its interrupt, and still runs. */
   static Failed stuck(Duration limit) {
-    TaskError error = timeLimitExceeded(limit).error();
+    TaskError error = timeLimitExceeded(limit, null).error();
     return failedAs(
         error.type(), error.message() + "; it ignores its interrupt, and goes on in its worker");
   }

@@ -106,14 +106,8 @@ final class ChildLauncher implements AutoCloseable {
 
   /**
    * @param orders the application that a child runs, and its settings
-   * @throws ConfigurationException if no child can be started here
-   */
-  ChildLauncher(ChildSettings settings, Supplier<ProcessOrders> orders) {
-    this(settings, orders, null);
-  }
-
-  /**
    * @param given the code of the children; null for that of this JVM
+   * @throws ConfigurationException if no child can be started here
    */
   ChildLauncher(
       ChildSettings settings, Supplier<ProcessOrders> orders, @Nullable ChildClassPath given) {

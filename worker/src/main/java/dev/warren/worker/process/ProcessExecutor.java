@@ -79,7 +79,7 @@ public final class ProcessExecutor implements TaskExecutor {
     this.registry = registry;
     this.frames = new TaskFrames(wire);
     this.exposesOutput = settings.child().exposeOutput();
-    this.launcher = new ChildLauncher(settings, orders);
+    this.launcher = new ChildLauncher(settings, orders, null);
     this.pool = new ChildPool(settings, launcher::launch, timer);
     limits.schedule(
         () -> Threads.named("warren-child-archive").newThread(launcher::makeArchive).start(),
@@ -191,7 +191,7 @@ public final class ProcessExecutor implements TaskExecutor {
       Duration exceeded = running.passed();
       return exceeded == null
           ? Outcome.lost(String.valueOf(e.getMessage()), e.lastLines(), exposesOutput)
-          : Outcome.timeLimitExceeded(exceeded);
+          : Outcome.timeLimitExceeded(exceeded, null);
     } catch (IOException | RuntimeException e) {
       child.kill("it says what is not understood");
       return Outcome.lost(child + " sent an invalid outcome: " + e, "", false);

@@ -27,29 +27,14 @@ public record BeanMethod(
     boolean isStored,
     @Nullable Receiver referenced) {
 
-  public BeanMethod(
-      Object receiver,
-      Method written,
-      Method invocable,
-      Class<?> beanClass,
-      Type declared,
-      boolean isStored) {
-    this(receiver, written, invocable, beanClass, declared, isStored, null);
-  }
-
-  public BeanMethod(
-      Object receiver, Method written, Method invocable, Class<?> beanClass, Type declared) {
-    this(receiver, written, invocable, beanClass, declared, false);
-  }
-
   /** A method that only a child calls. Its worker needs the rules, and creates no object. */
   public static BeanMethod inChild(Class<?> type, Method method) {
-    return new BeanMethod(type, method, method, type, type);
+    return new BeanMethod(type, method, method, type, type, false, null);
   }
 
   /** A method of an object without a proxy. */
   public static BeanMethod of(Object bean, Method method) {
-    return new BeanMethod(bean, method, method, bean.getClass(), bean.getClass());
+    return new BeanMethod(bean, method, method, bean.getClass(), bean.getClass(), false, null);
   }
 
   /** Returns the error for a method that cannot be a task. */
