@@ -25,18 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
  * Converts {@link Schedule} annotations to definitions of the REST API. What only a producer knows,
  * such as its queues, is checked there. Wrong attributes are {@link IllegalArgumentException}s.
  */
-final class ScheduleFields {
+record ScheduleFields(Environment environment, JsonMapper json) {
 
   private static final Logger log = LoggerFactory.getLogger(ScheduleFields.class);
   private static final String OFF = "-";
-
-  private final Environment environment;
-  private final JsonMapper json;
-
-  ScheduleFields(Environment environment, JsonMapper json) {
-    this.environment = environment;
-    this.json = json;
-  }
 
   boolean isOff(Schedule schedule) {
     return environment.resolveRequiredPlaceholders(schedule.cron()).equals(OFF);

@@ -28,17 +28,11 @@ import org.springframework.util.StringValueResolver;
  * Converts the {@link Scheduled} annotations of a stored method to definitions of the REST API.
  * Wrong attributes are {@link IllegalArgumentException}s.
  */
-final class ScheduledFields {
+record ScheduledFields(StringValueResolver placeholders) {
 
   private static final Duration LONGEST = Duration.ofDays(366);
   private static final int MOST_CRONS = 10;
   private static final Declared OFF = new Declared(Map.of(), false, true, null);
-
-  private final StringValueResolver placeholders;
-
-  ScheduledFields(StringValueResolver placeholders) {
-    this.placeholders = placeholders;
-  }
 
   static Set<Scheduled> of(Method method) {
     return AnnotatedElementUtils.getMergedRepeatableAnnotations(

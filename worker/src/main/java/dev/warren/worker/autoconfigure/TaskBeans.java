@@ -39,18 +39,10 @@ import org.springframework.util.StringValueResolver;
  * Finds and registers the {@link Task} methods of Spring beans. Creates only beans that have such a
  * method.
  */
-final class TaskBeans {
+record TaskBeans(ListableBeanFactory beans, TaskRegistry registry) {
 
   /** The property in which a child gets its worker's {@link #names}. */
   static final String NAMES = "warren-task-beans";
-
-  private final ListableBeanFactory beans;
-  private final TaskRegistry registry;
-
-  TaskBeans(ListableBeanFactory beans, TaskRegistry registry) {
-    this.beans = beans;
-    this.registry = registry;
-  }
 
   /** Registers every task. */
   void register() {

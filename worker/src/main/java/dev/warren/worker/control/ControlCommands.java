@@ -17,8 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The commands that need permission, with the same answers as Celery's. All but {@link RunCommands}
  * change something.
+ *
+ * @param shutdown begins the graceful shutdown of this process
  */
-public final class ControlCommands {
+public record ControlCommands(ControlSubjects subjects, WorkerPauses pauses, Runnable shutdown) {
 
   /** The commands that wait for the broker. */
   static final Set<String> BLOCKING =
@@ -33,20 +35,6 @@ public final class ControlCommands {
   private static final int LONGEST = 10_000;
 
   private static final Logger log = LoggerFactory.getLogger(ControlCommands.class);
-
-  private final ControlSubjects subjects;
-  private final WorkerPauses pauses;
-
-  private final Runnable shutdown;
-
-  /**
-   * @param shutdown begins the graceful shutdown of this process
-   */
-  ControlCommands(ControlSubjects subjects, WorkerPauses pauses, Runnable shutdown) {
-    this.subjects = subjects;
-    this.pauses = pauses;
-    this.shutdown = shutdown;
-  }
 
   void addTo(Map<String, CommandDispatcher.Command> table) {
     RunCommands runs = new RunCommands(subjects.lifecycle().running(), subjects.executor());

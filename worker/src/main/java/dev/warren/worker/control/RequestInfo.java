@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a task that a worker holds, like Celery's {@code Request.info}. Thread-safe. */
-public final class RequestInfo {
+public record RequestInfo(WireFormat wire, SecretCalls secrets, String worker) {
 
   /** The maximum size in bytes of a message body whose arguments are included. */
   private static final int LARGEST = 10_000;
@@ -21,16 +21,6 @@ public final class RequestInfo {
   private static final int TIMERS_PRIORITY = 6;
 
   private static final double MILLIS = 1_000;
-
-  private final WireFormat wire;
-  private final SecretCalls secrets;
-  private final String worker;
-
-  public RequestInfo(WireFormat wire, SecretCalls secrets, String worker) {
-    this.secrets = secrets;
-    this.wire = wire;
-    this.worker = worker;
-  }
 
   Map<String, @Nullable Object> of(HeldTask delivery, @Nullable Instant begunAt) {
     return of(delivery.message(), delivery.queue(), delivery.isRedelivered(), begunAt);

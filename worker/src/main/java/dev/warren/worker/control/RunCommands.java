@@ -14,17 +14,9 @@ import org.jspecify.annotations.NullMarked;
 /** The commands that look into a running task. Its process has a second to answer. */
 @NullMarked
 @SuppressWarnings("FutureReturnValueIgnored") // the dispatcher awaits an answer that is a future
-final class RunCommands {
+record RunCommands(RunningTasks running, TaskExecutor executor) {
 
   private static final long TIMEOUT_MILLIS = 1_000;
-
-  private final RunningTasks running;
-  private final TaskExecutor executor;
-
-  RunCommands(RunningTasks running, TaskExecutor executor) {
-    this.running = running;
-    this.executor = executor;
-  }
 
   /** Answers which code a task executes. The answer has no runs if it does not run here. */
   Object stack(CommandArguments arguments) {

@@ -23,23 +23,13 @@ import tools.jackson.databind.JsonNode;
  * ChunkLog} lets no more begin.
  *
  * @see <a href="https://github.com/celery/celery/blob/main/celery/app/builtins.py">builtins.py</a>
+ * @param star whether an item is a list of arguments rather than a single argument
  */
-final class MapTask implements TaskHandler {
+record MapTask(TaskRegistry registry, boolean star) implements TaskHandler {
   /**
    * A large chunk reports its progress in this many steps: a report costs as much as a small item.
    */
   private static final int MOST_REPORTS = 1000;
-
-  private final TaskRegistry registry;
-  private final boolean star;
-
-  /**
-   * @param star whether an item is a list of arguments rather than a single argument
-   */
-  MapTask(TaskRegistry registry, boolean star) {
-    this.registry = registry;
-    this.star = star;
-  }
 
   @Override
   public @Nullable Object call(

@@ -19,22 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports tasks to monitors by events, and to tracing systems by spans. Thread-safe; never blocks.
  */
-final class TaskReporter {
-
-  private final TaskEvents events;
-  private final TaskExecutor executor;
-  private final TaskRegistry registry;
-  private final SecretCalls secrets;
-  private final WarrenTelemetry telemetry;
-
-  TaskReporter(
-      TaskEvents events, TaskExecutor executor, TaskRegistry registry, WarrenTelemetry telemetry) {
-    this.events = events;
-    this.executor = executor;
-    this.registry = registry;
-    this.secrets = registry.secrets();
-    this.telemetry = telemetry;
-  }
+record TaskReporter(
+    TaskEvents events, TaskExecutor executor, TaskRegistry registry, WarrenTelemetry telemetry) {
 
   /** Begins the span of an attempt, which the calling thread must close. */
   WarrenTelemetry.Attempt begin(Job job, TaskMessage task) {
@@ -61,6 +47,7 @@ final class TaskReporter {
     if (!events.isEnabled() || !registry.knows(task)) { // Celery sends no event of an unknown task
       return;
     }
+    SecretCalls secrets = registry.secrets();
     if (secrets.mayHaveSecrets(task.task())) {
       Map<String, @Nullable Object> shown = new HashMap<>(job.headers());
       shown.keySet().removeAll(List.of("argsrepr", "kwargsrepr")); // the caller's own texts

@@ -13,22 +13,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a child has reached a limit of tasks, age or memory, and ends children. Thread-safe.
+ *
+ * @param timer kills the children that do not end in time
  */
-final class ChildRetirement {
+record ChildRetirement(ChildProperties settings, ScheduledExecutorService timer) {
 
   private static final Logger log = LoggerFactory.getLogger(ChildRetirement.class);
   private static final Duration END_LIMIT = Duration.ofSeconds(5);
-
-  private final ChildProperties settings;
-  private final ScheduledExecutorService timer;
-
-  /**
-   * @param timer kills the children that do not end in time
-   */
-  ChildRetirement(ChildProperties settings, ScheduledExecutorService timer) {
-    this.settings = settings;
-    this.timer = timer;
-  }
 
   /** Why a child must be replaced after its task; null if it may take another one. */
   @Nullable String reason(Child child) {

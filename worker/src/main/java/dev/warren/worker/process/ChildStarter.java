@@ -6,27 +6,18 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
-/** Starts children in the background, and kills a child that is not ready in time. Thread-safe. */
-final class ChildStarter {
+/**
+ * Starts children in the background, and kills a child that is not ready in time. Thread-safe.
+ *
+ * @param timeout how long a child may take to become ready
+ * @param timer starts and kills the children
+ */
+record ChildStarter(Launcher launcher, Duration timeout, ScheduledExecutorService timer) {
 
   /** Starts a child. */
   @FunctionalInterface
   interface Launcher {
     Child launch() throws IOException;
-  }
-
-  private final Launcher launcher;
-  private final Duration timeout;
-  private final ScheduledExecutorService timer;
-
-  /**
-   * @param timeout how long a child may take to become ready
-   * @param timer starts and kills the children
-   */
-  ChildStarter(Launcher launcher, Duration timeout, ScheduledExecutorService timer) {
-    this.launcher = launcher;
-    this.timeout = timeout;
-    this.timer = timer;
   }
 
   /**

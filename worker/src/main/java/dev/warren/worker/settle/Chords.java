@@ -44,7 +44,12 @@ import org.slf4j.LoggerFactory;
  *       results taken or gone, and never runs the callback.
  * </ul>
  */
-public final class Chords {
+public record Chords(
+    Broker broker,
+    WireFormat wire,
+    Settlement settlement,
+    Republisher republisher,
+    Replies replies) {
 
   private static final Logger log = LoggerFactory.getLogger(Chords.class);
 
@@ -62,25 +67,6 @@ public final class Chords {
    * As long as a worker still answers for a task that it has released: see {@link UnsettledJobs}.
    */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
-
-  private final Broker broker;
-  private final WireFormat wire;
-  private final Settlement settlement;
-  private final Republisher republisher;
-  private final Replies replies;
-
-  public Chords(
-      Broker broker,
-      WireFormat wire,
-      Settlement settlement,
-      Republisher republisher,
-      Replies replies) {
-    this.broker = broker;
-    this.wire = wire;
-    this.settlement = settlement;
-    this.republisher = republisher;
-    this.replies = replies;
-  }
 
   /**
    * Returns a chord's callback, as {@link Job#callback}. Blocks for a few calls to the broker.

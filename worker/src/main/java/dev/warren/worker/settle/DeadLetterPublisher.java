@@ -19,31 +19,15 @@ import org.slf4j.LoggerFactory;
  * Dead-letters a delivery: copies its message to {@code <queue>.dead} with the reason in headers,
  * replies with a failure, and then acknowledges (I4). Thread-safe; never blocks.
  */
-final class DeadLetterPublisher {
+record DeadLetterPublisher(
+    Republisher republisher,
+    Replies replies,
+    Continuations continuations,
+    String worker,
+    Clock clock,
+    TaskEvents events) {
 
   private static final Logger log = LoggerFactory.getLogger(DeadLetterPublisher.class);
-
-  private final Republisher republisher;
-  private final Replies replies;
-  private final Continuations continuations;
-  private final String worker;
-  private final Clock clock;
-  private final TaskEvents events;
-
-  DeadLetterPublisher(
-      Republisher republisher,
-      Replies replies,
-      Continuations continuations,
-      String worker,
-      Clock clock,
-      TaskEvents events) {
-    this.republisher = republisher;
-    this.replies = replies;
-    this.continuations = continuations;
-    this.worker = worker;
-    this.clock = clock;
-    this.events = events;
-  }
 
   /** Dead-letters a message that cannot run. Replies if the message names a reply queue. */
   void invalid(Delivery delivery, String reason, String detail) {

@@ -33,21 +33,11 @@ import org.slf4j.LoggerFactory;
  *       redelivers the task itself, and a copy would be a duplicate.
  * </ul>
  */
-public final class Republisher {
+public record Republisher(Broker broker, ScheduledExecutorService timer, SharedQueues shared) {
 
   private static final Logger log = LoggerFactory.getLogger(Republisher.class);
 
   private static final Duration PAUSE = Duration.ofSeconds(2);
-
-  private final Broker broker;
-  private final ScheduledExecutorService timer;
-  private final SharedQueues shared;
-
-  public Republisher(Broker broker, ScheduledExecutorService timer, SharedQueues shared) {
-    this.broker = broker;
-    this.timer = timer;
-    this.shared = shared;
-  }
 
   /** Requeues a task for any worker at once, ahead of new tasks. */
   public void requeue(Delivery delivery) {

@@ -29,25 +29,13 @@ import java.util.stream.Stream;
  * Delays a task that cannot run yet. The broker holds a copy in its delay levels, and the worker
  * acknowledges the delivery after the publisher confirm of that copy. Thread-safe; never blocks.
  */
-final class TaskDelays {
+record TaskDelays(
+    Republisher republisher, Replies replies, DeadLetterPublisher deadLetters, Clock clock) {
 
   private static final Duration FARTHEST = Duration.ofDays(90);
   private static final String ERRORS = "warren_errors";
   private static final int MAX_ERRORS = 5;
   private static final int MAX_ERROR_LENGTH = 300;
-
-  private final Republisher republisher;
-  private final Replies replies;
-  private final DeadLetterPublisher deadLetters;
-  private final Clock clock;
-
-  TaskDelays(
-      Republisher republisher, Replies replies, DeadLetterPublisher deadLetters, Clock clock) {
-    this.republisher = republisher;
-    this.replies = replies;
-    this.deadLetters = deadLetters;
-    this.clock = clock;
-  }
 
   /** Delays an unknown task. Its caller hears of that once, and after each claim. */
   void deferUnknown(
