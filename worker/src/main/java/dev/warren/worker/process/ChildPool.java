@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -77,8 +78,7 @@ final class ChildPool implements AutoCloseable {
   /**
    * @param timer kills and starts children, which takes some milliseconds
    */
-  ChildPool(
-      ChildSettings settings, ChildStarter.Launcher launcher, ScheduledExecutorService timer) {
+  ChildPool(ChildSettings settings, Callable<Child> launcher, ScheduledExecutorService timer) {
     this.settings = settings;
     this.most = settings.most();
     this.starter = new ChildStarter(launcher, settings.child().startTimeout(), timer);

@@ -1,24 +1,19 @@
 package dev.warren.worker.process;
 
 import dev.warren.concurrent.Threads;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 /**
  * Starts children in the background, and kills a child that is not ready in time. Thread-safe.
  *
+ * @param launcher starts a child
  * @param timeout how long a child may take to become ready
  * @param timer starts and kills the children
  */
-record ChildStarter(Launcher launcher, Duration timeout, ScheduledExecutorService timer) {
-
-  /** Starts a child. */
-  @FunctionalInterface
-  interface Launcher {
-    Child launch() throws IOException;
-  }
+record ChildStarter(Callable<Child> launcher, Duration timeout, ScheduledExecutorService timer) {
 
   /**
    * Starts a child after a pause. Calls one of the callbacks on another thread, unless the timer is
@@ -31,8 +26,8 @@ record ChildStarter(Launcher launcher, Duration timeout, ScheduledExecutorServic
   private void start(Consumer<Child> onReady, Consumer<ChildStartException> onFailure) {
     Child child;
     try {
-      child = launcher.launch();
-    } catch (IOException | RuntimeException e) {
+      child = launcher.call();
+    } catch (Exception e) {
       onFailure.accept(new ChildStartException("a child could not be started: " + e.getMessage()));
       return;
     }

@@ -76,23 +76,22 @@ final class DeferredReplies {
   /** When the reply of each task was deferred last; guarded by itself. */
   private final Map<String, Long> deferredAt = BoundedMaps.fifo(Topology.MOST_DEFERRED_REPLIES);
 
-  /** Sends a reply; set before {@link #start}. */
-  private @Nullable BiFunction<ReplySending.Holder, ReplySending.Reply, CompletableFuture<Void>>
-      sender;
+  private final BiFunction<ReplySending.Holder, ReplySending.Reply, CompletableFuture<Void>> sender;
 
-  DeferredReplies(Broker broker) {
+  /**
+   * @param sender sends a reply, as {@link ReplySending#start}
+   */
+  DeferredReplies(
+      Broker broker,
+      BiFunction<ReplySending.Holder, ReplySending.Reply, CompletableFuture<Void>> sender) {
+    this.sender = sender;
     this.broker = broker;
     this.lifecycle =
         new ConsumerLifecycle(broker.consuming(), Topology.RETRIED_REPLIES, this::open);
   }
 
-  /**
-   * Starts to send deferred replies again, in the background.
-   *
-   * @param sender as {@link ReplySending#start}
-   */
-  void start(BiFunction<ReplySending.Holder, ReplySending.Reply, CompletableFuture<Void>> sender) {
-    this.sender = sender;
+  /** Starts to send deferred replies again, in the background. */
+  void start() {
     lifecycle.start();
   }
 
@@ -191,14 +190,14 @@ final class DeferredReplies {
         String consumerTag, Envelope envelope, BasicProperties properties, byte[] body) {
       WireMessage message = AmqpMessages.read(properties, body);
       ReplySending.Reply reply = reply(message);
-      if (reply == null || sender == null) {
+      if (reply == null) {
         log.warn("Dropped a message of '{}' that is not a reply", Topology.RETRIED_REPLIES);
         ack(envelope.getDeliveryTag());
         return;
       }
       remember(reply.taskId()); // this worker holds it now
       sender
-          .apply(new Held(getChannel()), reply)
+          .apply(getChannel()::isOpen, reply)
           .whenComplete((done, failure) -> {
             if (failure != null) {
               log.error(
@@ -215,18 +214,6 @@ final class DeferredReplies {
         log.debug(
             "The channel closed before a deferred reply was acknowledged; the broker redelivers it");
       }
-    }
-  }
-
-  private record Held(Channel channel) implements ReplySending.Holder {
-    @Override
-    public boolean isOpen() {
-      return channel.isOpen();
-    }
-
-    @Override
-    public void abandon() {
-      // The broker redelivers the reply.
     }
   }
 

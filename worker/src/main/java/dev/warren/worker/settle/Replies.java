@@ -83,7 +83,7 @@ public final class Replies {
                 System::nanoTime),
             unavailable,
             new ReplyQueueChecks(broker::queueState, System::nanoTime),
-            new DeferredReplies(broker),
+            new DeferredReplies(broker, this::dispatch),
             timer);
     this.wire = wire;
     this.worker = worker;
@@ -95,7 +95,7 @@ public final class Replies {
 
   /** Starts the retries of replies whose queues are unavailable. */
   public void start() {
-    parts.deferred().start((holder, reply) -> ReplySending.start(holder, reply, parts));
+    parts.deferred().start();
     timer.scheduleWithFixedDelay(
         this::expire, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -139,8 +139,7 @@ public final class Replies {
       Delivery delivery, String replyTo, TaskMessage task, TaskReport report, boolean withOthers) {
     WireMessage message = message(delivery, task, report, clock.instant());
     CompletableFuture<Void> sent =
-        ReplySending.start(
-            delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers), parts);
+        dispatch(delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers));
     var _ = unsent.add(message.body().length, CompletableFuture.anyOf(sent, delivery.done()));
     return sent.exceptionallyCompose(failure -> {
       TaskReport failed =
@@ -264,12 +263,15 @@ public final class Replies {
   /** Sends a reply. A reply that can never be encoded completes as if no one waited for it. */
   private CompletableFuture<Void> send(
       Delivery delivery, String replyTo, String taskId, WireMessage message) {
-    return ReplySending.start(
-            delivery, new ReplySending.Reply(replyTo, message, taskId, null, false), parts)
+    return dispatch(delivery, new ReplySending.Reply(replyTo, message, taskId, null, false))
         .exceptionally(failure -> {
           log.error("Failed to send the reply of task {}; dropped", taskId, failure);
           return null;
         });
+  }
+
+  private CompletableFuture<Void> dispatch(ReplySending.Holder holder, ReplySending.Reply reply) {
+    return ReplySending.start(holder, reply, parts);
   }
 
   /**

@@ -39,8 +39,8 @@ final class ReplySending {
     /** Whether this worker can still settle it. */
     boolean isOpen();
 
-    /** Abandons the delivery, because it cannot be settled any more. */
-    void abandon();
+    /** Abandons the delivery, because it cannot be settled any more. The broker redelivers it. */
+    default void abandon() {}
   }
 
   /**

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -183,7 +184,7 @@ class ChildPoolTest {
 
   // --- children ----------------------------------------------------------------------------------
 
-  private ChildPool pool(ChildStarter.Launcher launcher) {
+  private ChildPool pool(Callable<Child> launcher) {
     ChildSettings settings =
         new ChildSettings(
             1,
@@ -195,7 +196,7 @@ class ChildPoolTest {
         settings,
         () -> {
           starts.incrementAndGet();
-          return launcher.launch();
+          return launcher.call();
         },
         timer);
   }
