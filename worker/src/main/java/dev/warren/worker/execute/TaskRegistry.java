@@ -51,8 +51,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -65,8 +63,6 @@ import tools.jackson.databind.node.MissingNode;
  * methods that it names to its own processes.
  */
 public final class TaskRegistry {
-
-  private static final Logger log = LoggerFactory.getLogger(TaskRegistry.class);
 
   private final JsonMapper mapper;
   private final Payloads payloads;
