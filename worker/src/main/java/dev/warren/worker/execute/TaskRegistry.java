@@ -51,8 +51,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -65,8 +63,6 @@ import tools.jackson.databind.node.MissingNode;
  * methods that it names to its own processes.
  */
 public final class TaskRegistry {
-
-  private static final Logger log = LoggerFactory.getLogger(TaskRegistry.class);
 
   private final JsonMapper mapper;
   private final Payloads payloads;
@@ -296,13 +292,6 @@ public final class TaskRegistry {
     return durable.isEmpty() ? null : build.code(hasSteps);
   }
 
-  /** As below, inside the context that carriers restore. */
-  public void intercept(List<ContextCarrier> carriers, List<TaskInterceptor> interceptors) {
-    intercept(
-        Stream.concat(carriers.stream().map(TaskRegistry::restoring), interceptors.stream())
-            .toList());
-  }
-
   @SuppressWarnings("try") // the scope is only closed
   private static TaskInterceptor restoring(ContextCarrier carrier) {
     return (context, next) -> {
@@ -312,10 +301,15 @@ public final class TaskRegistry {
     };
   }
 
-  /** Puts interceptors around all methods that are registered, with the first one outermost. */
-  public void intercept(List<TaskInterceptor> interceptors) {
-    for (int i = interceptors.size() - 1; i >= 0; i--) {
-      TaskInterceptor interceptor = interceptors.get(i);
+  /**
+   * Puts interceptors around all methods that are registered, with the first one outermost, inside
+   * the context that carriers restore.
+   */
+  public void intercept(List<ContextCarrier> carriers, List<TaskInterceptor> interceptors) {
+    List<TaskInterceptor> all =
+        Stream.concat(carriers.stream().map(TaskRegistry::restoring), interceptors.stream())
+            .toList();
+    for (TaskInterceptor interceptor : all.reversed()) {
       around.add(interceptor);
       for (String name : methods.keySet()) {
         handlers.computeIfPresent(name, (task, inner) -> new InterceptedTask(interceptor, inner));
@@ -334,28 +328,9 @@ public final class TaskRegistry {
     return called.equals(task.task()) || ChunkMessage.isItemized(task) ? its : its.withoutRetries();
   }
 
-  /** Returns whether a task has a limit on its concurrency or rate in this worker. */
-  public boolean hasQuota(TaskMessage task) {
-    return rules(task).quota() != null;
-  }
-
-  /**
-   * Reserves a place for a task within the limits of its name. After a successful call, the caller
-   * must call {@link #releasePermit} once, whether or not the task has run.
-   *
-   * @return null if the place is reserved; otherwise the wait before the next attempt
-   */
-  public @Nullable Duration acquirePermit(TaskMessage task) {
-    TaskRateLimit quota = rules(task).quota();
-    return quota == null ? null : quota.begin();
-  }
-
-  /** Releases the place of a task that has ended or does not run. */
-  public void releasePermit(TaskMessage task) {
-    TaskRateLimit quota = rules(task).quota();
-    if (quota != null) {
-      quota.end();
-    }
+  /** Returns the limits on a task's concurrency and rate in this worker; null if it has none. */
+  public @Nullable TaskRateLimit quota(TaskMessage task) {
+    return rules(task).quota();
   }
 
   /** Returns the format of values. */

@@ -79,11 +79,11 @@ public final class Replies {
                 new ReplyCoalescer.Thrift(
                     queue -> queue.startsWith(WireFormat.STORE_REPLIES), timer),
                 this::deliver,
-                new LateQueues(unavailable),
+                unavailable,
                 System::nanoTime),
             unavailable,
             new ReplyQueueChecks(broker::queueState, System::nanoTime),
-            new DeferredReplies(broker),
+            new DeferredReplies(broker, this::dispatch),
             timer);
     this.wire = wire;
     this.worker = worker;
@@ -93,22 +93,9 @@ public final class Replies {
     this.starts = new StartNotices(timer);
   }
 
-  /** Marks reply queues as unavailable while their publisher confirms are overdue. */
-  private record LateQueues(UnavailableReplyQueues unavailable) implements ReplyCoalescer.Watch {
-    @Override
-    public void isOverdue(String queue) {
-      unavailable.add(queue, "does not confirm replies");
-    }
-
-    @Override
-    public void isLate(String queue) {
-      unavailable.available(queue);
-    }
-  }
-
   /** Starts the retries of replies whose queues are unavailable. */
   public void start() {
-    parts.deferred().start((holder, reply) -> ReplySending.start(holder, reply, parts));
+    parts.deferred().start();
     timer.scheduleWithFixedDelay(
         this::expire, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -152,8 +139,7 @@ public final class Replies {
       Delivery delivery, String replyTo, TaskMessage task, TaskReport report, boolean withOthers) {
     WireMessage message = message(delivery, task, report, clock.instant());
     CompletableFuture<Void> sent =
-        ReplySending.start(
-            delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers), parts);
+        dispatch(delivery, new ReplySending.Reply(replyTo, message, task.id(), null, withOthers));
     var _ = unsent.add(message.body().length, CompletableFuture.anyOf(sent, delivery.done()));
     return sent.exceptionallyCompose(failure -> {
       TaskReport failed =
@@ -169,13 +155,13 @@ public final class Replies {
   CompletableFuture<Void> neverRun(Delivery delivery, UnsentTask task, TaskReport report) {
     String id = task.id();
     String replyTo = task.replyTo();
-    if (id == null || replyTo == null || !isAllowed(replyTo)) {
+    if (id == null || replyTo == null) {
       return CompletableFuture.completedFuture(null);
     }
     ReplyMessage reply =
         new ReplyMessage(
             id, report.status(), null, report.error(), worker, 0, null, clock.instant());
-    return send(delivery, replyTo, id, encode(reply, id));
+    return forward(delivery, replyTo, reply);
   }
 
   /** Forwards a task's reply to another reply queue. Completes as {@link #end} does. */
@@ -277,12 +263,15 @@ public final class Replies {
   /** Sends a reply. A reply that can never be encoded completes as if no one waited for it. */
   private CompletableFuture<Void> send(
       Delivery delivery, String replyTo, String taskId, WireMessage message) {
-    return ReplySending.start(
-            delivery, new ReplySending.Reply(replyTo, message, taskId, null, false), parts)
+    return dispatch(delivery, new ReplySending.Reply(replyTo, message, taskId, null, false))
         .exceptionally(failure -> {
           log.error("Failed to send the reply of task {}; dropped", taskId, failure);
           return null;
         });
+  }
+
+  private CompletableFuture<Void> dispatch(ReplySending.Holder holder, ReplySending.Reply reply) {
+    return ReplySending.start(holder, reply, parts);
   }
 
   /**

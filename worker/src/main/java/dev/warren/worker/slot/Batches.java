@@ -210,7 +210,7 @@ public final class Batches {
 
   private void run(Open batch) {
     List<Call> again;
-    try (SlotNumbers.Held held = slots.take(slotsOf(batch), () -> isUnwanted(batch))) {
+    try (SlotNumbers.Held held = slots.numbers.take(slotsOf(batch), () -> isUnwanted(batch))) {
       List<Call> calls = taken(batch);
       Instant now = clock.instant();
       calls.forEach(call -> call.expireAt(now));
@@ -341,7 +341,7 @@ public final class Batches {
     TaskMessage task = next.calls.get(0).task;
     // Calls for other batches hold permits, too, and maxConcurrent may be as low as the size.
     int max =
-        registry.hasQuota(task)
+        registry.quota(task) != null
             ? Objects.requireNonNull(registry.batchRules(task.task())).size()
             : FEW_CALLS;
     return parked.size() < max ? task.task() : null;

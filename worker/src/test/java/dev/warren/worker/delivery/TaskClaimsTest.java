@@ -16,7 +16,6 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.step.Life;
 import dev.warren.wire.step.StepAnswer;
 import dev.warren.wire.step.Ticket;
-import dev.warren.worker.WorkerProperties;
 import dev.warren.worker.execute.TaskRegistry;
 import dev.warren.worker.execute.ThreadExecutor;
 import dev.warren.worker.job.StoreRuns;
@@ -47,7 +46,7 @@ class TaskClaimsTest {
   private final StepClient engine = mock();
   private final TaskClaims runs =
       new TaskClaims(
-          new StoreRuns(new TaskRegistry(wire), WorkerProperties.defaults(), WarrenTelemetry.NONE),
+          new StoreRuns(new TaskRegistry(wire), "worker", 3, WarrenTelemetry.NONE),
           engine,
           Clock.systemUTC());
 
@@ -150,7 +149,7 @@ class TaskClaimsTest {
     Delivery delivery = mock();
     when(delivery.isOpen()).thenReturn(staysOpen);
     WaitingDeliveries.Parts parts =
-        new WaitingDeliveries.Parts(mock(), mock(), mock(), runs, mock(), nanos -> {});
+        new WaitingDeliveries.Parts(mock(), mock(), mock(), mock(), runs, mock(), nanos -> {});
     DeliveredJob job = new DeliveredJob(delivery, stored(), parts, mock());
 
     assertThat(job.granted(mock(RETURNS_MOCKS))).isEqualTo(staysOpen);
@@ -167,7 +166,8 @@ class TaskClaimsTest {
     Settlement settlement =
         new Settlement(mock(), wire, mock(), mock(), mock(), mock(RETURNS_MOCKS));
     WaitingDeliveries.Parts parts =
-        new WaitingDeliveries.Parts(mock(), settlement, mock(), claims, mock(), nanos -> {});
+        new WaitingDeliveries.Parts(
+            mock(), settlement, mock(), mock(), claims, mock(), nanos -> {});
 
     new DeliveredJob(delivery, task, parts, mock())
         .complete(task, new TaskReport(TaskStatus.REVOKED, null, Outcome.expired().error(), null));
