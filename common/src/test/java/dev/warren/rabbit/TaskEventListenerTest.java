@@ -8,8 +8,10 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.Channel;
 import dev.warren.rabbit.connection.FakeBroker;
 import dev.warren.rabbit.connection.FakeBroker.FakeChannel;
+import dev.warren.rabbit.connection.WorkerTopology;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,10 +39,15 @@ class TaskEventListenerTest {
   void listen() throws InterruptedException {
     Broker broker = mock(Broker.class);
     when(broker.consuming()).thenReturn(fake.link);
-    listener =
-        new TaskEventListener<>(broker, () -> "events", body -> List.of("one"), this::handle);
+    listener = new TaskEventListener<>(broker, body -> List.of("one"), this::handle);
     fake.link.start();
-    listener.start();
+    AtomicBoolean hasFailed = new AtomicBoolean();
+    listener.start(() -> {
+      if (!hasFailed.getAndSet(true)) {
+        throw new IllegalStateException("planned: the store does not know the queue's name yet");
+      }
+      return "events";
+    });
     channel = fake.consuming();
   }
 
@@ -62,14 +70,13 @@ class TaskEventListenerTest {
   void aBatchDoesNotWaitForMessagesBeyondThePrefetch() throws Exception {
     ArgumentCaptor<Integer> prefetch = ArgumentCaptor.forClass(Integer.class);
     verify(channel.mock).basicQos(prefetch.capture());
-    assertThat(prefetch.getValue()).isEqualTo(100); // with up to 100 events each
 
     deliver(1, 1);
     assertThat(handling.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
-    deliver(2, 102); // one more than the prefetch, while the handler is busy
+    deliver(2, prefetch.getValue() + 2); // one more than the prefetch, while the handler is busy
 
     assertThat(batches.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(1);
-    assertThat(batches.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(100);
+    assertThat(batches.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(prefetch.getValue());
     assertThat(batches.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isEqualTo(1);
   }
 
@@ -83,7 +90,9 @@ class TaskEventListenerTest {
   @SuppressWarnings("unchecked")
   void eventsOutlastAnOutageOfTheProducers() throws Exception {
     ArgumentCaptor<Map<String, Object>> arguments = ArgumentCaptor.forClass(Map.class);
-    verify(channel.mock)
+    Channel declaring = mock(Channel.class);
+    WorkerTopology.declareTaskEvents(declaring, "events");
+    verify(declaring)
         .queueDeclare(eq("events"), anyBoolean(), anyBoolean(), anyBoolean(), arguments.capture());
 
     assertThat(arguments.getValue())

@@ -53,8 +53,7 @@ class ArchitectureTest {
   private static final String RENEWALS = "dev.warren.worker.consume.DeliveryRenewals";
   private static final String COMMAND_LOG = "dev.warren.rabbit.CommandLog";
   private static final String ACKS = "dev.warren.rabbit.consume.Acknowledgements";
-  private static final String BATCH_CONSUMER = "dev.warren.rabbit.reply.BatchConsumer";
-  private static final String TASK_EVENTS = "dev.warren.rabbit.TaskEventListener";
+  private static final String BATCH_CONSUMER = "dev.warren.rabbit.consume.BatchConsumer";
   private static final String ITEM_DELIVERY = "dev.warren.queue.ItemDelivery";
   private static final String DEAD_LETTERS = "dev.warren.rabbit.deadletter.DeadLetterScan";
   private static final String CHORD_REPLIES = "dev.warren.rabbit.reply.ChordReplies";
@@ -74,7 +73,6 @@ class ArchitectureTest {
                   .and(DescribedPredicate.not(nestedIn(STRANDED_DELAYS)))
                   .and(DescribedPredicate.not(nestedIn(ROTATION)))
                   .and(DescribedPredicate.not(nestedIn(BATCH_CONSUMER)))
-                  .and(DescribedPredicate.not(nestedIn(TASK_EVENTS)))
                   .and(DescribedPredicate.not(nestedIn(DEAD_LETTERS)))
                   .and(DescribedPredicate.not(nestedIn(CHORD_REPLIES)))
                   .and(DescribedPredicate.not(nestedIn(ITEM_DELIVERY))))

@@ -9,6 +9,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.QueueInspection;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.rabbit.consume.BatchConsumer;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -128,6 +129,7 @@ public final class ReplyBatches implements AutoCloseable {
         new BatchConsumer<>(
             link,
             queue,
+            BatchConsumer.Size.AT_ONCE,
             connection -> Topology.declareSharedReplyQueue(connection, queue, type, isDefaultType),
             reader::replies,
             this::handOver);

@@ -16,15 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the messages of reply queues, and logs those that it cannot read. Thread-safe. */
-final class ReplyReader {
+record ReplyReader(WireFormat wire) {
 
   private static final Logger log = LoggerFactory.getLogger(ReplyReader.class);
-
-  private final WireFormat wire;
-
-  ReplyReader(WireFormat wire) {
-    this.wire = wire;
-  }
 
   /**
    * The reply in a message. An unreadable reply becomes a FAILURE of type {@code UnreadableReply}

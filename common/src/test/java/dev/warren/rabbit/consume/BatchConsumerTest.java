@@ -1,4 +1,4 @@
-package dev.warren.rabbit.reply;
+package dev.warren.rabbit.consume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,6 +22,7 @@ import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.FakeBroker;
 import dev.warren.rabbit.connection.FakeBroker.FakeChannel;
 import dev.warren.rabbit.connection.Topology;
+import dev.warren.rabbit.reply.ReplyBatches;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
@@ -180,9 +181,10 @@ class BatchConsumerTest {
     return new BatchConsumer<>(
         broker.link,
         "replies",
+        BatchConsumer.Size.AT_ONCE,
         connection ->
             Topology.declareSharedReplyQueue(connection, "replies", QueueType.CLASSIC, false),
-        new ReplyReader(wire)::replies,
+        message -> List.of(wire.readReply(message).value()),
         replies -> {
           handler.onReplies(replies);
           return List.of();

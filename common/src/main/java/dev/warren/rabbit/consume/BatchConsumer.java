@@ -1,4 +1,4 @@
-package dev.warren.rabbit.reply;
+package dev.warren.rabbit.consume;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.AlreadyClosedException;
@@ -11,7 +11,7 @@ import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.connection.AmqpMessages;
 import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.Channels;
-import dev.warren.rabbit.consume.ConsumerLifecycle;
+import dev.warren.time.Deadline;
 import dev.warren.time.RetryLoop;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
@@ -20,11 +20,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,7 +56,19 @@ import org.slf4j.LoggerFactory;
 public final class BatchConsumer<T> {
 
   /** The largest number of messages, and about that of replies, in a batch. */
-  static final int MOST = 200;
+  public static final int MOST = 200;
+
+  /**
+   * When a batch is complete. It is also complete with the prefetch, because the broker sends no
+   * more messages before they are acknowledged.
+   *
+   * @param maxItems the last message may exceed them
+   * @param linger how long its first message waits for others
+   */
+  public record Size(int maxItems, Duration linger) {
+    /** All that has arrived, without a wait. */
+    public static final Size AT_ONCE = new Size(MOST, Duration.ZERO);
+  }
 
   private static final Logger log = LoggerFactory.getLogger(BatchConsumer.class);
 
@@ -78,11 +90,12 @@ public final class BatchConsumer<T> {
 
   private final ConsumerLifecycle lifecycle;
   private final String queue;
+  private final Size size;
   private final BrokerLink.Opener declaration;
   private final Function<WireMessage, List<T>> reader;
   private final UnaryOperator<List<T>> handler;
 
-  private final BlockingQueue<Arrived<T>> arrived = new LinkedBlockingQueue<>();
+  private final BlockingDeque<Arrived<T>> arrived = new LinkedBlockingDeque<>();
   private final AtomicInteger unhandled = new AtomicInteger();
   private final BackgroundLoop loop = new BackgroundLoop("warren-replies", this::handleNext);
 
@@ -115,11 +128,13 @@ public final class BatchConsumer<T> {
   public BatchConsumer(
       BrokerLink link,
       String queue,
+      Size size,
       BrokerLink.Opener declaration,
       Function<WireMessage, List<T>> reader,
       UnaryOperator<List<T>> handler) {
     this.lifecycle = new ConsumerLifecycle(link, queue, this::open);
     this.queue = queue;
+    this.size = size;
     this.declaration = declaration;
     this.reader = reader;
     this.handler = handler;
@@ -146,7 +161,7 @@ public final class BatchConsumer<T> {
   }
 
   /** Messages that arrived and are not acknowledged. */
-  int unhandled() {
+  public int unhandled() {
     return unhandled.get();
   }
 
@@ -200,17 +215,25 @@ public final class BatchConsumer<T> {
   }
 
   /** The next messages of one channel; or, alone, a signal. */
-  private List<Arrived<T>> batchFrom(Arrived<T> next) {
+  private List<Arrived<T>> batchFrom(Arrived<T> next) throws InterruptedException {
     List<Arrived<T>> batch = new ArrayList<>();
     batch.add(next);
     long bytes = next.bytes();
     int replies = next.replies().size();
-    while (next.bytes() >= 0 && replies < MOST && batch.size() < MOST && bytes < MOST_BYTES) {
-      Arrived<T> more = arrived.peek(); // only this thread removes
-      if (more == null || more.from() != next.from() || more.bytes() < 0) {
+    Deadline end = Deadline.in(size.linger);
+    while (next.bytes() >= 0
+        && replies < size.maxItems
+        && batch.size() < PREFETCH
+        && bytes < MOST_BYTES) {
+      Arrived<T> more = arrived.poll(end.leftNanos(), TimeUnit.NANOSECONDS);
+      if (more == null) {
         break;
       }
-      batch.add(arrived.remove());
+      if (more.from() != next.from() || more.bytes() < 0) {
+        arrived.addFirst(more); // only this thread removes
+        break;
+      }
+      batch.add(more);
       bytes += more.bytes();
       replies += more.replies().size();
     }
