@@ -9,16 +9,26 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The table of the console's sessions.
- *
- * <p>Uses a database that has its tables.
+ * The sessions of the console, which all producers of the database accept. Thread-safe; blocks for
+ * the database, and throws {@link dev.warren.engine.db.StoreUnavailableException} if that fails.
  */
-public record ConsoleSessions(Database database) implements SessionStore, OldRows {
+public record ConsoleSessions(Database database) implements OldRows {
 
-  @Override
-  public void add(SessionStore.Entry session) {
+  /**
+   * A browser that has signed in to the console.
+   *
+   * @param id the SHA-256 of the cookie's value, in hex
+   * @param caller the name of the API key, or of the token's subject
+   * @param keyHash the SHA-256 of the API key in hex; null if the browser showed a token
+   * @param scopes the scopes of the token; empty for an API key, whose scopes are in the settings
+   */
+  public record Entry(
+      String id, String caller, @Nullable String keyHash, List<String> scopes, Instant expiresAt) {}
+
+  public void add(Entry session) {
     database
         .standalone(
             "insert into console_session (id, caller, key_hash, scopes, expires_at)"
@@ -31,8 +41,8 @@ public record ConsoleSessions(Database database) implements SessionStore, OldRow
         .update();
   }
 
-  @Override
-  public Optional<SessionStore.Entry> find(String id) {
+  /** A session, whether or not it has expired. */
+  public Optional<Entry> find(String id) {
     return database
         .standalone("select * from console_session where id = :id")
         .param("id", id)
@@ -40,7 +50,6 @@ public record ConsoleSessions(Database database) implements SessionStore, OldRow
         .optional();
   }
 
-  @Override
   public void delete(String id) {
     database.standalone("delete from console_session where id = :id").param("id", id).update();
   }
@@ -55,9 +64,9 @@ public record ConsoleSessions(Database database) implements SessionStore, OldRow
     return false;
   }
 
-  private static SessionStore.Entry session(ResultSet row, int index) throws SQLException {
+  private static Entry session(ResultSet row, int index) throws SQLException {
     String scopes = TaskRows.text(row, "scopes");
-    return new SessionStore.Entry(
+    return new Entry(
         TaskRows.text(row, "id"),
         TaskRows.text(row, "caller"),
         row.getString("key_hash"),

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 public abstract class ConsoleSessionsContract {
 
   private static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
-  private static final SessionStore.Entry OF_KEY =
-      new SessionStore.Entry("a".repeat(64), "ops", "b".repeat(64), List.of(), NOON);
-  private static final SessionStore.Entry OF_TOKEN =
-      new SessionStore.Entry(
+  private static final ConsoleSessions.Entry OF_KEY =
+      new ConsoleSessions.Entry("a".repeat(64), "ops", "b".repeat(64), List.of(), NOON);
+  private static final ConsoleSessions.Entry OF_TOKEN =
+      new ConsoleSessions.Entry(
           "c".repeat(64), "jwt:ann", null, List.of("read", "read-args"), NOON.plusSeconds(1));
 
   protected abstract DataSource emptyDatabase();

@@ -1,6 +1,6 @@
 package dev.warren.producer.security;
 
-import dev.warren.engine.console.SessionStore;
+import dev.warren.engine.console.ConsoleSessions;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -21,7 +21,8 @@ public final class KeyAccess {
   private final Sessions sessions;
   private final CompositeFilter filters = new CompositeFilter();
 
-  KeyAccess(SecuritySettings settings, Environment environment, SessionStore store, Clock clock) {
+  KeyAccess(
+      SecuritySettings settings, Environment environment, ConsoleSessions store, Clock clock) {
     this.keys = ApiKeys.of(settings, settings.trustLocalhost(), KeyFile.of(environment));
     this.sessions = new Sessions(store, keys, null, clock, System::nanoTime);
     filters.setFilters(List.of(new ApiKeyFilter(keys), new SessionFilter(this::sessions)));

@@ -1,7 +1,7 @@
 package dev.warren.producer.security;
 
 import dev.warren.engine.Standalone;
-import dev.warren.engine.console.SessionStore;
+import dev.warren.engine.console.ConsoleSessions;
 import jakarta.servlet.DispatcherType;
 import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
@@ -59,7 +59,7 @@ class SecurityConfiguration {
 
   @Bean
   Sessions sessions(
-      SessionStore store, ApiKeys keys, ObjectProvider<JwtDecoder> tokens, Clock clock) {
+      ConsoleSessions store, ApiKeys keys, ObjectProvider<JwtDecoder> tokens, Clock clock) {
     JwtDecoder decoder = tokens.getIfAvailable();
     return new Sessions(
         store, keys, decoder == null ? null : Tokens.verifier(decoder), clock, System::nanoTime);

@@ -1,6 +1,6 @@
 package dev.warren.producer.security;
 
-import dev.warren.engine.console.SessionStore;
+import dev.warren.engine.console.ConsoleSessions;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.producer.web.ProblemException;
 import java.security.SecureRandom;
@@ -44,7 +44,7 @@ public final class Sessions {
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
   private final Semaphore lookups = new Semaphore(MOST_LOOKUPS);
-  private final SessionStore store;
+  private final ConsoleSessions store;
   private final ApiKeys keys;
   private final @Nullable Function<String, Owner> tokens;
   private final Clock clock;
@@ -60,7 +60,7 @@ public final class Sessions {
    * @param nanoTime a monotonic clock
    */
   Sessions(
-      SessionStore store,
+      ConsoleSessions store,
       ApiKeys keys,
       @Nullable Function<String, Owner> tokens,
       Clock clock,
@@ -74,7 +74,7 @@ public final class Sessions {
         new ConcurrentLruCache<>(MOST_REMEMBERED, id -> new Found(find(id), nanoTime.getAsLong()));
   }
 
-  private Optional<SessionStore.Entry> find(String id) {
+  private Optional<ConsoleSessions.Entry> find(String id) {
     boolean mayQuery = false;
     try {
       mayQuery = lookups.tryAcquire(LOOKUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -103,7 +103,7 @@ public final class Sessions {
   /** The owner of a valid token, and the token's end. */
   record Owner(Authentication caller, @Nullable Instant until) {}
 
-  private record Found(Optional<SessionStore.Entry> session, long at) {}
+  private record Found(Optional<ConsoleSessions.Entry> session, long at) {}
 
   /**
    * Opens a session for the owner of an API key.
@@ -145,7 +145,7 @@ public final class Sessions {
       String caller, @Nullable String keyHash, List<String> scopes, Duration lifetime) {
     String value = ApiKey.secret(random);
     store.add(
-        new SessionStore.Entry(
+        new ConsoleSessions.Entry(
             hash(value), caller, keyHash, scopes, clock.instant().plus(lifetime)));
     return new Opened(value, lifetime);
   }
@@ -173,7 +173,7 @@ public final class Sessions {
         .flatMap(this::caller);
   }
 
-  private Optional<Caller> caller(SessionStore.Entry session) {
+  private Optional<Caller> caller(ConsoleSessions.Entry session) {
     String keyHash = session.keyHash();
     if (keyHash != null) {
       return keys.callerWithHash(HexFormat.of().parseHex(keyHash));

@@ -3,14 +3,15 @@ package dev.warren.producer.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.engine.console.SessionStore;
+import dev.warren.engine.console.ConsoleSessions;
+import dev.warren.engine.db.Database;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.producer.security.SecuritySettings.Key;
 import dev.warren.producer.web.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ class SessionsTest {
   private static final String WRONG = "wrn_" + "w".repeat(43);
   private static final String ADDRESS = "192.0.2.1";
 
-  private final Map<String, SessionStore.Entry> stored = new HashMap<>();
+  private final Database database = StoreFixture.memory().database; // of all producers
   private long nanos;
 
   /** A producer with a key of these scopes. */
@@ -36,26 +37,11 @@ class SessionsTest {
 
   private Sessions producer(Instant now, Map<String, Key> keys) {
     return new Sessions(
-        new StoreOfAll(), new ApiKeys(keys), null, Clock.fixed(now, ZoneOffset.UTC), () -> nanos);
-  }
-
-  /** The database of all producers. */
-  private final class StoreOfAll implements SessionStore {
-
-    @Override
-    public void add(SessionStore.Entry session) {
-      stored.put(session.id(), session);
-    }
-
-    @Override
-    public Optional<SessionStore.Entry> find(String id) {
-      return Optional.ofNullable(stored.get(id));
-    }
-
-    @Override
-    public void delete(String id) {
-      stored.remove(id);
-    }
+        new ConsoleSessions(database),
+        new ApiKeys(keys),
+        null,
+        Clock.fixed(now, ZoneOffset.UTC),
+        () -> nanos);
   }
 
   @Test
@@ -107,7 +93,9 @@ class SessionsTest {
   void theDatabaseHasNothingThatOpensTheConsole() {
     String session = producer(NOON, "ops", "read").openWithKey(KEY, ADDRESS).value();
 
-    assertThat(stored.toString()).contains("ops").doesNotContain(session, KEY);
+    assertThat(database.standalone("select * from console_session").query().listOfRows().toString())
+        .contains("ops")
+        .doesNotContain(session, KEY);
   }
 
   @Test
