@@ -62,7 +62,7 @@ final class Chunker {
     int more = json.getBytes(StandardCharsets.UTF_8).length;
     if (aroundOne + more > maxBytes) {
       throw new EncodingException(
-          "the item needs a message of %d bytes, more than warren.max-message-bytes allows (%d)"
+          "the item needs a message of %d bytes, more than warren.max-message-bytes allows (%d); send less, or raise it in all processes"
               .formatted(aroundOne + more, maxBytes),
           null);
     }

@@ -181,7 +181,7 @@ final class OfferRules implements StepMachine.CallRules {
         > most) {
       throw new RefusalException(
           Refusal.PAYLOAD_TOO_LARGE,
-          "the arguments have more bytes than the engine's warren.max-message-bytes allows (%d)"
+          "the arguments have more bytes than the engine's warren.max-message-bytes allows (%d); send less, or raise it in all processes"
               .formatted(most));
     }
   }

@@ -175,12 +175,14 @@ class GroupApiTest {
             .isProblem(413, "payload-too-large");
 
     assertThat(answer.json().path("itemsRead").asInt()).isEqualTo(1);
+    assertThat(answer.json().path("detail").asString()).contains("max-message-bytes", "send less");
   }
 
   @Test
   void aBodyThatIsTooLargeIsRefusedWhetherOrNotItSaysSo() throws Exception {
     String large = "{\"task\":\"a\",\"items\":[" + "1,".repeat(600_000) + "1]}";
-    post(large).isProblem(413, "payload-too-large");
+    assertThat(post(large).isProblem(413, "payload-too-large").json().path("detail").asString())
+        .contains("max-group-bytes", "send smaller groups");
 
     HttpRequest.Builder chunked =
         http.request(GROUPS)
