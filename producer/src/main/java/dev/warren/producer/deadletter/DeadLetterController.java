@@ -52,7 +52,8 @@ import tools.jackson.databind.JsonNode;
  */
 @RestController
 @RequestMapping(path = "/api/v1/dead-letters", produces = MediaType.APPLICATION_JSON_VALUE)
-public final class DeadLetterController {
+public record DeadLetterController(
+    Queues broker, DeadLetters deadLetters, ObjectBody body, DeadLettersApi stored) {
 
   private static final int BRIEF = 4 * 1024;
   private static final int WHOLE = 1024 * 1024;
@@ -60,19 +61,6 @@ public final class DeadLetterController {
   private static final String REASON = "the code of a reason, such as worker-lost";
   private static final String TASK = "the task's name";
   private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
-
-  private final Queues broker;
-  private final DeadLetters deadLetters;
-  private final ObjectBody body;
-  private final DeadLettersApi stored;
-
-  DeadLetterController(
-      Queues broker, DeadLetters deadLetters, ObjectBody body, DeadLettersApi stored) {
-    this.stored = stored;
-    this.broker = broker;
-    this.body = body;
-    this.deadLetters = deadLetters;
-  }
 
   /** The oldest dead letters of a queue. */
   public record DeadLetterListView(String queue, List<DeadLetterView> messages) {}

@@ -18,7 +18,6 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.nio.charset.Charset;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
@@ -123,9 +122,6 @@ final class GroupSubmitController {
   }
 
   static ResponseEntity.BodyBuilder accepted(String context, TaskGroup group, boolean isRepeated) {
-    ResponseEntity.BodyBuilder answer =
-        ResponseEntity.accepted()
-            .location(URI.create(context + GroupController.PATH + "/" + group.id()));
-    return isRepeated ? answer.header(IdempotencyKey.REPLAYED, "true") : answer;
+    return IdempotencyKey.accepted(context + GroupController.PATH + "/" + group.id(), isRepeated);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.warren.engine.api.QueuesApi;
 import dev.warren.engine.api.QueuesApi.PauseView;
+import dev.warren.engine.api.QueuesApi.QueuePauseView;
 import dev.warren.engine.request.ErrorDetail;
 import dev.warren.producer.audit.Audited;
 import dev.warren.producer.audit.RestCaller;
@@ -17,10 +18,12 @@ import jakarta.validation.constraints.Size;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -28,7 +31,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Lets operators pause and resume queues. A repeated call is no error. */
 @RestController
-@RequestMapping(path = "/api/v1/queues/{name}", produces = MediaType.APPLICATION_JSON_VALUE)
+@RequestMapping(path = "/api/v1", produces = MediaType.APPLICATION_JSON_VALUE)
 record PauseController(QueuesApi queues, ObjectBody body, Clock clock) {
 
   record PauseBody(
@@ -41,8 +44,15 @@ record PauseController(QueuesApi queues, ObjectBody body, Clock clock) {
           @Schema(description = "when the pause ends by itself")
           @Nullable OffsetDateTime until) {}
 
+  /** Says which queues are paused. The store knows that, so the broker may be away. */
+  @GetMapping("/pauses")
+  @Operation(summary = "List each queue with its pause")
+  List<QueuePauseView> listPauses() {
+    return queues.listPauses();
+  }
+
   /** Answers 202 while the broker is away: the workers learn of it later. */
-  @PostMapping("/pause")
+  @PostMapping("/queues/{name}/pause")
   @Audited("queue.pause")
   @Operation(summary = "Pause a queue: no more of its tasks begin")
   @JsonBody(value = PauseBody.class, required = false)
@@ -53,7 +63,7 @@ record PauseController(QueuesApi queues, ObjectBody body, Clock clock) {
   }
 
   /** Answers 202 while the broker is away, as {@link #pause}. */
-  @PostMapping("/resume")
+  @PostMapping("/queues/{name}/resume")
   @Audited("queue.resume")
   @Operation(summary = "Resume a paused queue")
   ResponseEntity<PauseView> resume(@PathVariable String name, HttpServletRequest request) {

@@ -3,13 +3,12 @@ package dev.warren.producer.queue;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.control.RemoteControl;
 import dev.warren.engine.api.WorkersApi;
-import dev.warren.time.Deadline;
+import dev.warren.producer.web.SharedRead;
 import dev.warren.transport.Queues;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -29,8 +28,8 @@ final class TaskNamesController {
   private final Queues broker;
   private final RemoteControl commands;
   private final WorkersApi workers;
-  private @Nullable TaskNamesView latest; // guarded by this
-  private Deadline stale = Deadline.in(Duration.ZERO); // guarded by this
+  private final SharedRead<TaskNamesView> latest =
+      new SharedRead<>(() -> TaskNamesView.of(ask()), FRESH);
 
   TaskNamesController(Queues broker, RemoteControl commands, WorkersApi workers) {
     this.broker = broker;
@@ -40,15 +39,9 @@ final class TaskNamesController {
 
   @GetMapping
   @Operation(summary = "List the tasks that the workers know")
-  synchronized TaskNamesView all() {
+  TaskNamesView all() {
     broker.requireConnected();
-    TaskNamesView view = latest;
-    if (view == null || stale.hasPassed()) {
-      view = TaskNamesView.of(ask());
-      latest = view;
-      stale = Deadline.in(FRESH);
-    }
-    return view;
+    return latest.get();
   }
 
   private Map<String, JsonNode> ask() {

@@ -21,7 +21,6 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -59,13 +58,8 @@ public record ScheduleRunController(
     Submitted submitted =
         readLimiter.call(
             () -> RestCaller.change(request, by -> schedules.run(by, id, idempotency)));
-    ResponseEntity.BodyBuilder answer =
-        ResponseEntity.accepted()
-            .location(URI.create(BasePath.of(request) + "/api/v1/tasks/" + submitted.task().id()));
-    if (submitted.repeated()) {
-      answer.header(IdempotencyKey.REPLAYED, "true");
-    }
-    return answer.body(TaskView.of(submitted.task()));
+    String path = BasePath.of(request) + "/api/v1/tasks/" + submitted.task().id();
+    return IdempotencyKey.accepted(path, submitted.repeated()).body(TaskView.of(submitted.task()));
   }
 
   @PostMapping("/backfill")

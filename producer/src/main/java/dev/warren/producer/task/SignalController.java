@@ -21,11 +21,9 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.net.URI;
 import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -116,14 +114,10 @@ record SignalController(
           readLimiter.call(
               () -> RestCaller.change(request, by -> api.signal(by, task, key, name, value)));
     }
-    ResponseEntity.BodyBuilder answer =
-        ResponseEntity.status(HttpStatus.ACCEPTED)
-            .location(URI.create(BasePath.of(request) + TaskController.PATH + "/" + task));
     if (isNew) {
       AuditNote.add(request, note);
-    } else {
-      answer.header(IdempotencyKey.REPLAYED, "true");
     }
-    return answer.body(new SignalView(task, name));
+    return IdempotencyKey.accepted(BasePath.of(request) + TaskController.PATH + "/" + task, !isNew)
+        .body(new SignalView(task, name));
   }
 }

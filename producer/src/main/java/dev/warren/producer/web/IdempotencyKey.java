@@ -3,6 +3,7 @@ package dev.warren.producer.web;
 import dev.warren.engine.task.Idempotency;
 import dev.warren.schedule.Hash;
 import jakarta.servlet.http.HttpServletRequest;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.Principal;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
 
 /**
  * Identifies a repeated request by its {@code Idempotency-Key}, its caller, and a digest of method,
@@ -62,6 +64,12 @@ public record IdempotencyKey(String key) {
   public static @Nullable Idempotency of(HttpServletRequest request, byte[] body) {
     IdempotencyKey key = of(request);
     return key == null ? null : key.of(digest(request), body);
+  }
+
+  /** Begins the answer 202, with the path of what was accepted. */
+  public static ResponseEntity.BodyBuilder accepted(String path, boolean isReplayed) {
+    ResponseEntity.BodyBuilder answer = ResponseEntity.accepted().location(URI.create(path));
+    return isReplayed ? answer.header(REPLAYED, "true") : answer;
   }
 
   /** A digest of method and path, to which the caller adds the body. */

@@ -75,7 +75,8 @@ public final class ProblemAdvice {
       return new ProblemException(Problem.PAYLOAD_TOO_LARGE, String.valueOf(tooLarge.getMessage()));
     }
     if (failure instanceof NotAcceptedException refused) {
-      return notAccepted(refused);
+      Problem kind = Problem.valueOf(refused.reason().name());
+      return new ProblemException(kind, String.valueOf(refused.getMessage()));
     }
     if (failure instanceof OutcomeUnknownException unknown) {
       log.debug("The outcome of a submission is unknown", unknown);
@@ -90,19 +91,6 @@ public final class ProblemAdvice {
       return new ProblemException(Problem.TOO_MANY_WAITERS, String.valueOf(tooMany.getMessage()));
     }
     return internal(failure);
-  }
-
-  private static ProblemException notAccepted(NotAcceptedException refused) {
-    String detail = String.valueOf(refused.getMessage());
-    return switch (refused.reason()) {
-      case QUEUE_FULL -> new ProblemException(Problem.QUEUE_FULL, detail);
-      case NO_SUCH_QUEUE -> new ProblemException(Problem.NO_SUCH_QUEUE, detail);
-      case STORE_FULL -> new ProblemException(Problem.STORE_FULL, detail);
-      case DRAINING -> new ProblemException(Problem.DRAINING, detail);
-      case IN_PROGRESS -> new ProblemException(Problem.IN_PROGRESS, detail);
-      case DUPLICATE -> new ProblemException(Problem.DUPLICATE, detail);
-      case IDEMPOTENCY_MISMATCH -> new ProblemException(Problem.IDEMPOTENCY_MISMATCH, detail);
-    };
   }
 
   /** The only answer after which it is unknown whether the task runs. */

@@ -2,6 +2,7 @@ package dev.warren.producer.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.wire.RefusalException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,12 @@ class ProblemExceptionTest {
     assertThat(problem.response().getBody())
         .hasEntrySatisfying("detail", detail -> assertThat(detail).asString().startsWith("why"))
         .containsEntry("line", 3);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachReasonNotToAcceptATaskHasAProblemOfItsName(NotAcceptedException.Reason reason) {
+    assertThat(Problem.values()).extracting(Problem::name).contains(reason.name());
   }
 
   @ParameterizedTest
