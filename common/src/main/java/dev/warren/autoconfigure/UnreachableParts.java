@@ -9,17 +9,10 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
 /** Warns if an embedded application is only one half of what a task needs. */
-final class UnreachableParts implements SmartInitializingSingleton {
+record UnreachableParts(ConfigurableListableBeanFactory beans, Environment environment)
+    implements SmartInitializingSingleton {
 
   private static final Logger log = LoggerFactory.getLogger(UnreachableParts.class);
-
-  private final ConfigurableListableBeanFactory beans;
-  private final Environment environment;
-
-  UnreachableParts(ConfigurableListableBeanFactory beans, Environment environment) {
-    this.beans = beans;
-    this.environment = environment;
-  }
 
   @Override
   public void afterSingletonsInstantiated() {

@@ -96,12 +96,11 @@ public final class RabbitWarren extends WarrenClient {
     return new RabbitWarren(broker, wire, telemetry, true, UnaryOperator.identity());
   }
 
-  /** Returns a Warren on a broker connection that the caller opens and closes. */
-  public static Warren on(Broker broker, WireFormat wire, WarrenTelemetry telemetry) {
-    return on(broker, wire, telemetry, UnaryOperator.identity());
-  }
-
-  /** As above, with stored tasks that know the transactions of a framework. */
+  /**
+   * Returns a Warren on a broker connection that the caller opens and closes.
+   *
+   * @param around makes stored tasks that know the transactions of a framework
+   */
   public static Warren on(
       Broker broker,
       WireFormat wire,

@@ -154,8 +154,8 @@ public final class RabbitControlBus implements ControlBus {
   @Override
   public <E> AutoCloseable listenToTasks(
       Supplier<String> group, Function<byte[], List<E>> reader, Consumer<List<E>> handler) {
-    TaskEventListener<E> listener = new TaskEventListener<>(broker, group, reader, handler);
-    listener.start();
+    TaskEventListener<E> listener = new TaskEventListener<>(broker, reader, handler);
+    listener.start(group);
     return listener;
   }
 

@@ -17,17 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Copies unreadable items to the dead letters of their queue, with the reason, for an operator. */
-final class ItemDeadLetters {
+record ItemDeadLetters(Broker broker, ItemQueue queue) {
 
   private static final Logger log = LoggerFactory.getLogger(ItemDeadLetters.class);
-
-  private final Broker broker;
-  private final ItemQueue queue;
-
-  ItemDeadLetters(Broker broker, ItemQueue queue) {
-    this.broker = broker;
-    this.queue = queue;
-  }
 
   /**
    * Publishes a copy of a message to {@code <queue>.dead}, which is declared first.

@@ -54,11 +54,6 @@ public record CronFields(
   private static final Pattern HASHED =
       Pattern.compile("H(?:\\(([0-9]{1,2})-([0-9]{1,2})\\))?(?:/([0-9]{1,2}))?");
 
-  /** As below, for a schedule that names no dialect. */
-  public static CronFields read(String text, String id) {
-    return read(text, id, null);
-  }
-
   /**
    * Reads a text.
    *

@@ -31,7 +31,6 @@ public final class RetryLoop {
   private Predicate<Throwable> isTransient = Exception.class::isInstance;
   private Consumer<Throwable> onFirstRetry = failure -> {};
   private Deadline deadline = Deadline.NEVER;
-  private long maxAttempts = Long.MAX_VALUE;
   private Pause pause =
       time -> {
         TimeUnit.NANOSECONDS.sleep(time.toNanos());
@@ -52,12 +51,6 @@ public final class RetryLoop {
   /** Gives up at the first failure after a deadline. */
   public RetryLoop until(Deadline deadline) {
     this.deadline = deadline;
-    return this;
-  }
-
-  /** Gives up after this many attempts. */
-  public RetryLoop maxAttempts(int attempts) {
-    this.maxAttempts = attempts;
     return this;
   }
 
@@ -82,7 +75,7 @@ public final class RetryLoop {
       try {
         return attempt.run();
       } catch (Throwable e) {
-        if (!isTransient.test(e) || attempts >= maxAttempts || deadline.hasPassed()) {
+        if (!isTransient.test(e) || deadline.hasPassed()) {
           throw e;
         }
         if (attempts == 1) {

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>A request is a JSON object with an {@link Operation}. Each answer is a reply whose task id is
  * the correlation id of its message.
  */
-public final class IntakeFormat {
+public record IntakeFormat(Json json) {
 
   /** The member of an entry that has the id of its idempotency key, or the id that it was given. */
   public static final String KEY_ID = "keyId";
@@ -134,12 +134,6 @@ public final class IntakeFormat {
 
   /** How long the engine reports changes after a WATCH, and so how often a client repeats it. */
   public static final Duration WATCH_FOR = Duration.ofSeconds(2);
-
-  private final Json json;
-
-  IntakeFormat(Json json) {
-    this.json = json;
-  }
 
   /**
    * Writes an entry.

@@ -19,15 +19,9 @@ import tools.jackson.databind.JsonNode;
  * Writes and reads the items of queues as bare JSON, like kombu's queues. A header has the hints,
  * and tells that Java has written the item.
  */
-final class ItemFormat {
+record ItemFormat(Json json) {
 
   private static final int MAX_HEADER_CHARS = 16_000;
-
-  private final Json json;
-
-  ItemFormat(Json json) {
-    this.json = json;
-  }
 
   WireMessage write(@Nullable Object item) {
     byte[] body = json.write("the item", out -> out.writePOJO(item));

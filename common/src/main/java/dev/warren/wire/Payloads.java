@@ -53,11 +53,6 @@ public final class Payloads {
     this.json = json.ofAnySize();
   }
 
-  /** Returns payloads that no codec has been added to. */
-  public static Payloads none() {
-    return new Payloads(new Json(0, List.of()));
-  }
-
   /**
    * Adds a codec behind the others, except that a {@link BlobCodec} stays last.
    *

@@ -18,7 +18,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 
 /** Writes and reads replies as the body of Celery's rpc results. */
-final class ReplyFormat {
+record ReplyFormat(Json json) {
 
   /** Celery's own exception names. Every other type is announced as a Java exception. */
   private static final Set<String> CELERY_EXCEPTIONS =
@@ -50,12 +50,6 @@ final class ReplyFormat {
 
   /** The Java name of a failure that has another name in Python. */
   private static final String JAVA_TYPE = "warren_type";
-
-  private final Json json;
-
-  ReplyFormat(Json json) {
-    this.json = json;
-  }
 
   WireMessage write(ReplyMessage reply, String correlationId) {
     byte[] body = json.write("the result of task " + reply.taskId(), out -> writeBody(reply, out));

@@ -25,19 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Writes and reads tasks in Celery's message protocol v2: headers, and a body {@code [args, kwargs,
  * embed]}.
+ *
+ * @param zone the time zone of timestamps without an offset
  */
-public final class TaskFormat {
-
-  private final Json json;
-  private final ZoneId zone;
-
-  /**
-   * @param zone the time zone of timestamps without an offset
-   */
-  TaskFormat(Json json, ZoneId zone) {
-    this.json = json;
-    this.zone = zone;
-  }
+public record TaskFormat(Json json, ZoneId zone) {
 
   WireMessage write(TaskMessage task) {
     return message(task, body(task));

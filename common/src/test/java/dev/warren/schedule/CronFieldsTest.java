@@ -24,7 +24,7 @@ class CronFieldsTest {
     "' 1  2 3 L * ? ',  1 2 3 L * ?"
   })
   void macrosAndFiveFieldsAreShortForSix(String text, String fields) {
-    assertThat(String.join(" ", CronFields.read(text, "any").fields())).isEqualTo(fields);
+    assertThat(String.join(" ", CronFields.read(text, "any", null).fields())).isEqualTo(fields);
   }
 
   /** January 1, 2040 is a Sunday. */
@@ -95,15 +95,15 @@ class CronFieldsTest {
   void hashedFieldsSpreadSchedulesAndNeverChange() {
     Set<List<String>> different = new HashSet<>();
     for (int i = 0; i < 100; i++) {
-      different.add(CronFields.read("H H(1-5) H * *", "report-" + i).fields());
+      different.add(CronFields.read("H H(1-5) H * *", "report-" + i, null).fields());
     }
 
     assertThat(different).hasSizeGreaterThan(95);
     // the value of a release must be that of all later ones
-    assertThat(CronFields.read("H H(1-5) H * *", "report-1").fields())
-        .isEqualTo(CronFields.read("H H(1-5) H * *", "report-1").fields())
+    assertThat(CronFields.read("H H(1-5) H * *", "report-1", null).fields())
+        .isEqualTo(CronFields.read("H H(1-5) H * *", "report-1", null).fields())
         .hasToString("[0, 58, 4, 22, *, *]");
-    assertThat(CronFields.read("H/15 * * * *", "report-1").fields().get(1))
+    assertThat(CronFields.read("H/15 * * * *", "report-1", null).fields().get(1))
         .matches("([0-9]|1[0-4])-59/15");
   }
 
@@ -132,7 +132,7 @@ class CronFieldsTest {
         "0 0 L-360 * *"
       })
   void aWrongTextIsRefusedWithTheReason(String text) {
-    assertThatThrownBy(() -> CronFields.read(text, "any").expression())
+    assertThatThrownBy(() -> CronFields.read(text, "any", null).expression())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageMatching("(?s)(must|is|has) .+")
         .hasMessageNotContainingAny("For input string", "Invalid value");

@@ -36,7 +36,6 @@ class RetryLoopTest {
 
   @Test
   void eachBoundEndsItWithTheLastFailure() {
-    assertEnds(loop().maxAttempts(3), "attempt 3");
     assertEnds(loop().until(Deadline.in(Duration.ZERO)), "attempt 1");
     assertEnds(loop().on(failure -> attempts < 2), "attempt 2");
     assertEnds(loop().pausingWith(time -> false), "attempt 1");

@@ -115,7 +115,7 @@ class ValueCheckTest {
         assertRefusedIfChanged(loader.loadClass("C" + i));
         Class<?> type = loader.loadClass("E" + i);
         for (Object constant : type.getEnumConstants()) {
-          assertThat(check.loss(constant, mapper.constructType(type)) == null)
+          assertThat(loss(constant, mapper.constructType(type)) == null)
               .isEqualTo(constant.equals(copy(constant, type)));
         }
       }
@@ -132,9 +132,7 @@ class ValueCheckTest {
       field.setAccessible(true);
       isEqual &= Objects.equals(field.get(sent), field.get(received));
     }
-    assertThat(check.loss(sent, mapper.constructType(type)) == null)
-        .as("%s", type)
-        .isEqualTo(isEqual);
+    assertThat(loss(sent, mapper.constructType(type)) == null).as("%s", type).isEqualTo(isEqual);
   }
 
   private static String bean(int number, Random random) {
@@ -202,10 +200,9 @@ class ValueCheckTest {
   void aSubclassIsFoundAtAnyDepthUnlessItIsAnonymousAndAddsNothing() {
     JavaType bill = mapper.constructType(Bill.class);
 
-    assertThat(check.loss(Bill.of(new HalfPrice()), bill))
-        .contains("HalfPrice would arrive as a plain");
-    assertThat(check.loss(Bill.of(new Line() {}), bill)).isNull();
-    assertThat(check.loss(Bill.of(new Line()), bill)).isNull();
+    assertThat(loss(Bill.of(new HalfPrice()), bill)).contains("HalfPrice would arrive as a plain");
+    assertThat(loss(Bill.of(new Line() {}), bill)).isNull();
+    assertThat(loss(Bill.of(new Line()), bill)).isNull();
   }
 
   static class Invited {
@@ -259,8 +256,7 @@ class ValueCheckTest {
     root.children.get(0).parent = root;
     JavaType tree = mapper.constructType(Tree.class);
 
-    assertThat(check.loss(new Tree(new Code("a"), root, Set.of(), Bill.of(new Line())), tree))
-        .isNull();
+    assertThat(loss(new Tree(new Code("a"), root, Set.of(), Bill.of(new Line())), tree)).isNull();
   }
 
   @JsonDeserialize(as = Euros.class)
@@ -270,7 +266,7 @@ class ValueCheckTest {
 
   @Test
   void anImplementationThatItsTypeNamesIsNoMismatch() {
-    assertThat(check.loss(new Euros(5), mapper.constructType(Money.class))).isNull();
+    assertThat(loss(new Euros(5), mapper.constructType(Money.class))).isNull();
   }
 
   record Login(String user, @JsonIgnore @Nullable String token) {}
@@ -339,7 +335,7 @@ class ValueCheckTest {
             Map.of("day", LocalDate.of(2030, 3, 1)),
             new OnlyWritten(1, 2));
 
-    assertThat(values).allSatisfy(value -> assertThat(check.loss(value, null)).isNull());
+    assertThat(values).allSatisfy(value -> assertThat(loss(value, null)).isNull());
   }
 
   record Tags(HashSet<Line> lines) {}
@@ -350,16 +346,14 @@ class ValueCheckTest {
     customer.mail = "ada@example.org";
     assertHarmlessValuesPass();
 
-    assertThat(check.loss(new Login("ada", "t-1"), null))
-        .startsWith("Login.token would arrive as null");
-    assertThat(check.loss(List.of(new Box<>(new Login("ada", "t-1"))), null))
-        .contains("Login.token");
-    assertThat(check.loss(customer, null)).startsWith("Customer.mail");
-    assertThat(check.loss(new Priced(LocalDateTime.of(2030, 3, 1, 0, 30, 15)), null))
+    assertThat(loss(new Login("ada", "t-1"), null)).startsWith("Login.token would arrive as null");
+    assertThat(loss(List.of(new Box<>(new Login("ada", "t-1"))), null)).contains("Login.token");
+    assertThat(loss(customer, null)).startsWith("Customer.mail");
+    assertThat(loss(new Priced(LocalDateTime.of(2030, 3, 1, 0, 30, 15)), null))
         .startsWith("Priced.at");
-    assertThat(check.loss(new Facts(Map.of("line", new Line())), null))
+    assertThat(loss(new Facts(Map.of("line", new Line())), null))
         .containsPattern("^in Facts.all, a .*Line would arrive as a plain Map");
-    assertThat(check.loss(new OnlyWritten(1, 2), mapper.constructType(OnlyWritten.class)))
+    assertThat(loss(new OnlyWritten(1, 2), mapper.constructType(OnlyWritten.class)))
         .contains("cannot be read back");
   }
 
@@ -367,8 +361,8 @@ class ValueCheckTest {
 
   @Test
   void aKeyThatWouldChangeIsRefusedAlsoWhereTheSenderKnowsNoType() {
-    assertThat(check.loss(Map.of(new Card("1"), "x"), null)).contains("as the key of a map");
-    assertThat(check.loss(Map.of(LocalDate.of(2030, 3, 1), "x", 7L, "y"), null)).isNull();
+    assertThat(loss(Map.of(new Card("1"), "x"), null)).contains("as the key of a map");
+    assertThat(loss(Map.of(LocalDate.of(2030, 3, 1), "x", 7L, "y"), null)).isNull();
   }
 
   static final class Sku {
@@ -394,7 +388,7 @@ class ValueCheckTest {
     sku.label = "a label";
     var _ = sku.hashCode();
 
-    assertThat(check.loss(sku, null)).isNull();
+    assertThat(loss(sku, null)).isNull();
   }
 
   static final class Defaulting extends HashMap<String, Object> {
@@ -429,10 +423,10 @@ class ValueCheckTest {
             new IdentityHashMap<>(Map.of("a", 1)),
             new Properties(defaults),
             Collections.unmodifiableSet(caseless))) {
-      assertThat(check.loss(value, null)).endsWith("or a LinkedHashMap");
-      assertThat(check.loss(new Facts(Map.of("a", value)), null)).endsWith("or a LinkedHashMap");
+      assertThat(loss(value, null)).endsWith("or a LinkedHashMap");
+      assertThat(loss(new Facts(Map.of("a", value)), null)).endsWith("or a LinkedHashMap");
     }
-    assertThat(check.loss(new Dice(), null)).contains("Dice.random", "or pass a record");
+    assertThat(loss(new Dice(), null)).contains("Dice.random", "or pass a record");
   }
 
   record Counted(String name) {
@@ -445,9 +439,12 @@ class ValueCheckTest {
 
   @Test
   void aRecordOfScalarsIsReadBackOnlyOnce() {
-    Stream.of("a", "b", "c")
-        .forEach(name -> assertThat(check.loss(new Counted(name), null)).isNull());
+    Stream.of("a", "b", "c").forEach(name -> assertThat(loss(new Counted(name), null)).isNull());
 
     assertThat(Counted.MADE).hasValue(3 + 1);
+  }
+
+  private String loss(Object value, JavaType declared) {
+    return check.loss(value, declared, false);
   }
 }

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,27 +54,6 @@ public final class ScheduleCommands {
 
   private static final List<Column> RUNS =
       Column.of("tick", "outcome", "reason", "state", "task", "count", "until");
-
-  /** The fields of a schedule's view that are no part of its definition. */
-  private static final Set<String> STATE =
-      Set.of(
-          "id",
-          "status",
-          "note",
-          "nextTick",
-          "nextAt",
-          "lastTick",
-          "fired",
-          "lastRun",
-          "origin",
-          "differs",
-          "orphaned",
-          "words",
-          "health",
-          "problem",
-          "warnings",
-          "createdAt",
-          "updatedAt");
 
   private ScheduleCommands() {}
 
@@ -174,7 +152,7 @@ public final class ScheduleCommands {
         throw CliException.usage(
             "the file lacks the task's arguments: get the schedule with a key that has the scope read-args");
       }
-      fields.keySet().removeAll(STATE);
+      fields.remove("status"); // the producer ignores the rest of the state
       return JsonText.object(fields);
     }
   }

@@ -15,19 +15,9 @@ import java.util.Optional;
  * container. Without either, installs the distribution's package, as root on Debian or Ubuntu. The
  * last resort is the embedded broker.
  */
-final class Brokers {
+record Brokers(Checkout checkout, Ports ports, Log log) {
 
   private static final Path POLICY = Path.of("/usr/sbin/policy-rc.d");
-
-  private final Checkout checkout;
-  private final Ports ports;
-  private final Log log;
-
-  Brokers(Checkout checkout, Ports ports, Log log) {
-    this.checkout = checkout;
-    this.ports = ports;
-    this.log = log;
-  }
 
   /**
    * Returns the broker that the options ask for. Without any RabbitMQ, that is the embedded one.

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Builds the applications with Maven if a source is newer than they are. */
-final class Build {
+record Build(Installation code, Log log) {
 
   /** The command; {@code ./warren} names the wrapper if Maven is missing or too old. */
   private static final String MAVEN = System.getProperty("warren.maven", "mvn");
@@ -32,14 +32,6 @@ final class Build {
 
   private static final Pattern MODULE = Pattern.compile("Building (.+) \\S+ +\\[(\\d+)/(\\d+)]");
   private static final int SHOWN_ERRORS = 20;
-
-  private final Installation code;
-  private final Log log;
-
-  Build(Installation code, Log log) {
-    this.code = code;
-    this.log = log;
-  }
 
   /**
    * Builds what is missing or old. The jars' own times say nothing, because the build is

@@ -12,17 +12,9 @@ import java.util.stream.Collectors;
  * The processes of a stack whose launcher was killed. Their guards stop them, but a new broker must
  * not start before the old one has ended.
  */
-final class Leftovers {
+record Leftovers(Checkout checkout, Log log) {
 
   private static final String FILE = "processes";
-
-  private final Checkout checkout;
-  private final Log log;
-
-  Leftovers(Checkout checkout, Log log) {
-    this.checkout = checkout;
-    this.log = log;
-  }
 
   /**
    * Notes the processes of this stack. The start time distinguishes a process from a later one with

@@ -20,21 +20,15 @@ import org.jspecify.annotations.Nullable;
  * The folder of a private node, under a path that RabbitMQ can use. RabbitMQ does not quote that
  * path, so an unusual one gets a link. It also records the path with each quorum queue, and such a
  * queue does not start under another path.
+ *
+ * @param path the path to give to RabbitMQ
  */
-final class NodeFolder implements AutoCloseable {
+record NodeFolder(Path path, @Nullable Path placeOfLink) implements AutoCloseable {
 
   private static final Pattern RECORDED_PATH = Pattern.compile("(data_dir\\s*=>\\s*)\"[^\"]*\"");
 
   /** Of {@code data/<node>/<quorum or coordination>/<node>/<queue>/config}. */
   private static final int CONFIG_DEPTH = 6;
-
-  private final Path path;
-  private final @Nullable Path placeOfLink;
-
-  private NodeFolder(Path path, @Nullable Path placeOfLink) {
-    this.path = path;
-    this.placeOfLink = placeOfLink;
-  }
 
   /**
    * Prepares an existing folder for the start of its node, which must not run.
@@ -49,11 +43,6 @@ final class NodeFolder implements AutoCloseable {
     }
     folder.correctRecordedPaths(data.toRealPath());
     return folder;
-  }
-
-  /** Returns the path to give to RabbitMQ. */
-  Path path() {
-    return path;
   }
 
   /** Returns a new, private folder: the same at each start, unless another user has its name. */

@@ -17,22 +17,15 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Declares and deletes the queues in which the results of chords wait for their callbacks. */
-public final class ChordQueues {
+/**
+ * Declares and deletes the queues in which the results of chords wait for their callbacks.
+ *
+ * @param queue the pool's queue, whose configured type the new queues get
+ */
+public record ChordQueues(PoolContext warren, String queue) {
 
   private static final Logger log = LoggerFactory.getLogger(ChordQueues.class);
   private static final Duration PAUSE = Duration.ofMillis(100);
-
-  private final PoolContext warren;
-  private final String queue;
-
-  /**
-   * @param queue the pool's queue, whose configured type the new queues get
-   */
-  public ChordQueues(PoolContext warren, String queue) {
-    this.warren = warren;
-    this.queue = queue;
-  }
 
   /**
    * Declares the queue for a chord's replies. While the broker is unavailable, retries and blocks

@@ -13,7 +13,7 @@ import java.io.IOException;
  *
  * @see <a href="https://www.rabbitmq.com/amqp-0-9-1-errata#section_3">RabbitMQ's field types</a>
  */
-final class PropertiesValidator {
+record PropertiesValidator(byte[] bytes) {
 
   private static final int BASIC = 60;
   private static final int FLAGS_AT = 12;
@@ -33,12 +33,6 @@ final class PropertiesValidator {
   private static final int PRIORITY = 1 << 11;
   private static final int TIMESTAMP = 1 << 6;
   private static final int LOWEST = 1 << 2;
-
-  private final byte[] bytes;
-
-  private PropertiesValidator(byte[] bytes) {
-    this.bytes = bytes;
-  }
 
   /**
    * Whether the client can certainly read a header frame, once its types have RabbitMQ's names.

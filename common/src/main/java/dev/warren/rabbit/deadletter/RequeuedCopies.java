@@ -16,13 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Publishes the messages that replace dead letters, and waits for the broker. Thread-safe. */
-final class RequeuedCopies {
-
-  private final Broker broker;
-
-  RequeuedCopies(Broker broker) {
-    this.broker = broker;
-  }
+record RequeuedCopies(Broker broker) {
 
   /** Publishes a copy without the headers about its death. */
   CompletableFuture<PublishOutcome> publish(String queue, BasicProperties properties, byte[] body) {

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Delayed messages whose queue was missing when they were due, in {@value DelayQueues#DEAD}. Sends
  * on those whose queue exists now. Used by one thread, which it blocks.
  */
-final class StrandedDelays {
+record StrandedDelays(Broker broker, BooleanSupplier stopping) {
 
   private static final Logger log = LoggerFactory.getLogger(StrandedDelays.class);
 
@@ -46,14 +46,6 @@ final class StrandedDelays {
    * Since when a message is here, in milliseconds since 1970: its copies get a new time to live.
    */
   private static final String SINCE = "warren_delay_stranded";
-
-  private final Broker broker;
-  private final BooleanSupplier stopping;
-
-  StrandedDelays(Broker broker, BooleanSupplier stopping) {
-    this.broker = broker;
-    this.stopping = stopping;
-  }
 
   /** Sends on the messages whose queue exists now. The others return as copies. */
   void sendOn(Connection connection) throws IOException, TimeoutException, InterruptedException {

@@ -12,6 +12,7 @@ import dev.warren.rabbit.connection.BrokerLink;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.IntakeTopology;
 import dev.warren.rabbit.connection.QueueInspection;
+import dev.warren.rabbit.consume.BatchConsumer;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.util.List;
@@ -87,6 +88,7 @@ public final class IntakeQueues {
     return new BatchConsumer<>(
         broker.consuming(),
         queue,
+        BatchConsumer.Size.AT_ONCE,
         connection -> {
           IntakeTopology.declare(connection, intake, type);
           IntakeTopology.claim(connection, intake, store, false);

@@ -107,13 +107,10 @@ public final class ValueCheck {
    *
    * @param declared the type that the receiver reads. Null if the sender does not know it: then
    *     each object must come back as its own class, unless no Java program can read that class
+   * @param withZones whether the text of a time has its zone
    */
-  public @Nullable String loss(@Nullable Object value, @Nullable JavaType declared) {
-    return loss(value, declared, false);
-  }
-
-  /** As above. With zones, the text of a time has its zone. */
-  @Nullable String loss(@Nullable Object value, @Nullable JavaType declared, boolean withZones) {
+  public @Nullable String loss(
+      @Nullable Object value, @Nullable JavaType declared, boolean withZones) {
     return guardedLoss(value, declared, new Mode(withZones, false));
   }
 

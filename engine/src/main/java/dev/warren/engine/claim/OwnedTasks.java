@@ -98,12 +98,7 @@ public final class OwnedTasks implements AutoCloseable {
             replies -> record(recorder, replies));
     this.returns =
         new GroupCommit<>(
-            "warren-claims-return",
-            MAX_AT_ONCE,
-            tasks -> {
-              handedOut.giveBack(tasks);
-              return Collections.nCopies(tasks.size(), true);
-            });
+            "warren-claims-return", MAX_AT_ONCE, GroupCommit.forAll(handedOut::giveBack));
     timer.every(FENCE_CHECK, this::fence);
   }
 

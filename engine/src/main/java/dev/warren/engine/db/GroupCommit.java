@@ -4,6 +4,7 @@ import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.concurrent.Gathering;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -76,6 +78,14 @@ public final class GroupCommit<T, R> implements AutoCloseable {
     this.work = work;
     this.loop = new BackgroundLoop(name, this::performNext, this::performRest);
     loop.start();
+  }
+
+  /** Adapts work that has no result for a single request. */
+  public static <T> Function<List<T>, List<Boolean>> forAll(Consumer<List<T>> work) {
+    return all -> {
+      work.accept(all);
+      return Collections.nCopies(all.size(), true);
+    };
   }
 
   /** Adds a request. The future completes on this class's thread, which must not be blocked. */

@@ -48,20 +48,7 @@ public final class TaskCounts {
       long tasks,
       String runTimes,
       String waitTimes,
-      String key) {
-
-    /** Creates one without a key. */
-    public Count(
-        String queue,
-        String task,
-        String worker,
-        TaskOutcome outcome,
-        long tasks,
-        String runTimes,
-        String waitTimes) {
-      this(queue, task, worker, outcome, tasks, runTimes, waitTimes, "");
-    }
-  }
+      String key) {}
 
   /** Counts a task. */
   public synchronized void add(CountedTask task) {

@@ -3,6 +3,7 @@ package dev.warren.engine.intake;
 import dev.warren.engine.ClientPermissions;
 import dev.warren.engine.ProducerProperties;
 import dev.warren.engine.accept.IntakeBarrier;
+import dev.warren.engine.db.Database;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.result.ResultConsumer;
@@ -42,7 +43,6 @@ import org.springframework.context.annotation.Import;
   LocalWatches.class,
   MapRequests.class,
   OutputRequests.class,
-  LocalCalls.class,
   OwnDoor.class,
   RequestAudit.class,
   RequestThreads.class,
@@ -71,6 +71,16 @@ public class IntakeConfiguration {
           return CompletableFuture.completedFuture(PublishOutcome.ACCEPTED);
         },
         wire);
+  }
+
+  @Bean
+  LocalCalls localCalls(
+      ClientRequests requests,
+      LocalWatches watches,
+      WireFormat wire,
+      Database database,
+      Transport transport) {
+    return new LocalCalls(requests, watches, wire, database, transport instanceof Broker);
   }
 
   @Bean(initMethod = "start")

@@ -15,7 +15,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.rabbit.connection.ChannelErrors;
 import dev.warren.rabbit.connection.IntakeTopology;
-import dev.warren.rabbit.reply.BatchConsumer;
+import dev.warren.rabbit.consume.BatchConsumer;
 import dev.warren.rabbit.reply.IntakeQueues;
 import dev.warren.transport.OwnEngine;
 import dev.warren.wire.WireFormat;

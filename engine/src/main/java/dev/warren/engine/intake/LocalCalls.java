@@ -10,10 +10,8 @@ import dev.warren.engine.db.GroupCommit;
 import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.task.NotAcceptedException;
 import dev.warren.logging.OncePerMinute;
-import dev.warren.rabbit.Broker;
 import dev.warren.time.RetryLoop;
 import dev.warren.transport.LocalEngine;
-import dev.warren.transport.Transport;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -58,7 +56,6 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
   private final LocalWatches watches;
   private final OfferReader reader;
 
-  /** Whether a caller can leave its tasks with a broker (I2). */
   private final boolean hasFallback;
 
   private final boolean callersMayWrite;
@@ -73,16 +70,19 @@ final class LocalCalls implements LocalEngine, AutoCloseable {
    */
   private final ScheduledExecutorService answering = Threads.scheduler("warren-answers");
 
+  /**
+   * @param hasFallback whether a caller can leave its tasks with a broker (I2)
+   */
   LocalCalls(
       ClientRequests requests,
       LocalWatches watches,
       WireFormat wire,
       Database database,
-      Transport transport) {
+      boolean hasFallback) {
     this.reader = new OfferReader(wire);
     this.requests = requests;
     this.watches = watches;
-    this.hasFallback = transport instanceof Broker;
+    this.hasFallback = hasFallback;
     this.callersMayWrite =
         database.dialect() != Dialect.H2; // an interrupt would close a file of H2
     this.commits =

@@ -15,7 +15,6 @@ import dev.warren.wire.step.StepRequest.Write;
 import dev.warren.wire.step.StepRequestReader;
 import dev.warren.wire.step.Writing;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,14 +73,7 @@ final class OwnDoor implements OwnEngine.Door, SmartLifecycle, AutoCloseable {
   private static <T> GroupCommit<T, Boolean> together(
       String name, int most, ToLongFunction<T> bytes, Consumer<List<T>> work) {
     return new GroupCommit<>(
-        name,
-        most,
-        bytes,
-        new Gathering(Duration.ZERO),
-        all -> {
-          work.accept(all);
-          return Collections.nCopies(all.size(), true);
-        });
+        name, most, bytes, new Gathering(Duration.ZERO), GroupCommit.forAll(work));
   }
 
   @Override

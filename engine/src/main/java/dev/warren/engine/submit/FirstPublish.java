@@ -23,7 +23,6 @@ import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -80,13 +79,7 @@ public final class FirstPublish implements AutoCloseable {
             BATCH,
             ids -> ids.stream().map(store.withdraw(ids)::contains).toList());
     this.accepting =
-        new GroupCommit<>(
-            "warren-store-accept",
-            BATCH,
-            ids -> {
-              store.accept(ids);
-              return Collections.nCopies(ids.size(), true);
-            });
+        new GroupCommit<>("warren-store-accept", BATCH, GroupCommit.forAll(store::accept));
     this.missingQueue = missingQueue;
     this.counts = counts;
     this.clock = clock;

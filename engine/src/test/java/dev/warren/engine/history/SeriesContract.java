@@ -57,7 +57,7 @@ public abstract class SeriesContract {
   }
 
   private static Count count(String queue, TaskOutcome outcome, long tasks) {
-    return new Count(queue, "mail.send", "w", outcome, tasks, "4:" + tasks, "");
+    return new Count(queue, "mail.send", "w", outcome, tasks, "4:" + tasks, "", "");
   }
 
   private List<Point> read(Metric metric, TaskFilter filter, Duration ago, int step) {
@@ -96,9 +96,9 @@ public abstract class SeriesContract {
 
     assertThat(counts.take())
         .containsExactlyInAnyOrder(
-            new Count("q", "t", "", TaskOutcome.SUBMITTED, 2, "", ""),
-            new Count("q", "t", "", TaskOutcome.REVOKED, 1, "", ""),
-            new Count("q", "t", "w", TaskOutcome.SUCCEEDED, 1, "6:1", "4:1"));
+            new Count("q", "t", "", TaskOutcome.SUBMITTED, 2, "", "", ""),
+            new Count("q", "t", "", TaskOutcome.REVOKED, 1, "", "", ""),
+            new Count("q", "t", "w", TaskOutcome.SUCCEEDED, 1, "6:1", "4:1", ""));
   }
 
   @Test
@@ -141,7 +141,7 @@ public abstract class SeriesContract {
 
     store.sealGroup(first, 2, key, NOW);
     assertThat(counts.take())
-        .containsExactly(new Count("q", "t", "", TaskOutcome.SUBMITTED, 2, "", ""));
+        .containsExactly(new Count("q", "t", "", TaskOutcome.SUBMITTED, 2, "", "", ""));
 
     store.sealGroup(openGroup(store), 2, key, NOW); // a repeated request
     assertThat(counts.take()).isEmpty();
@@ -175,7 +175,7 @@ public abstract class SeriesContract {
     store.republish(store.silent("q", NOW.plusSeconds(10), 10), NOW.plusSeconds(10));
 
     assertThat(counts.take())
-        .containsExactly(new Count("q", "t", "w1", TaskOutcome.REVOKED, 1, "", ""));
+        .containsExactly(new Count("q", "t", "w1", TaskOutcome.REVOKED, 1, "", "", ""));
   }
 
   @Test
@@ -250,7 +250,7 @@ public abstract class SeriesContract {
   void rowsWithoutTimesAreMergedWithOthers() {
     Instant old = NOW.minus(Duration.ofHours(3));
     for (String times : List.of("4:1", "", "4:1")) {
-      series.add(old, List.of(new Count("a", "t", "w", TaskOutcome.REVOKED, 1, times, times)));
+      series.add(old, List.of(new Count("a", "t", "w", TaskOutcome.REVOKED, 1, times, times, "")));
     }
 
     series.tidy(NOW, Duration.ofMinutes(1));

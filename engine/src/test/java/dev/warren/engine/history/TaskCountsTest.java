@@ -24,7 +24,7 @@ class TaskCountsTest {
     counts.add(succeeded("a"));
 
     assertThat(counts.take())
-        .containsExactly(new Count("q", "a", "w", TaskOutcome.SUCCEEDED, 2, "2:2", "0:2"));
+        .containsExactly(new Count("q", "a", "w", TaskOutcome.SUCCEEDED, 2, "2:2", "0:2", ""));
     assertThat(counts.take()).isEmpty();
   }
 

@@ -270,8 +270,8 @@ public abstract class ObserverContract {
     assertThat(list(TaskFilter.ALL)).hasSize(1);
     assertThat(counts.take())
         .containsExactlyInAnyOrder(
-            new Count("python", "p.add", "", TaskOutcome.SUBMITTED, 3, "", ""),
-            new Count("python", "p.add", "one@python", TaskOutcome.SUCCEEDED, 3, "20:3", ""));
+            new Count("python", "p.add", "", TaskOutcome.SUBMITTED, 3, "", "", ""),
+            new Count("python", "p.add", "one@python", TaskOutcome.SUCCEEDED, 3, "20:3", "", ""));
   }
 
   @Test

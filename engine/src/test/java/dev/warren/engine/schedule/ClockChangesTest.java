@@ -83,7 +83,7 @@ class ClockChangesTest {
     Instant at = change.transition.getInstant();
     Instant from = at.minus(Duration.ofHours(30));
     Instant to = at.plus(Duration.ofHours(30));
-    CronFields fields = CronFields.read(expression, "any");
+    CronFields fields = CronFields.read(expression, "any", null);
     assertThat(fields.isPeriodic()).as(expression).isEqualTo(!isFixed);
 
     Set<Instant> ticks = new TreeSet<>();
@@ -143,7 +143,7 @@ class ClockChangesTest {
           || transition.getOffsetAfter().getTotalSeconds() % 3600 != 0) {
         continue;
       }
-      CronTicks hourly = new CronTicks(CronFields.read("@hourly", "any"), change.zone);
+      CronTicks hourly = new CronTicks(CronFields.read("@hourly", "any", null), change.zone);
       Instant tick =
           transition.getInstant().truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(6));
       for (int hour = 0; hour < 12; hour++) {
@@ -165,7 +165,7 @@ class ClockChangesTest {
     "TZ=UTC 0 2 * * *, Europe/Berlin, 2026-03-28T12:00:00Z, 2026-03-29T02:00:00Z"
   })
   void theNextRunAfterATimestamp(String cron, ZoneId zone, Instant after, Instant next) {
-    assertThat(new CronTicks(CronFields.read(cron, "any"), zone).next(after)).isEqualTo(next);
+    assertThat(new CronTicks(CronFields.read(cron, "any", null), zone).next(after)).isEqualTo(next);
   }
 
   private static List<Change> changes() {

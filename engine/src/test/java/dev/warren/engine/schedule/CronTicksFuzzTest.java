@@ -24,7 +24,7 @@ class CronTicksFuzzTest {
     for (int i = 0; i < texts; i++) {
       String text = text(random);
       try {
-        CronTicks ticks = new CronTicks(CronFields.read(text, "any"), ZoneOffset.UTC);
+        CronTicks ticks = new CronTicks(CronFields.read(text, "any", null), ZoneOffset.UTC);
         ticks.next(NOW);
         valid++;
       } catch (IllegalArgumentException e) {

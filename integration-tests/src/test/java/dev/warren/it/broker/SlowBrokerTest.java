@@ -131,7 +131,10 @@ class SlowBrokerTest {
       assertThat(proxy.connections()).isEqualTo(2);
       try (Warren warren =
           RabbitWarren.on(
-              broker, new WireFormat(settings.maxMessageBytes()), WarrenTelemetry.NONE)) {
+              broker,
+              new WireFormat(settings.maxMessageBytes()),
+              WarrenTelemetry.NONE,
+              stored -> stored)) {
         warren.pool(queue).applyAsync(LENGTH, "a").acceptance().join();
       }
 

@@ -14,26 +14,14 @@ import org.springframework.web.context.request.async.DeferredResult;
  * Answers with a task or a group once it has finished, or when the wait is over. A waiting call
  * holds no thread. Thread-safe.
  *
+ * @param find reads the value, and throws if it does not exist
  * @param <V> what is read
  * @param <A> how the caller sees it
  */
-public final class LongPolls<V, A> {
+public record LongPolls<V, A>(Watch<V> watch, Function<UUID, V> find, Function<V, A> view) {
 
   /** {@link Watch} ends each wait in time; this limit only applies if it fails to. */
   private static final Duration GRACE = Duration.ofSeconds(5);
-
-  private final Watch<V> watch;
-  private final Function<UUID, V> find;
-  private final Function<V, A> view;
-
-  /**
-   * @param find reads the value, and throws if it does not exist
-   */
-  public LongPolls(Watch<V> watch, Function<UUID, V> find, Function<V, A> view) {
-    this.watch = watch;
-    this.find = find;
-    this.view = view;
-  }
 
   /**
    * The answer to a call.

@@ -13,17 +13,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Reads the JSON object in the body of a request that is no task. Thread-safe. */
 @Component
-public final class ObjectBody {
-
-  private final RequestBody body;
-  private final InflightBytes inflight;
-  private final RequestBinder binder;
-
-  ObjectBody(RequestBody body, InflightBytes inflight, RequestBinder binder) {
-    this.body = body;
-    this.inflight = inflight;
-    this.binder = binder;
-  }
+public record ObjectBody(RequestBody body, InflightBytes inflight, RequestBinder binder) {
 
   /** Whether a request has no body. */
   public static boolean isEmpty(HttpServletRequest request) {

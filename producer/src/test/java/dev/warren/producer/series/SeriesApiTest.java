@@ -34,7 +34,8 @@ class SeriesApiTest {
     series.add(
         begin,
         IntStream.rangeClosed(1, 9)
-            .mapToObj(i -> new Count("busy", "t" + i, "w", TaskOutcome.SUCCEEDED, i, "6:" + i, ""))
+            .mapToObj(
+                i -> new Count("busy", "t" + i, "w", TaskOutcome.SUCCEEDED, i, "6:" + i, "", ""))
             .toList());
 
     JsonNode answer =
@@ -64,7 +65,7 @@ class SeriesApiTest {
   void outcomesHaveTheNamesOfTheDocumentation() throws Exception {
     series.add(
         Instant.now().minusSeconds(60),
-        List.of(new Count("named", "t", "", TaskOutcome.SUBMITTED, 1, "", "")));
+        List.of(new Count("named", "t", "", TaskOutcome.SUBMITTED, 1, "", "", "")));
 
     JsonNode answer = http.get("/api/v1/series?q=queue:named").json();
 

@@ -17,22 +17,13 @@ import org.springframework.util.ClassUtils;
 /**
  * Adapts an application's beans to a child, which creates them as its worker does. Only Warren's
  * own beans wait until something needs them, because they connect to the broker and the database.
+ *
+ * @param folder is deleted with the child; empty for none
  */
-final class ChildBeans implements BeanFactoryPostProcessor, BeanPostProcessor {
+record ChildBeans(String folder) implements BeanFactoryPostProcessor, BeanPostProcessor {
 
   private static final Pattern WARRENS =
       Pattern.compile("dev\\.warren\\.(autoconfigure|jdbc|worker\\.autoconfigure)\\..*");
-
-  private final String folder;
-
-  /**
-   * Creates the post-processor.
-   *
-   * @param folder is deleted with the child; empty for none
-   */
-  ChildBeans(String folder) {
-    this.folder = folder;
-  }
 
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {

@@ -42,7 +42,7 @@ import tools.jackson.databind.JsonNode;
  * <p>Its folder is named after the content of those jars, and has copies of them, which lead a
  * child's class path. A process of its own makes the archive once, and may outlive a short program.
  */
-final class LibraryArchive {
+record LibraryArchive(Path folder, List<Path> jars, List<String> classPath) {
 
   private static final Logger log = LoggerFactory.getLogger(LibraryArchive.class);
 
@@ -68,16 +68,6 @@ final class LibraryArchive {
   private static final String ORDERED = "ordered";
   private static final Duration RETRY_AFTER = Duration.ofHours(1);
   private static final int READ_BYTES = 64 * 1024;
-
-  private final Path folder;
-  private final List<Path> jars;
-  private final List<String> classPath;
-
-  private LibraryArchive(Path folder, List<Path> jars, List<String> classPath) {
-    this.folder = folder;
-    this.jars = jars;
-    this.classPath = classPath;
-  }
 
   /** Returns null unless the class path has each library as a jar, and all options fit. */
   static @Nullable LibraryArchive of(ChildProperties settings, String classPath) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.TaskCall;
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.wire.Payloads;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.declare.PlainTasks;
@@ -168,7 +167,7 @@ class KotlinTasksTest {
         new TaskMethod(
             BeanMethod.of(tasks, tasks.getClass().getMethod("post", parcel)),
             bare,
-            new SharedValues(Payloads.none(), bare, secrets -> {}));
+            new SharedValues(new WireFormat(1024).payloads(), bare, secrets -> {}));
 
     assertThat(output).contains("Parcel has no constructor", "jackson-module-kotlin");
   }
@@ -266,7 +265,7 @@ class KotlinTasksTest {
     return new TaskMethod(
             BeanMethod.of(tasks, method),
             MAPPER,
-            new SharedValues(Payloads.none(), MAPPER, secrets -> {}))
+            new SharedValues(new WireFormat(1024).payloads(), MAPPER, secrets -> {}))
         .call(values, Map.of(), RunningTask.uncalled("test"));
   }
 }
