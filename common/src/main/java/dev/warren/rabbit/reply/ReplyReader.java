@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the messages of reply queues, and logs those that it cannot read. Thread-safe. */
-record ReplyReader(WireFormat wire) {
+public record ReplyReader(WireFormat wire) {
 
   private static final Logger log = LoggerFactory.getLogger(ReplyReader.class);
 
@@ -42,7 +42,7 @@ record ReplyReader(WireFormat wire) {
   }
 
   /** All replies in a message, which may have several. Drops what it cannot read. */
-  List<ReplyMessage> replies(WireMessage message) {
+  public List<ReplyMessage> replies(WireMessage message) {
     return CoalescedReplies.parts(message).stream()
         .map(this::replyOrNull)
         .filter(Objects::nonNull)

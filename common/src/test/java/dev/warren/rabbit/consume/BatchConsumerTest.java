@@ -23,6 +23,7 @@ import dev.warren.rabbit.connection.FakeBroker;
 import dev.warren.rabbit.connection.FakeBroker.FakeChannel;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.rabbit.reply.ReplyBatches;
+import dev.warren.rabbit.reply.ReplyReader;
 import dev.warren.wire.ReplyMessage;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.WireFormat;
@@ -184,7 +185,7 @@ class BatchConsumerTest {
         BatchConsumer.Size.AT_ONCE,
         connection ->
             Topology.declareSharedReplyQueue(connection, "replies", QueueType.CLASSIC, false),
-        message -> List.of(wire.readReply(message).value()),
+        new ReplyReader(wire)::replies,
         replies -> {
           handler.onReplies(replies);
           return List.of();
