@@ -47,6 +47,8 @@ class PoolFaultsTest {
       WorkerProcess.on(broker.uri()).queue(queue).running(ConformanceWorker.class);
 
   private final CountDownLatch begun = new CountDownLatch(1);
+  private final WarrenSettings patient =
+      WarrenSettings.defaults().withPublishTimeout(Deadline.HEALED);
 
   @BeforeAll
   static void start() {
@@ -122,11 +124,12 @@ class PoolFaultsTest {
 
   // --- the broker restarts -----------------------------------------------------------------------
 
+  /** A chunk may be unconfirmed at the stop, and must not time out while the broker starts. */
   @Test
   void aMapOutlastsARestartOfTheBroker() throws Exception {
     Work work = new Work();
     try (EmbeddedWorker running = worker.startEmbedded();
-        Warren warren = Warren.connect(broker.uri())) {
+        Warren warren = Warren.connect(broker.uri(), patient)) {
       AsyncResult<List<String>> map =
           warren.pool(queue).mapAsync(WORK, work.held(0, 40), 3, Callbacks.none());
       Deadline.await("it is under way", Deadline.TASK, () -> !work.journal().begun().isEmpty());
@@ -174,7 +177,6 @@ class PoolFaultsTest {
 
   @Test
   void aMapThatIsBegunWhileTheBrokerIsAwayEndsWhenItIsBack() throws Exception {
-    WarrenSettings patient = WarrenSettings.defaults().withPublishTimeout(Deadline.HEALED);
     try (EmbeddedWorker running = worker.startEmbedded();
         Warren warren = Warren.connect(broker.uri(), patient)) {
       WorkerPool pool = warren.pool(queue);
