@@ -222,7 +222,7 @@ public record DueTasks(Database database) {
     return SqlValues.texts(lanes.stream().map(value).map(Object::toString).toList());
   }
 
-  /** On H2 it only takes the rows. Each run then asks for its attempt. */
+  /** Where an update cannot return its rows. */
   private List<Row> claimInSteps(Request request) {
     List<Picked> picked = new ArrayList<>();
     for (Lane lane : request.lanes) {
@@ -248,10 +248,7 @@ public record DueTasks(Database database) {
     }
     List<UUID> ids =
         SqlValues.reaching(picked, Picked::bytes, MAX_BYTES).stream().map(Picked::id).toList();
-    int started =
-        database.dialect() == Dialect.H2
-            ? 0
-            : withFirstAttempts(database.sql(START, ids), request).update();
+    int started = withFirstAttempts(database.sql(START, ids), request).update();
     if (started < ids.size()) {
       database
           .sql(
