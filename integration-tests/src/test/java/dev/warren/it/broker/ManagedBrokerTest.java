@@ -203,7 +203,9 @@ class ManagedBrokerTest {
             .rest()
             .post(
                 "/api/v1/tasks",
-                Map.of("task", "length", "args", List.of(text), "options", Map.of("countdown", 1)));
+                Map.of(
+                    "task", "length", "args", List.of(text), "options", Map.of("countdown", 3600)));
+    producer.rest().post("/api/v1/tasks/" + TaskApi.id(later) + "/resume?now=true", Map.of());
 
     assertThat(now.status()).isEqualTo(413);
     assertThat(now.body()).contains(" " + LARGEST);
