@@ -11,7 +11,6 @@ import dev.warren.wire.codec.MalformedException;
 import dev.warren.wire.codec.TypeHints;
 import dev.warren.wire.codec.UnwrappedBody;
 import dev.warren.wire.codec.WireMessage;
-import dev.warren.wire.step.Ticket;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Map;
@@ -196,13 +195,13 @@ public record TaskFormat(Json json, ZoneId zone) {
         body.kwargs(),
         message.replyTo(),
         message.correlationId() == null ? id : message.correlationId(),
-        Ticket.count(headers, TaskHeaders.RETRIES),
+        WireMessage.count(headers, TaskHeaders.RETRIES),
         TaskHeaders.timestamp(headers, TaskHeaders.EXPIRES, zone),
         Boolean.TRUE.equals(headers.get(TaskHeaders.IGNORE_RESULT)),
         Boolean.TRUE.equals(headers.get(TaskHeaders.TRACK_STARTED)),
         TaskHeaders.timestamp(headers, WireFormat.UNKNOWN_SINCE, zone),
         Boolean.TRUE.equals(headers.get(TaskHeaders.PARTIAL)),
-        Ticket.count(headers, WireFormat.LOST_ATTEMPTS),
+        WireMessage.count(headers, WireFormat.LOST_ATTEMPTS),
         TaskHeaders.timeLimit(headers, 1),
         TaskHeaders.timeLimit(headers, 0),
         TaskHeaders.timestamp(headers, TaskHeaders.ETA, zone),

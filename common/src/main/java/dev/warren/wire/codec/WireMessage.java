@@ -32,6 +32,11 @@ public record WireMessage(
     this(contentType, contentEncoding, correlationId, replyTo, headers, body, null);
   }
 
+  /** Returns the count in a header; 0 if there is none. */
+  public static int count(Map<String, ? extends @Nullable Object> headers, String header) {
+    return headers.get(header) instanceof Number n ? Math.max(0, n.intValue()) : 0;
+  }
+
   /** Returns this message with other headers. */
   public WireMessage withHeaders(Map<String, @Nullable Object> newHeaders) {
     return new WireMessage(

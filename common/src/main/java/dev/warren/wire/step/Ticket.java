@@ -1,6 +1,7 @@
 package dev.warren.wire.step;
 
 import dev.warren.WarrenSettings;
+import dev.warren.wire.codec.WireMessage;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -50,13 +51,9 @@ public record Ticket(int dispatch, int turn) {
 
   /** Returns the ticket of a message that has lost this many workers. */
   public static Ticket of(Map<String, ? extends @Nullable Object> headers, int losses) {
-    long turn = (long) losses + count(headers, COPIES);
-    return new Ticket(count(headers, DISPATCH), (int) Math.min(Integer.MAX_VALUE, turn));
-  }
-
-  /** Returns the count in a header; 0 if there is none. */
-  public static int count(Map<String, ? extends @Nullable Object> headers, String header) {
-    return headers.get(header) instanceof Number n ? Math.max(0, n.intValue()) : 0;
+    long turn = (long) losses + WireMessage.count(headers, COPIES);
+    return new Ticket(
+        WireMessage.count(headers, DISPATCH), (int) Math.min(Integer.MAX_VALUE, turn));
   }
 
   /** Reads what {@link #number} has written. */

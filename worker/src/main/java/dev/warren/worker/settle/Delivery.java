@@ -177,8 +177,8 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
   BasicProperties successor(Map<String, Object> headers) {
     Map<String, Object> more = new LinkedHashMap<>(headers);
     if (hasClaimed) {
-      int copies = Ticket.count(message.headers(), Ticket.COPIES);
-      more.put(Ticket.COPIES, Math.max(copies, Ticket.count(headers, Ticket.COPIES)) + 1);
+      int copies = WireMessage.count(message.headers(), Ticket.COPIES);
+      more.put(Ticket.COPIES, Math.max(copies, WireMessage.count(headers, Ticket.COPIES)) + 1);
     } else if (Life.of(message.headers()) != null && lineage() == null && hasMetPause()) {
       more.put(Ticket.CLAIM, true); // the next worker knows nothing of the pause
     }
@@ -267,7 +267,7 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
     }
     int uncounted = countExcused() + Math.max(0, -more);
     if (uncounted > 0) { // the ticket still has to rise
-      headers.put(Ticket.COPIES, Ticket.count(message.headers(), Ticket.COPIES) + uncounted);
+      headers.put(Ticket.COPIES, WireMessage.count(message.headers(), Ticket.COPIES) + uncounted);
     }
     if (message.headers().containsKey(WireFormat.RECORDED_IN)
         && (more != 0 || recordedIn() == null || (isExcused && history().isFromRunningQueue()))) {
