@@ -38,14 +38,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Consumes a queue that several processes share, in batches. It is started once. A message has any
- * number of items, such as replies; the rules call them replies.
+ * number of items, such as replies or events.
  *
  * <ul>
- *   <li>B1: A batch has replies of one channel, in the order of their arrival. One acknowledgement
- *       on that channel follows after the handler has returned, so no reply is acknowledged
- *       unhandled. While a message is postponed, the others are acknowledged one by one.
- *   <li>B2: Replies of a channel that closed are dropped unhandled, because the broker redelivers
- *       them. Replies of a queue that was deleted are handled, because nobody would redeliver them.
+ *   <li>B1: A batch has items of one channel, in the order of their arrival. One acknowledgement on
+ *       that channel follows after the handler has returned, so no item is acknowledged unhandled.
+ *       While a message is postponed, the others are acknowledged one by one.
+ *   <li>B2: Items of a channel that closed are dropped unhandled, because the broker redelivers
+ *       them. Items of a queue that was deleted are handled, because nobody would redeliver them.
  *   <li>B3: The prefetch of a channel bounds the messages that wait here.
  *   <li>B4: Messages are read on the thread that receives them, while the handler is busy with
  *       earlier ones.
@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BatchConsumer<T> {
 
-  /** The largest number of messages, and about that of replies, in a batch. */
+  /** The largest number of messages, and about that of items, in a batch. */
   public static final int MOST = 200;
 
   /**
@@ -97,7 +97,7 @@ public final class BatchConsumer<T> {
 
   private final BlockingDeque<Arrived<T>> arrived = new LinkedBlockingDeque<>();
   private final AtomicInteger unhandled = new AtomicInteger();
-  private final BackgroundLoop loop = new BackgroundLoop("warren-replies", this::handleNext);
+  private final BackgroundLoop loop;
 
   /** The open channels: one, or two for a while after the queue was deleted. */
   private final Set<Source> sources = ConcurrentHashMap.newKeySet();
@@ -106,11 +106,11 @@ public final class BatchConsumer<T> {
    * A message that arrived, or a signal.
    *
    * @param from the channel; null wakes the thread because it is to stop
-   * @param replies the replies in the message that can be read
+   * @param items the items in the message that can be read
    * @param bytes the message's size; negative when the channel is to be closed
    */
   private record Arrived<T>(
-      BatchConsumer<T>.@Nullable Source from, long tag, List<T> replies, int bytes) {
+      BatchConsumer<T>.@Nullable Source from, long tag, List<T> items, int bytes) {
 
     /** A signal without a message. */
     static <T> Arrived<T> sign(BatchConsumer<T>.@Nullable Source from, int bytes) {
@@ -133,6 +133,7 @@ public final class BatchConsumer<T> {
       Function<WireMessage, List<T>> reader,
       UnaryOperator<List<T>> handler) {
     this.lifecycle = new ConsumerLifecycle(link, queue, this::open);
+    this.loop = new BackgroundLoop("warren-consume-" + queue, this::handleNext);
     this.queue = queue;
     this.size = size;
     this.declaration = declaration;
@@ -157,7 +158,7 @@ public final class BatchConsumer<T> {
     add(Arrived.sign(null, 0));
     sources.forEach(Source::endPause);
     loop.join(STOP_TIMEOUT);
-    Threads.bounded("warren-replies-close", CLOSE_TIMEOUT, () -> sources.forEach(Source::abort));
+    Threads.bounded("warren-consume-close", CLOSE_TIMEOUT, () -> sources.forEach(Source::abort));
   }
 
   /** Messages that arrived and are not acknowledged. */
@@ -219,10 +220,10 @@ public final class BatchConsumer<T> {
     List<Arrived<T>> batch = new ArrayList<>();
     batch.add(next);
     long bytes = next.bytes();
-    int replies = next.replies().size();
+    int count = next.items().size();
     Deadline end = Deadline.in(size.linger);
     while (next.bytes() >= 0
-        && replies < size.maxItems
+        && count < size.maxItems
         && batch.size() < PREFETCH
         && bytes < MOST_BYTES) {
       Arrived<T> more = arrived.poll(end.leftNanos(), TimeUnit.NANOSECONDS);
@@ -235,7 +236,7 @@ public final class BatchConsumer<T> {
       }
       batch.add(more);
       bytes += more.bytes();
-      replies += more.replies().size();
+      count += more.items().size();
     }
     return batch;
   }
@@ -243,14 +244,14 @@ public final class BatchConsumer<T> {
   private void handle(Source source, List<Arrived<T>> batch)
       throws InterruptedException, IOException {
     try {
-      List<T> replies = batch.stream().flatMap(one -> one.replies().stream()).toList();
+      List<T> items = batch.stream().flatMap(one -> one.items().stream()).toList();
       List<T> postponed = new ArrayList<>();
-      if (source.isOpen() && (replies.isEmpty() || isHandled(source, replies, postponed))) {
+      if (source.isOpen() && (items.isEmpty() || isHandled(source, items, postponed))) {
         if (postponed.isEmpty() && source.postponed.isEmpty()) {
           source.ack(batch.get(batch.size() - 1).tag(), true);
         } else {
           for (Arrived<T> one : batch) {
-            settle(source, one, one.replies().stream().filter(postponed::contains).toList());
+            settle(source, one, one.items().stream().filter(postponed::contains).toList());
           }
         }
       }
@@ -259,7 +260,7 @@ public final class BatchConsumer<T> {
     }
   }
 
-  /** Acknowledges one message, or lets the rest of its replies arrive again. */
+  /** Acknowledges one message, or lets the rest of its items arrive again. */
   private void settle(Source source, Arrived<T> message, List<T> rest) throws IOException {
     if (rest.isEmpty()) {
       source.postponed.remove(message.tag());
@@ -275,10 +276,10 @@ public final class BatchConsumer<T> {
   /**
    * Calls the handler until it returns.
    *
-   * @param postponed receives the replies that the handler wants again later
+   * @param postponed receives the items that the handler wants again later
    * @return false if the channel closed first, or this stops
    */
-  private boolean isHandled(Source source, List<T> replies, List<T> postponed)
+  private boolean isHandled(Source source, List<T> items, List<T> postponed)
       throws InterruptedException {
     BooleanSupplier goesOn = () -> !isStopping() && source.isOpen();
     if (!goesOn.getAsBoolean()) {
@@ -292,7 +293,7 @@ public final class BatchConsumer<T> {
             hasFailed.set(true);
             log.warn(
                 "Failed to handle {} items of {}; trying again until they are handled",
-                replies.size(),
+                items.size(),
                 queue,
                 e);
           })
@@ -300,7 +301,7 @@ public final class BatchConsumer<T> {
             source.pause(time);
             return goesOn.getAsBoolean();
           })
-          .run(() -> postponed.addAll(handler.apply(replies)));
+          .run(() -> postponed.addAll(handler.apply(items)));
     } catch (Throwable e) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -358,7 +359,7 @@ public final class BatchConsumer<T> {
       add(new Arrived<>(this, envelope.getDeliveryTag(), items, body.length));
     }
 
-    /** The queue was deleted. The replies that arrived before are handled first. */
+    /** The queue was deleted. The items that arrived before are handled first. */
     @Override
     protected void closeCancelled() {
       add(Arrived.sign(this, -1));
