@@ -79,9 +79,11 @@ final class OutboxRows {
     return keys;
   }
 
-  /** The rows of a task, and of the other calls with its idempotency key. */
+  /**
+   * The rows of a task, and of the other calls with its idempotency key. A row of an earlier
+   * release has the whole id. It is read as it is, because the application migrates this table.
+   */
   static List<RowKey> of(Connection connection, UUID task) throws SQLException {
-    // The whole id finds a row that an earlier release has written.
     return select(connection, "where task_id in (?, ?) order by place", TaskIds.stem(task), task);
   }
 

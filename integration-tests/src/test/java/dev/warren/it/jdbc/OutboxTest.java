@@ -63,6 +63,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
 import org.springframework.core.io.DefaultResourceLoader;
@@ -621,11 +622,13 @@ class OutboxTest {
     assertThat(arrived).containsExactlyElementsOf(committed);
   }
 
-  @Test
-  void aTaskThatIsStillInTheOutboxCanBeCancelled() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTaskThatIsStillInTheOutboxUnderItsWholeIdCanBeCancelled(boolean hasKey) throws Exception {
     LedgerContext app = site.on(UserDatabase.H2);
+    var call = Ledger.NOTE.with(entry).countdown(Duration.ofHours(1));
     Intake.Entry left =
-        Intake.of(app.tasks()).write(Ledger.NOTE.with(entry).countdown(Duration.ofHours(1)));
+        Intake.of(app.tasks()).write(hasKey ? call.idempotencyKey("left-" + entry) : call);
     app.jdbc()
         .update(
             "insert into warren_outbox (task_id, nonce, due_at, message) values (?, 1, ?, ?)",
