@@ -30,6 +30,12 @@ public final class SlotThreads {
 
   private final ExecutorService threads;
 
+  /**
+   * How many threads may be on their way to an action. Waking a platform thread is a system call,
+   * so each wakes the next: the caller goes on at once, and short tasks share a thread.
+   */
+  private final int maxStarting;
+
   private volatile Runnable onFree = () -> {}; // set once
 
   // All are written under this lock.
@@ -39,6 +45,7 @@ public final class SlotThreads {
   private volatile int running;
   private volatile int taken; // actions that wait or run
   private volatile int slots;
+  private int starting;
   private int stuck; // below 0 if an end is counted before its begin
   private boolean isStopped;
 
@@ -47,6 +54,7 @@ public final class SlotThreads {
     this.permits = slots;
     this.numbers = new SlotNumbers(slots);
     this.threads = TaskThreads.create("warren-slot", areVirtual);
+    this.maxStarting = areVirtual ? Integer.MAX_VALUE : 1;
   }
 
   /**
@@ -66,42 +74,38 @@ public final class SlotThreads {
   }
 
   private void startWaiting() {
-    for (Runnable next = acquire(); next != null; next = acquire()) {
-      Runnable first = next;
-      try {
-        threads.execute(() -> runAll(first));
-      } catch (RejectedExecutionException | OutOfMemoryError e) {
-        giveBack(first, e);
-        return;
+    try {
+      while (reserveThread()) {
+        threads.execute(this::runAll);
       }
+    } catch (RejectedExecutionException | OutOfMemoryError e) {
+      failedToStart(e);
     }
   }
 
-  /** Takes a permit and the next action; null if there is not both. */
-  private synchronized @Nullable Runnable acquire() {
-    if (running >= permits || waiting.isEmpty()) {
-      return null;
-    }
-    running = running + 1;
-    return waiting.remove();
+  /** Counts one more thread as starting, if a permit and an action are left for it. */
+  private synchronized boolean reserveThread() {
+    boolean isNeeded =
+        starting < Math.min(maxStarting, Math.min(permits - running, waiting.size()));
+    starting += isNeeded ? 1 : 0;
+    return isNeeded;
   }
 
-  private synchronized void giveBack(Runnable action, Throwable why) {
-    running = running - 1;
+  private synchronized void failedToStart(Throwable why) {
+    starting--;
     if (!isStopped) {
-      waiting.addFirst(action);
       log.error("Failed to start a thread; its task waits for another one", why);
     }
   }
 
-  private void runAll(Runnable first) {
+  private void runAll() {
+    Runnable action;
     synchronized (this) {
-      busy.add(Thread.currentThread());
-      if (isStopped) {
-        Thread.currentThread().interrupt();
-      }
+      starting--;
+      action = acquire();
     }
-    for (Runnable action = first; action != null; ) {
+    startWaiting();
+    while (action != null) {
       try {
         action.run();
       } catch (Throwable e) {
@@ -112,15 +116,22 @@ public final class SlotThreads {
     }
   }
 
+  /** Takes a permit and the next action for this thread; null if there is not both. */
+  private synchronized @Nullable Runnable acquire() {
+    if (running >= permits || waiting.isEmpty()) {
+      busy.remove(Thread.currentThread());
+      return null;
+    }
+    busy.add(Thread.currentThread());
+    running = running + 1;
+    return waiting.remove();
+  }
+
   private synchronized @Nullable Runnable releaseAndAcquire() {
     Thread.interrupted(); // it was meant for the last action
     running = running - 1;
     taken = waiting.size() + running;
-    Runnable next = acquire();
-    if (next == null) {
-      busy.remove(Thread.currentThread());
-    }
-    return next;
+    return acquire();
   }
 
   /** Sets what runs whenever a slot may have come free. It must not block. */
@@ -166,7 +177,7 @@ public final class SlotThreads {
 
   /** The number of slots without an action. */
   public int idle() {
-    return Math.max(0, permits - running);
+    return Math.max(0, free());
   }
 
   /** Records that a task ignores its interrupt and keeps its thread. */
