@@ -170,7 +170,7 @@ public final class TaskStore implements QueryStore {
   }
 
   public int prune(Instant finishedBefore, Instant openBefore, int limit) {
-    return retention.prune(finishedBefore, openBefore, limit);
+    return retention.prune(finishedBefore, finishedBefore, openBefore, finishedBefore, limit);
   }
 
   @Override

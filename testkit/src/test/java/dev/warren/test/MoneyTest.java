@@ -240,7 +240,10 @@ class MoneyTest {
     for (int hour = 0; hour < 9; hour++) {
       probe.advance(Duration.ofHours(1));
       Instant before = probe.clock().instant().minusSeconds(60);
-      probe.lookUps().rig().ask(Retention.class, store -> store.prune(before, before, 100));
+      probe
+          .lookUps()
+          .rig()
+          .ask(Retention.class, store -> store.prune(before, before, before, before, 100));
     }
 
     assertThat(ledger).containsExactly("a", "b");

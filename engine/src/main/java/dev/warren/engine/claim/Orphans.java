@@ -28,10 +28,8 @@ final class Orphans {
   /** A long transaction elsewhere makes the search slow. It takes at most this part of the time. */
   private static final int SHARE = 20;
 
-  private static final String HANDED_OUT =
-      "select id, owner, dispatch from task where "
-          + HandedOutTasks.IS_HANDED_OUT
-          + " and (owner = :owner or not exists (select 1 from instance_lease where id = owner))";
+  private static final String HAS_NO_OTHER_OWNER =
+      " and (owner = :owner or not exists (select 1 from instance_lease where id = owner))";
 
   private static final Logger log = LoggerFactory.getLogger(Orphans.class);
 
@@ -88,9 +86,10 @@ final class Orphans {
    * @param ofThisLease what becomes of a row that this process owns and does not have
    */
   void search(long lease, GiveBack ofThisLease) {
+    String sql = HandedOutTasks.select("id, owner, dispatch", database.dialect());
     List<Return> orphans =
         database
-            .standalone(HANDED_OUT)
+            .standalone(sql + HAS_NO_OTHER_OWNER)
             .param("owner", lease)
             .query((row, index) -> {
               long owner = row.getLong("owner");

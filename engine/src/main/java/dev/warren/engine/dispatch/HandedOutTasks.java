@@ -2,6 +2,7 @@ package dev.warren.engine.dispatch;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.db.ParameterBinder;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
@@ -37,7 +38,10 @@ public record HandedOutTasks(
       GiveBack.lost("the process that ran it has ended, or has stood still");
 
   private static final int BATCH = 500;
-  private static final String HANDED_OUT = "select id from task where " + IS_HANDED_OUT;
+
+  /** H2's index has all tasks. Only within one queue can it skip those that are not handed out. */
+  private static final String BY_QUEUE =
+      "(select distinct queue as name from task) queues join task use index (task_heard_at) on queue = name";
 
   private static final String TAKE_BACK =
       """
@@ -54,6 +58,12 @@ public record HandedOutTasks(
    */
   public record Return(UUID id, long owner, int dispatch, GiveBack why) {}
 
+  /** Returns the query for columns of all of them. It ends with its conditions. */
+  public static String select(String columns, Dialect dialect) {
+    return "select %s from %s where %s"
+        .formatted(columns, dialect == Dialect.H2 ? BY_QUEUE : "task", IS_HANDED_OUT);
+  }
+
   /**
    * Makes some of them due again, because the store's tasks now run in another way. Call it in a
    * transaction.
@@ -62,8 +72,7 @@ public record HandedOutTasks(
    * @return how many it has found
    */
   int takeBack(boolean wereLost) {
-    List<UUID> ids =
-        database.sql(HANDED_OUT + " limit " + BATCH + " for update").query(UUID.class).list();
+    List<UUID> ids = ids(" limit " + BATCH + " for update");
     makeDue(ids, id -> wereLost ? PROCESS_LOST : GiveBack.stopped(null));
     return ids.size();
   }
@@ -174,10 +183,10 @@ public record HandedOutTasks(
 
   /** Asks this engine's workers to stop the tasks that were cancelled while they ran. */
   void stopCancelled() {
-    database.write(() ->
-        after.stop(
-            new TaskReads(database)
-                .findAll(
-                    database.sql(HANDED_OUT + " and cancel_requested").query(UUID.class).list())));
+    database.write(() -> after.stop(new TaskReads(database).findAll(ids(" and cancel_requested"))));
+  }
+
+  private List<UUID> ids(String more) {
+    return database.sql(select("id", database.dialect()) + more).query(UUID.class).list();
   }
 }

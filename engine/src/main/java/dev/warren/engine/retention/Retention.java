@@ -72,6 +72,15 @@ public final class Retention {
               IS_SETTLED.formatted("task.error_fingerprint"),
               IS_SETTLED.formatted("i.fingerprint"));
 
+  /**
+   * Of a task. For a plain {@code is null}, H2 would read all tasks through the index of groups.
+   */
+  static final String IS_IN_NO_GROUP = "case when group_id is null then true end";
+
+  public static final String OLD_TASKS =
+      "select id from task where finished_at < :before and %s and not %s and not %s and not %s order by finished_at limit :limit for update skip locked"
+          .formatted(IS_IN_NO_GROUP, IS_STILL_NEEDED, IS_OPEN_FAILURE, holdsKey("task.id", ":now"));
+
   private final Database database;
   private final AfterCommit afterCommit;
   private final int slice;
@@ -96,15 +105,11 @@ public final class Retention {
    * Deletes unneeded tasks that finished before a timestamp, with their attempts, idempotency keys
    * and groups, and groups that were opened before a timestamp and never sealed.
    *
+   * @param singleBefore the timestamp for the tasks that belong to no group
    * @param limit the most tasks to delete
    * @return how many tasks were deleted, or {@code limit} if more may be left: call again then
    */
-  public int prune(Instant finishedBefore, Instant openBefore, int limit) {
-    return prune(finishedBefore, finishedBefore, openBefore, finishedBefore, limit);
-  }
-
-  /** As above, with another timestamp for the tasks that belong to no group. */
-  int prune(
+  public int prune(
       Instant singleBefore, Instant finishedBefore, Instant openBefore, Instant now, int limit) {
     int pruned = database.write(() -> pruneTasks(singleBefore, now, limit));
     database.write(() -> dropOpenGroups(openBefore));
@@ -323,9 +328,7 @@ public final class Retention {
   private int pruneTasks(Instant finishedBefore, Instant now, int limit) {
     return removeSlice(
         database
-            .sql(
-                "select id from task where finished_at < :before and group_id is null and not %s and not %s and not %s order by finished_at limit :limit for update skip locked"
-                    .formatted(IS_STILL_NEEDED, IS_OPEN_FAILURE, holdsKey("task.id", ":now")))
+            .sql(OLD_TASKS)
             .param("now", SqlValues.time(now))
             .param("before", SqlValues.time(finishedBefore))
             .param("limit", limit)

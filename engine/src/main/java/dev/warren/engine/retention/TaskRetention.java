@@ -153,9 +153,13 @@ public final class TaskRetention {
     values.add(SqlValues.time(now));
     return database
         .sql(
-            "select id from task where finished_at > ? and finished_at <= ? and group_id is null and case%s end and not%s and not %s order by finished_at limit %d for update skip locked"
+            "select id from task where finished_at > ? and finished_at <= ? and %s and case%s end and not%s and not %s order by finished_at limit %d for update skip locked"
                 .formatted(
-                    cases, Retention.IS_STILL_NEEDED, Retention.holdsKey("task.id", "?"), limit))
+                    Retention.IS_IN_NO_GROUP,
+                    cases,
+                    Retention.IS_STILL_NEEDED,
+                    Retention.holdsKey("task.id", "?"),
+                    limit))
         .params(values)
         .query(UUID.class)
         .list();

@@ -2,7 +2,9 @@ package dev.warren.engine.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.warren.engine.db.Dialect;
 import dev.warren.engine.load.Backlogs;
+import dev.warren.engine.retention.Retention;
 import dev.warren.engine.schema.StoreFixture;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -18,7 +20,7 @@ class H2ScansTest {
       insert into task (id, task, queue, state, max_retries, attempts, retries, submitted_at,
         finished_at, accepted, cancel_requested)
       select random_uuid(), 't', 'q', 'SUCCEEDED', 0, 1, 0, now(), now(), true, false
-      from system_range(1, 100)
+      from system_range(1, 1000)
       """;
 
   private final JdbcClient database = JdbcClient.create(StoreFixture.migratedMemory());
@@ -26,17 +28,24 @@ class H2ScansTest {
   @Test
   void periodicQueriesReadNoFinishedTasks() {
     database.sql(FINISHED).update();
-    OffsetDateTime now = OffsetDateTime.now();
+    database.sql("analyze").update(); // H2 does so by itself after 2,000 changes
+    OffsetDateTime now = OffsetDateTime.now().minusDays(1);
     Map<String, Object> values =
         Map.of(
             "queue", "q", "limit", 10, "now", now, "soon", now, "attempt", now, "waited", now,
             "before", now);
 
-    for (String query : List.of(Backlogs.COUNTS, Backlogs.OLDEST, OutboxClaims.SILENT)) {
+    for (String query :
+        List.of(
+            Backlogs.COUNTS,
+            Backlogs.OLDEST,
+            OutboxClaims.SILENT,
+            HandedOutTasks.select("id", Dialect.H2),
+            Retention.OLD_TASKS)) {
       String plan =
           database.sql("explain analyze " + query).params(values).query(String.class).single();
 
-      assertThat(plan).contains("scanCount: 1 ");
+      assertThat(plan).contains("scanCount: 1 ").doesNotContainPattern("scanCount: \\d\\d");
     }
   }
 }
