@@ -40,11 +40,7 @@ public final class Threads {
 
   /** Creates daemon threads with one name. */
   public static ThreadFactory named(String name) {
-    return work -> {
-      Thread thread = new Thread(work, name);
-      thread.setDaemon(true);
-      return thread;
-    };
+    return Thread.ofPlatform().daemon().name(name).factory();
   }
 
   /**

@@ -104,11 +104,6 @@ public record ProducerProperties(
     requireUpTo(this.heartbeat, LONGEST_HEARTBEAT, "heartbeat");
   }
 
-  /** All defaults. */
-  public static ProducerProperties defaults() {
-    return new ProducerProperties(null, null, null, null, null, null, null, null, null, null);
-  }
-
   /** The type of the queue of results, beside these task queues. */
   public QueueType resultQueueTypeBeside(Collection<QueueSettings> queues) {
     if (resultQueueType != null) {

@@ -21,7 +21,7 @@ class ProducerPropertiesTest {
 
   @Test
   void whatIsLeftOutGetsItsDefault() {
-    ProducerProperties defaults = ProducerProperties.defaults();
+    ProducerProperties defaults = DefaultSettings.PRODUCER;
 
     assertThat(defaults.retention()).isEqualTo(Duration.ofDays(7));
     assertThat(defaults.maxTasks()).isEqualTo(1_000_000);
@@ -36,7 +36,7 @@ class ProducerPropertiesTest {
   void theQueueOfResultsIsReplicatedWhereATaskQueueIs() {
     QueueSettings classic = QueueSettings.bounded(5);
     QueueSettings quorum = new QueueSettings(5, QueueType.QUORUM, null, null);
-    ProducerProperties defaults = ProducerProperties.defaults();
+    ProducerProperties defaults = DefaultSettings.PRODUCER;
 
     assertThat(defaults.resultQueueTypeBeside(List.of(classic))).isEqualTo(QueueType.CLASSIC);
     assertThat(defaults.resultQueueTypeBeside(List.of(classic, quorum)))

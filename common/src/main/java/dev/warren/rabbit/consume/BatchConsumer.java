@@ -171,10 +171,6 @@ public final class BatchConsumer<T> {
     loop.wake();
   }
 
-  private boolean isStopping() {
-    return loop.isStopping();
-  }
-
   // --- on the link's supervisor ------------------------------------------------------------------
 
   Channel open(Connection connection) throws IOException, TimeoutException {
@@ -281,7 +277,7 @@ public final class BatchConsumer<T> {
    */
   private boolean isHandled(Source source, List<T> items, List<T> postponed)
       throws InterruptedException {
-    BooleanSupplier goesOn = () -> !isStopping() && source.isOpen();
+    BooleanSupplier goesOn = () -> !loop.isStopping() && source.isOpen();
     if (!goesOn.getAsBoolean()) {
       return false;
     }

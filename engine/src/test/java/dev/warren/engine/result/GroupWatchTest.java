@@ -2,7 +2,7 @@ package dev.warren.engine.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.DefaultSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.group.GroupUpload;
 import dev.warren.engine.group.GroupsFixture;
@@ -25,7 +25,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 class GroupWatchTest {
 
   private final TaskStore store = StoreFixture.memory();
-  private final GroupWatch watch = new GroupWatch(ProducerProperties.defaults(), store);
+  private final GroupWatch watch = new GroupWatch(DefaultSettings.PRODUCER, store);
   private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
 
   @BeforeEach

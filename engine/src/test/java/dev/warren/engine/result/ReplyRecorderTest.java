@@ -2,7 +2,7 @@ package dev.warren.engine.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.DefaultSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.schema.StoreFixture;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class ReplyRecorderTest {
 
   private final TaskStore store = StoreFixture.memory();
-  private final TaskWatch taskWatch = new TaskWatch(ProducerProperties.defaults(), store);
+  private final TaskWatch taskWatch = new TaskWatch(DefaultSettings.PRODUCER, store);
   private final List<String> revoked = new ArrayList<>();
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   private final ReplyRecorder results =

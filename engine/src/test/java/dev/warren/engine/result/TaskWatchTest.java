@@ -3,7 +3,7 @@ package dev.warren.engine.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.Progress;
-import dev.warren.engine.ProducerProperties;
+import dev.warren.engine.DefaultSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.NewRow;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 class TaskWatchTest {
 
   private final TaskStore store = StoreFixture.memory();
-  private final TaskWatch taskWatch = new TaskWatch(ProducerProperties.defaults(), store);
+  private final TaskWatch taskWatch = new TaskWatch(DefaultSettings.PRODUCER, store);
   private final StoredTask queued =
       StoredTask.submitted(
           StoreIds.next(0), "demo.sleep", "tasks", TaskOptions.NONE, Instant.EPOCH, null);

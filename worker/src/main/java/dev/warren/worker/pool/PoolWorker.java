@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class PoolWorker {
       throw new ConfigurationException(
           "only Warren.pool(4, …) can start this process, because it sends the settings", null);
     }
-    haltAtTheEndOf(pool);
+    Thread.ofPlatform().daemon().name("warren-pool-watch").start(() -> haltAtTheEndOf(pool));
     System.setIn(InputStream.nullInputStream()); // tasks must not read it
     ProcessOrders orders = ProcessOrders.of(line);
     orders.setSystemProperties();
@@ -62,21 +63,12 @@ public final class PoolWorker {
   }
 
   private static void haltAtTheEndOf(BufferedReader pool) {
-    Thread watch =
-        new Thread(
-            () -> {
-              try {
-                while (pool.read() >= 0) {
-                  continue; // the pool sends nothing more
-                }
-              } catch (IOException e) { // counts as the end of the input
-              }
-              new File(System.getProperty(MethodFile.PROPERTY, "")).delete(); // the pool cannot
-              Runtime.getRuntime().halt(ORPHANED);
-            },
-            "warren-pool-watch");
-    watch.setDaemon(true);
-    watch.start();
+    try {
+      pool.transferTo(Writer.nullWriter()); // the pool sends nothing more
+    } catch (IOException e) { // counts as the end of the input
+    }
+    new File(System.getProperty(MethodFile.PROPERTY, "")).delete(); // the pool cannot
+    Runtime.getRuntime().halt(ORPHANED);
   }
 
   private static void run(ProcessOrders orders) {
