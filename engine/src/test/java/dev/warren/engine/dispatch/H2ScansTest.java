@@ -7,6 +7,7 @@ import dev.warren.engine.load.Backlogs;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.schema.StoreFixture;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class H2ScansTest {
   void periodicQueriesReadNoFinishedTasks() {
     database.sql(FINISHED).update();
     database.sql("analyze").update(); // H2 does so by itself after 2,000 changes
-    OffsetDateTime now = OffsetDateTime.now().minusDays(1);
+    OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC).minusDays(1);
     Map<String, Object> values =
         Map.of(
             "queue", "q", "limit", 10, "now", now, "soon", now, "attempt", now, "waited", now,
