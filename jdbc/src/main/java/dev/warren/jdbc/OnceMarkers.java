@@ -19,6 +19,7 @@ final class OnceMarkers {
   /** A driver's wait for a lock ignores interrupts, so it ends after this time. */
   private static final int WAIT_SECONDS = 2;
 
+  private static final String POSTGRESQL = "PostgreSQL";
   private static final String INSERT =
       "insert into warren_once (task_id, task_name, item, expires_at) ";
 
@@ -47,11 +48,12 @@ final class OnceMarkers {
 
   /** Waits while another transaction has inserted the same marker, and fails if that commits. */
   static void insert(Connection connection, Marker marker, long expiresAt) throws SQLException {
-    boolean isPostgres = OutboxRows.isPostgres(connection);
+    String product = connection.getMetaData().getDatabaseProductName();
+    boolean isPostgres = product.equals(POSTGRESQL);
     try (PreparedStatement insert =
         connection.prepareStatement(INSERT + (isPostgres ? WITH_LABEL : "values (?, ?, ?, ?)"))) {
       // H2 limits its waits itself, and would keep a timeout for all statements of the connection.
-      if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
+      if (!product.equals("H2")) {
         insert.setQueryTimeout(WAIT_SECONDS);
       }
       Statements.bind(insert, marker.id(), marker.name(), marker.item(), expiresAt);
