@@ -8,7 +8,6 @@ import dev.warren.engine.retention.Retention;
 import dev.warren.engine.schema.StoreFixture;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -29,20 +28,29 @@ class H2ScansTest {
   @Test
   void periodicQueriesReadNoFinishedTasks() {
     database.sql(FINISHED).update();
+
+    assertNoScan(
+        OffsetDateTime.now(ZoneOffset.UTC), Backlogs.COUNTS, Backlogs.OLDEST, OutboxClaims.SILENT);
+  }
+
+  @Test
+  void theSearchesForOrphansAndOldTasksReadNoRecentTasks() {
+    database.sql(FINISHED).update();
     database.sql("analyze").update(); // H2 does so by itself after 2,000 changes
-    OffsetDateTime now = OffsetDateTime.now(ZoneOffset.UTC).minusDays(1);
+
+    assertNoScan(
+        OffsetDateTime.now(ZoneOffset.UTC).minusDays(1),
+        HandedOutTasks.select("id", Dialect.H2),
+        Retention.OLD_TASKS);
+  }
+
+  private void assertNoScan(OffsetDateTime now, String... queries) {
     Map<String, Object> values =
         Map.of(
             "queue", "q", "limit", 10, "now", now, "soon", now, "attempt", now, "waited", now,
             "before", now);
 
-    for (String query :
-        List.of(
-            Backlogs.COUNTS,
-            Backlogs.OLDEST,
-            OutboxClaims.SILENT,
-            HandedOutTasks.select("id", Dialect.H2),
-            Retention.OLD_TASKS)) {
+    for (String query : queries) {
       String plan =
           database.sql("explain analyze " + query).params(values).query(String.class).single();
 

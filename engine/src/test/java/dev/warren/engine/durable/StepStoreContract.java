@@ -804,7 +804,7 @@ public abstract class StepStoreContract {
 
     tasks.removeContents(Long.MAX_VALUE, 10);
     assertThatThrownBy(this::output).isInstanceOf(Outputs.RemovedException.class);
-    tasks.retention.prune(LATER, LATER, LATER, LATER, 10);
+    tasks.prune(LATER, LATER, 10);
 
     assertThat(tasks.database.sql("select count(*) from task_output").query(Long.class).single())
         .isZero();
