@@ -246,8 +246,8 @@ public interface TaskContext extends KotlinSteps {
    * has reached a time limit, or the worker shuts down. Returns false again after the interrupt was
    * consumed, for instance by an {@link InterruptedException}.
    *
-   * <p>A cancelled task that learns of it here and then returns nothing ends as revoked. If it
-   * returns a value, that is its result.
+   * <p>A task that is cancelled while it runs ends as revoked if it returns nothing, whether or not
+   * it has asked here. It succeeds only if it returns a value, or has committed with {@code once}.
    */
   boolean isCancelled();
 }

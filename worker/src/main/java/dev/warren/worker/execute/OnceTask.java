@@ -55,6 +55,7 @@ record OnceTask(
         place == null
             ? transactions.run(id, context.item(), guarded, isStale)
             : transactions.run(place.part(), place.first() + context.item(), guarded, isStale);
+    context.committed();
     JsonNode value = stored(wire.mapper().readTree(result).get(0));
     return value.isNull() ? null : value;
   }

@@ -54,20 +54,22 @@ public final class RunningTask implements StepHost {
    *     time limit has passed, or the worker stops
    * @param counts whether this run still counts. It is told whether the run ends with the commit
    * @param isStopped whether a stopping worker has interrupted this run
+   * @param isRevoked whether a cancellation has interrupted this run
    */
   record Watch(
       BooleanSupplier askedToEnd,
       Predicate<Boolean> counts,
       BooleanSupplier isStopped,
-      BooleanSupplier isTimedOut) {
+      BooleanSupplier isTimedOut,
+      BooleanSupplier isRevoked) {
 
     private Watch(BooleanSupplier askedToEnd) {
-      this(askedToEnd, isLast -> true, () -> false, () -> false);
+      this(askedToEnd, isLast -> true, () -> false, () -> false, () -> false);
     }
   }
 
   private final TaskMessage task;
-  private volatile boolean hasSeenCancel; // written by any thread of the task
+  private volatile int committedItem = -1; // written by the thread that calls the method
   private volatile CallClock clock = new CallClock(); // set before the task runs
 
   private final @Nullable Instant deadline;
@@ -181,9 +183,22 @@ public final class RunningTask implements StepHost {
    */
   void requireCompleted(@Nullable Object value) throws InterruptedException {
     requireNotStopped();
-    if (watch.isTimedOut.getAsBoolean() || (value == null && hasSeenCancel && isGivenUp())) {
+    if (watch.isTimedOut.getAsBoolean() || isEndedByCancel(value)) {
       throw new InterruptedException("the item was asked to end");
     }
+  }
+
+  /**
+   * Returns whether a task, item or batch that has returned counts as revoked. Code may return
+   * early for an interrupt in any way, so only a value or a commit shows that it has done its work.
+   */
+  boolean isEndedByCancel(@Nullable Object value) {
+    return value == null && watch.isRevoked.getAsBoolean() && committedItem != item;
+  }
+
+  /** Records that the running task or item has committed its {@code once} transaction. */
+  void committed() {
+    committedItem = item;
   }
 
   /** Whether this is the context of a chunk's items, or of an initializer. */
@@ -412,16 +427,7 @@ public final class RunningTask implements StepHost {
   @Override
   public boolean isCancelled() {
     Thread running = thread;
-    if (running == null || !DeferredInterrupts.isPending(running)) {
-      return false;
-    }
-    hasSeenCancel = true;
-    return true;
-  }
-
-  /** Returns whether {@link #isCancelled} has told the task to end. */
-  boolean hasSeenCancel() {
-    return hasSeenCancel;
+    return running != null && DeferredInterrupts.isPending(running);
   }
 
   // --- the steps of a durable task ---------------------------------------------------------------

@@ -176,7 +176,8 @@ public final class ThreadExecutor implements TaskExecutor {
                     && !revoked.getAsBoolean()
                     && (isLast ? limits.mayCommit() : limits.hard() == null),
             () -> stopping,
-            () -> limits.hard() != null);
+            () -> limits.hard() != null,
+            revoked);
     RunningTask context = new RunningTask(task, controls.reports(), watch);
     context.callsAt(registry.clock());
     context.logsItemsIn(items);
@@ -184,8 +185,7 @@ public final class ThreadExecutor implements TaskExecutor {
     try {
       Object value = callOrReplay(task, context);
       context.requireNotStopped();
-      if (value == null && context.hasSeenCancel() && revoked.getAsBoolean()) {
-        // A value, in contrast, may be meant as the best result so far.
+      if (context.isEndedByCancel(value)) {
         return Outcome.terminated();
       }
       context.output().succeeded();

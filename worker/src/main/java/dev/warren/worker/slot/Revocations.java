@@ -146,7 +146,7 @@ public final class Revocations {
     private final String id;
     private final Thread thread = Thread.currentThread();
     private boolean ended; // guarded by this
-    private boolean interrupted; // guarded by this
+    private volatile boolean interrupted; // written under this lock; read after each item
 
     Run(TaskMessage task) {
       this.task = task;
@@ -161,7 +161,7 @@ public final class Revocations {
       }
     }
 
-    synchronized boolean isInterrupted() {
+    boolean isInterrupted() {
       return interrupted;
     }
 
