@@ -76,7 +76,7 @@ const edit = (limit, save) =>
       ...(limit ? [] : [{ name: "name", label: "Name" }]),
       { name: "concurrent", label: "Tasks at a time", value: limit?.concurrent },
       { name: "rate", label: "Rate", hint: "Such as 100/s or 5/m", value: limit?.rate },
-      { name: "burst", label: "Burst", hint: "Empty: the starts of one second", value: limit?.burst },
+      { name: "burst", label: "Burst", hint: "Empty: never more than the rate", value: limit?.burst },
       { name: "keyConcurrent", pointer: "/perKey/concurrent", label: "Tasks at a time for each key", value: limit?.perKey?.concurrent },
       { name: "keyRate", pointer: "/perKey/rate", label: "Rate for each key", value: limit?.perKey?.rate },
       { name: "keyBurst", pointer: "/perKey/burst", label: "Burst for each key", value: limit?.perKey?.burst },

@@ -1,5 +1,6 @@
 package dev.warren.schedule;
 
+import java.math.RoundingMode;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -33,6 +34,11 @@ public record RateText(BigDecimal count, Duration time) {
     return time == null || time.compareTo(Duration.ZERO) <= 0 || time.compareTo(LONGEST) > 0
         ? null
         : new RateText(new BigDecimal(parts.group(1)), time);
+  }
+
+  /** Returns the count, rounded up. */
+  public long wholeCount() {
+    return count.setScale(0, RoundingMode.CEILING).longValue();
   }
 
   public double perSecond() {

@@ -84,7 +84,7 @@ class ConfigurationPageTest {
       | --- | --- | --- |
       | `warren.limits.<name>.concurrent` | integer | how many tasks may be admitted at a time; 0 pauses |
       | `warren.limits.<name>.rate` | text | how many may start in a time, as `100/s`, `5/m` or `10/30s` |
-      | `warren.limits.<name>.burst` | integer | how many may start at once; by default those of one second |
+      | `warren.limits.<name>.burst` | integer | how many may start at once, on top of the rate; by default no window exceeds the rate |
       | `warren.limits.<name>.per-key.concurrent`, `.rate`, `.burst` | | the same for each key |
       """;
 

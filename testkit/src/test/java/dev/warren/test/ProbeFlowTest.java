@@ -111,7 +111,7 @@ class ProbeFlowTest {
 
     probe.advance(ofMinutes(2));
 
-    assertThat(journal).containsExactly("a30@0", "b5@30", "a20@35", "a10@55");
+    assertThat(journal).containsExactly("a30@0", "b5@30", "a20@35", "a10@60");
   }
 
   @Test

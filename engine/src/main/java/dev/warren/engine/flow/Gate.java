@@ -1,5 +1,6 @@
 package dev.warren.engine.flow;
 
+import dev.warren.schedule.RateText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The rate is a token bucket, kept as the time of the next token. A task takes as many tokens as
  * it costs. A task that is admitted and has not started keeps its place in the bucket. So the
  * bucket does not fill behind tasks that wait for their workers, and no more than the burst start
- * when these return. After a refusal, an {@link AdaptiveLimit} holds the gate below its numbers.
+ * when these return. Unless the user has set a burst, {@link RateWindows} also keep each window
+ * within the rate. After a refusal, an {@link AdaptiveLimit} holds the gate below its numbers.
  */
 public final class Gate {
 
@@ -42,9 +44,10 @@ public final class Gate {
    * @param openAt the earliest time of the next admission
    * @param unstarted the cost of the admitted tasks that have not started
    * @param adaptive null while the gate is at its ceiling
+   * @param starts null unless the gate has had a rate without a burst
    */
-  public record Bucket(Instant openAt, int unstarted, @Nullable AdaptiveLimit adaptive) {
-    static final Bucket FULL = new Bucket(Instant.EPOCH, 0, null);
+  record Bucket(Instant openAt, int unstarted, @Nullable AdaptiveLimit adaptive, RateWindows.@Nullable Log starts) {
+    static final Bucket FULL = new Bucket(Instant.EPOCH, 0, null, null);
   }
 
   /**
@@ -67,7 +70,7 @@ public final class Gate {
     PAUSED,
     /** As many tasks are admitted as it allows. */
     FULL,
-    /** A burst of tasks is admitted, and has not started. */
+    /** As many tasks as its rate allows at once are admitted, and have not started. */
     UNSTARTED,
     /** Its next token is not due, or a task has closed it. */
     CLOSED,
@@ -82,6 +85,7 @@ public final class Gate {
   private final long interval; // nanoseconds between two tokens; 0 without a rate
   private final Instant now;
   private final Bucket stored;
+  private final @Nullable RateWindows windows;
   private @Nullable AdaptiveLimit adaptive;
   private Instant openAt;
   private int admitted;
@@ -89,7 +93,7 @@ public final class Gate {
   private int unstarted;
   private int unconfirmed;
   private @Nullable Instant nextConfirmation;
-  private int needed = 1; // the tokens of the task that is next
+  private int needed = 1; // the cost of the task that is next
   private boolean isChanged;
 
   Gate(Id id, Limit.Rule rule, Bucket stored, Instant now) {
@@ -102,7 +106,21 @@ public final class Gate {
     this.stored = stored;
     this.openAt = stored.openAt;
     this.adaptive = stored.adaptive;
+    RateText strict = rule.rateWithoutBurst();
+    this.windows =
+        strict == null
+            ? null
+            : new RateWindows(
+                strict, Objects.requireNonNullElse(stored.starts, RateWindows.Log.EMPTY), now);
     keepPlaces(stored.unstarted);
+  }
+
+  /** Logs the starts since the last round. Call it once, after {@link #hold} for all tasks. */
+  void countStarts() {
+    if (windows != null && unstarted < stored.unstarted) {
+      windows.started(stored.unstarted - unstarted);
+      isChanged = true;
+    }
   }
 
   private void keepPlaces(int places) {
@@ -140,8 +158,16 @@ public final class Gate {
 
   /** Returns when the rate, the learned pace and any closing allow the next task. */
   public Instant openAt() {
-    Instant tokens = needed == 1 ? openAt : openAt.plus(refill(needed - 1L));
-    return adaptive == null ? tokens : latest(tokens, instant(adaptive.nextStart()));
+    return adaptive == null ? rateOpenAt() : latest(rateOpenAt(), instant(adaptive.nextStart()));
+  }
+
+  private Instant rateOpenAt() {
+    Instant tokens = needed == 1 ? openAt : openAt.plus(refill(neededTokens() - 1L));
+    return windows == null ? tokens : latest(tokens, windows.openAt(unstarted, needed));
+  }
+
+  private int neededTokens() {
+    return Math.min(needed, burst);
   }
 
   public Value value() {
@@ -215,7 +241,7 @@ public final class Gate {
     if (admitted >= permits()) {
       return Block.FULL;
     }
-    if (unstarted > burst - needed) {
+    if (unstarted > burst - neededTokens() || (windows != null && windows.awaitsStarts(unstarted, needed))) {
       return Block.UNSTARTED;
     }
     if (openAt().isAfter(now)) {
@@ -239,7 +265,7 @@ public final class Gate {
    * bucket, and leaves a debt.
    */
   boolean reserve(int cost) {
-    needed = interval > 0 ? Math.min(cost, burst) : 1;
+    needed = interval > 0 ? cost : 1;
     if (block() != null) {
       return false;
     }
@@ -251,7 +277,7 @@ public final class Gate {
     openAt = openAt.plus(refill(cost));
     isChanged |= countsCost();
     if (adaptive != null) {
-      boolean isAtCeiling = admitted + 1 >= ceiling || openAt.isAfter(now);
+      boolean isAtCeiling = admitted + 1 >= ceiling || openAt.isAfter(now) || (windows != null && windows.openAt((long) unstarted + cost, 1).isAfter(now));
       adaptive = adaptive.started(seconds(now), cost, admitted, isAtCeiling);
     }
     hold(cost, false, now);
@@ -285,9 +311,9 @@ public final class Gate {
   }
 
   /** The bucket to store; null if the stored one is still right. */
-  public @Nullable Bucket changed() {
+  @Nullable Bucket changed() {
     return isChanged || unstarted != stored.unstarted
-        ? new Bucket(openAt, unstarted, adaptive)
+        ? new Bucket(openAt, unstarted, adaptive, windows == null ? stored.starts : windows.log())
         : null;
   }
 
@@ -305,7 +331,8 @@ public final class Gate {
 
   /** From when on the row can go, unless more tasks are admitted. */
   public Instant fullAt() {
-    Instant full = openAt.plus(refill(burst));
+    Instant refilled = openAt.plus(refill(burst));
+    Instant full = windows == null ? refilled : latest(refilled, windows.emptyAt());
     return adaptive == null ? full : latest(full, now).plus(REMEMBERED_FOR);
   }
 }

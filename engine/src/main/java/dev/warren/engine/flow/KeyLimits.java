@@ -64,8 +64,10 @@ public record KeyLimits(Database database, AfterCommit after) {
         .update();
     if (hasNewRate) {
       database
-          .sql("delete from gate where gate_key = ? and limit_name = ?")
-          .params(LimitRows.key(new Gate.Id(name, key)), name)
+          .sql(LimitRows.RESET_GATES + " and gate_key = :key")
+          .param("never", SqlValues.time(Instant.EPOCH))
+          .param("name", name)
+          .param("key", LimitRows.key(new Gate.Id(name, key)))
           .update();
     }
     database

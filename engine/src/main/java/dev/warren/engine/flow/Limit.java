@@ -27,7 +27,7 @@ public record Limit(
    *
    * @param concurrent how many tasks may be admitted at a time; null for any number
    * @param rate how many may start in a time, as a {@link RateText}; null for any number
-   * @param burst how many may start at once; null for those of one second
+   * @param burst how many may start at once; null keeps each window within the rate
    */
   public record Rule(@Nullable Integer concurrent, @Nullable String rate, @Nullable Integer burst) {
 
@@ -52,10 +52,16 @@ public record Limit(
       if (given == null || given.perSecond() == 0) {
         return Long.MAX_VALUE;
       }
-      return burst != null ? burst : Math.max(burstInEffect(), given.count().longValue());
+      return burst != null ? burst : given.wholeCount();
     }
 
-    /** The burst that holds. */
+    /** Returns the rate that no window may exceed; null with a burst, a pause or no rate. */
+    @Nullable RateText rateWithoutBurst() {
+      RateText given = rate == null || burst != null ? null : RateText.parse(rate);
+      return given == null || given.perSecond() == 0 ? null : given;
+    }
+
+    /** Returns the size of the token bucket. Without a burst, it only spreads the starts. */
     public int burstInEffect() {
       return burst != null ? burst : (int) Math.max(1, Math.ceil(perSecond()));
     }

@@ -1,5 +1,6 @@
 package dev.warren.engine.flow;
 
+import org.jspecify.annotations.Nullable;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.OldRows;
 import dev.warren.engine.db.SqlValues;
@@ -29,6 +30,9 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
 
   /** With the length of a name, this bounds what each round of the admission reads. */
   public static final int MOST = 1000;
+
+  /** Resets token buckets and what they have learned. Past starts count under a new rate, too. */
+  static final String RESET_GATES = "update gate set open_at = :never, adaptive = null where limit_name = :name";
 
   private static final String TOTAL = "";
 
@@ -87,7 +91,7 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
    */
   private void changed(String name, boolean hasNewRate) {
     if (hasNewRate) {
-      database.sql("delete from gate where limit_name = ?").param(name).update();
+      database.sql(RESET_GATES).param("never", SqlValues.time(Instant.EPOCH)).param("name", name).update();
       database.sql("delete from limit_value where limit_name = ?").param(name).update();
     }
     database
@@ -128,6 +132,7 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
   public boolean delete(String name, Precondition expected) {
     return database.write(() -> {
       lockAsExpected(name, expected);
+      database.sql("delete from gate where limit_name = ?").param(name).update();
       changed(name, true);
       return database.sql("delete from flow_limit where name = ?").param(name).update() > 0;
     });
@@ -161,17 +166,23 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
         .sql("select * from gate where gate_key = any(:keys)")
         .param("keys", SqlValues.texts(ids.stream().map(LimitRows::key).distinct().toList()))
         .query(row -> {
-          String adaptive = row.getString("adaptive");
           buckets.put(
               id(row),
               new Gate.Bucket(
                   TaskRows.instant(row, "open_at"),
                   row.getInt("unstarted"),
-                  adaptive == null
-                      ? null
-                      : JsonMapper.shared().readValue(adaptive, AdaptiveLimit.class)));
+                  fromJson(row.getString("adaptive"), AdaptiveLimit.class),
+                  fromJson(row.getString("starts"), RateWindows.Log.class)));
         });
     return buckets;
+  }
+
+  private static <T> @Nullable T fromJson(@Nullable String json, Class<T> type) {
+    return json == null ? null : JsonMapper.shared().readValue(json, type);
+  }
+
+  private static @Nullable String toJson(@Nullable Object value) {
+    return value == null ? null : JsonMapper.shared().writeValueAsString(value);
   }
 
   /** Returns gates that are below their ceilings: the totals, and the keys that open last. */
@@ -200,21 +211,18 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
         (to, gate) -> {
           Gate.Bucket bucket = Objects.requireNonNull(gate.changed());
           to.timestamp(bucket.openAt()).count(bucket.unstarted()).timestamp(gate.fullAt());
-          to.text(
-              bucket.adaptive() == null
-                  ? null
-                  : JsonMapper.shared().writeValueAsString(bucket.adaptive()));
+          to.text(toJson(bucket.adaptive())).text(toJson(bucket.starts()));
           to.text(key(gate.id())).text(gate.id().limit());
         };
     List<Gate> changed =
         new ArrayList<>(gates.all().stream().filter(gate -> gate.changed() != null).toList());
     changed.removeAll(
         database.changed(
-            "update gate set open_at = ?, unstarted = ?, full_at = ?, adaptive = ? where gate_key = ? and limit_name = ?",
+            "update gate set open_at = ?, unstarted = ?, full_at = ?, adaptive = ?, starts = ? where gate_key = ? and limit_name = ?",
             changed,
             binding));
     database.batch(
-        "insert into gate (open_at, unstarted, full_at, adaptive, gate_key, limit_name) values (?, ?, ?, ?, ?, ?)",
+        "insert into gate (open_at, unstarted, full_at, adaptive, starts, gate_key, limit_name) values (?, ?, ?, ?, ?, ?, ?)",
         changed,
         binding);
   }

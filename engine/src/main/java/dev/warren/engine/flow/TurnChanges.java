@@ -171,6 +171,7 @@ final class TurnChanges {
         freed.merge(turn.queue(), 1, Integer::sum);
       }
     }
+    gates.all().forEach(Gate::countStarts);
     loadLanes(ended.stream().filter(turn -> turn.order() != Flow.Order.NONE));
     ended.forEach(turn -> review(turn, tasks.getOrDefault(turn.task(), Whereabouts.DELETED)));
   }

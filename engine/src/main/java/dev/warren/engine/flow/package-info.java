@@ -28,6 +28,9 @@
  *   <li>An admitted task keeps its place in the burst until it starts. So workers that return do
  *       not start a pile of tasks at once. With a {@code burst} of 1, the rate stays a little below
  *       its limit.
+ *   <li>A token bucket spreads the starts, but lets a window hold a full bucket and its refill. So
+ *       a rate without a burst also has a sliding window log ({@code RateWindows}). A bucket of one
+ *       token would not do: it waits for each start, and lets costly tasks exceed the rate.
  *   <li>A limit's number is a ceiling. After a refusal, {@link
  *       dev.warren.engine.flow.AdaptiveLimit} learns both permits and a pace, because one slot can
  *       exceed a small quota. It steers by refusals only: latency misleads when tasks differ in

@@ -1,5 +1,7 @@
 package dev.warren.worker.execute;
 
+import java.util.List;
+import dev.warren.schedule.SlidingWindow;
 import dev.warren.schedule.RateText;
 import java.time.Clock;
 import java.time.Duration;
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits how many of a task run at a time in one worker, and how many begin in a time. Thread-safe;
  * never blocks.
+ *
+ * <p>Starts are evenly spaced, and a late one lets the next come sooner. A sliding window keeps
+ * that catching up within the rate.
  */
 public final class TaskRateLimit {
 
@@ -32,6 +37,7 @@ public final class TaskRateLimit {
   private final int mostRunning;
   private String rate; // guarded by this; empty without one
   private long nanosBetween; // guarded by this; 0 without a rate
+  private @Nullable SlidingWindow window; // guarded by this; null without a rate
   private int running; // guarded by this
   private LongSupplier nanoTime = System::nanoTime; // guarded by this
   private long longestWait = LONGEST_WAIT.toNanos(); // guarded by this
@@ -40,7 +46,7 @@ public final class TaskRateLimit {
   private TaskRateLimit(int mostRunning, String rate) {
     this.mostRunning = mostRunning;
     this.rate = rate;
-    this.nanosBetween = nanosBetween(rate);
+    setRate(rate, List.of());
   }
 
   /**
@@ -70,9 +76,16 @@ public final class TaskRateLimit {
    * @throws IllegalArgumentException if the rate is invalid
    */
   synchronized void changeRate(String changed) {
-    nanosBetween = nanosBetween(changed);
-    rate = changed;
-    nextAt = nanoTime.getAsLong();
+    long now = nanoTime.getAsLong();
+    setRate(changed, window == null ? List.of() : window.entries(now));
+    nextAt = now;
+  }
+
+  private void setRate(String text, List<SlidingWindow.Entry> starts) {
+    RateText given = text.isEmpty() ? null : parse(text);
+    rate = text;
+    nanosBetween = given == null ? 0 : (long) Math.min(1e9 / given.perSecond(), LONGEST_BETWEEN);
+    window = given == null ? null : SlidingWindow.of(given, TimeUnit.NANOSECONDS, starts);
   }
 
   /** Begins anew with the time of a test, in which no caller takes a silent task for lost. */
@@ -81,6 +94,7 @@ public final class TaskRateLimit {
     nanoTime = () -> TimeUnit.NANOSECONDS.convert(Duration.between(start, clock.instant()));
     longestWait = Long.MAX_VALUE;
     nextAt = 0;
+    setRate(rate, List.of());
   }
 
   /** The rate as it was set; null for no limit. */
@@ -88,16 +102,13 @@ public final class TaskRateLimit {
     return rate.isEmpty() ? null : rate;
   }
 
-  private static long nanosBetween(String rate) {
-    if (rate.isEmpty()) {
-      return 0;
-    }
+  private static RateText parse(String rate) {
     RateText given = RateText.parse(rate.toLowerCase(Locale.ROOT));
     if (given == null || given.count().signum() == 0) {
       throw new IllegalArgumentException(
           "rateLimit must be above 0, as %s: %s".formatted(RateText.EXAMPLES, rate));
     }
-    return (long) Math.min(1e9 / given.perSecond(), LONGEST_BETWEEN);
+    return given;
   }
 
   /**
@@ -110,11 +121,14 @@ public final class TaskRateLimit {
       return ASK_AGAIN;
     }
     long now = nanoTime.getAsLong();
-    if (nanosBetween > 0) {
-      if (nextAt - now > 0) {
-        return Duration.ofNanos(Math.min(nextAt - now, longestWait));
+    if (window != null) {
+      long wait = Math.max(nextAt - now, window.waitFor(now, 1));
+      if (wait > 0) {
+        return Duration.ofNanos(Math.min(wait, longestWait));
       }
-      nextAt = Math.max(nextAt, now - nanosBetween) + nanosBetween;
+      long slack = window.capacity() > 1 ? nanosBetween : 0; // a lone start cannot catch up
+      nextAt = Math.max(nextAt, now - slack) + nanosBetween;
+      window.add(now, 1);
     }
     running++;
     return null;
