@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *       outage has begun teaches little. The pauses between probes grow.
  *   <li><b>I4</b> It climbs only while it binds: slowly up to the level of the last refusal, and
  *       then ever faster.
+ *   <li><b>I5</b> A probe that is lost teaches nothing. The limit reopens with the probe's next run,
+ *       or with another task, and the time until then counts as time without tasks.
  * </ol>
  *
  * @param level where the partner has refused, without a pending refusal
@@ -187,6 +189,27 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
     return admittedAt == climb.since;
   }
 
+  /** Returns whether a task is the probe, and no other has followed it. */
+  boolean isLoneProbe(double admittedAt) {
+    return !refusal.pending && climb.starts == 1 && isProbe(admittedAt);
+  }
+
+  /** Moves the reopening to a later time (I5). */
+  AdaptiveLimit reopenedAt(double at) {
+    double next = climb.next + (at - climb.since);
+    return with(new Climb(at, climb.closedFor, climb.plateau, climb.starts, climb.cost, climb.progress, at, next));
+  }
+
+  /** Takes the start of the lone probe back, so that the next task is the probe (I5). */
+  AdaptiveLimit withoutProbe() {
+    double since = climb.since;
+    return with(new Climb(since, climb.closedFor, climb.plateau, 0, 0, climb.progress, since, since));
+  }
+
+  private AdaptiveLimit with(Climb other) {
+    return new AdaptiveLimit(level, refusal, other, earlier);
+  }
+
   /** Notes that the pending refusal has only overtaken that of the probe (I3). */
   private AdaptiveLimit withRefusedProbe() {
     double since = refusal.isOfProbe() ? refusal.since : climb.since - climb.closedFor;
@@ -220,6 +243,9 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
   @Nullable AdaptiveLimit started(double now, int cost, int held, boolean isAtCeiling) {
     if (refusal.pending) {
       return reopened(now, held).started(now, cost, held, isAtCeiling);
+    }
+    if (climb.starts == 0 && climb.since < now) {
+      return reopenedAt(now).started(now, cost, held, isAtCeiling);
     }
     double interval = Math.min(cost / rate(), MAX_INTERVAL);
     boolean isPaced = interval > 0 && now < climb.next + PACE_SLACK + interval / 2;

@@ -108,7 +108,7 @@ public final class Admission implements AutoCloseable {
         lookAtWorkers();
         admit(
             new AdmissionRound.Queues(
-                this::window, relay::leaseFor, stopped::contains, stopped::canRecall));
+                this::window, relay::leaseFor, stopped::contains, stopped::canRecall, WorkerLiveness.of(workers)));
       }
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; tasks wait for their turns", e);
@@ -131,7 +131,7 @@ public final class Admission implements AutoCloseable {
             queue -> keeps.isOpen(queue) ? window : 0,
             relay::leaseFor,
             keeps.paused()::isPaused,
-            _ -> false));
+            _ -> false, WorkerLiveness.ASSUMED));
     return true;
   }
 

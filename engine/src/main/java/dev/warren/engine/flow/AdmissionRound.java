@@ -90,7 +90,8 @@ public final class AdmissionRound {
       ToIntFunction<String> window,
       Function<String, @Nullable Instant> lease,
       Predicate<String> isStopped,
-      Predicate<String> canRecall) {}
+      Predicate<String> canRecall,
+ WorkerLiveness workers) {}
 
   /**
    * What a round has done.
@@ -175,7 +176,7 @@ public final class AdmissionRound {
       Gates gates = limits.gates(now);
       LaneRows lanes = new LaneRows(database);
       TurnChanges changes = new TurnChanges(database, lanes, gates, now);
-      changes.countPermits(true, queues.isStopped);
+      changes.countPermits(true, queues.isStopped, queues.workers);
       // After the permits, because a task that has just ended may close its limit.
       Timers timers = timers(now);
       if (!changes.freed().isEmpty() && !timers.request.isAfter(TurnRequests.FIRST)) {

@@ -217,6 +217,33 @@ public final class Gate {
     }
   }
 
+  /** Returns whether a task is this gate's probe, and no other has followed it. */
+  boolean isLoneProbe(Instant admittedAt) {
+    return adaptive != null && adaptive.isLoneProbe(seconds(admittedAt));
+  }
+
+  /** Returns whether a time is longer than a refusal takes. */
+  boolean outlastsRefusal(Duration time) {
+    return adaptive != null && time.toMillis() / 1e3 > adaptive.confirmedAfter();
+  }
+
+  /** Dates the lone probe anew, because its run has begun long after its admission. */
+  void moveProbe(Instant startedAt) {
+    adaptive = Objects.requireNonNull(adaptive).reopenedAt(seconds(startedAt));
+    isChanged = true;
+  }
+
+  /** Forgets the lone probe, which has ended without an answer of the partner. */
+  void forgetProbe() {
+    adaptive = Objects.requireNonNull(adaptive).withoutProbe();
+    isChanged = true;
+  }
+
+  /** Lets no task follow the lone probe in this round, however long ago it has started. */
+  void doubtProbe() {
+    unconfirmed = Math.max(1, unconfirmed);
+  }
+
   /** Counts a task whose permit this round frees. */
   void release() {
     ended++;

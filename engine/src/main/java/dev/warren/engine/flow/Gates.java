@@ -142,6 +142,11 @@ public final class Gates {
     of(turn.limits(), turn.key()).forEach(gate -> gate.hold(turn.tokens(), hasStarted, admittedAt));
   }
 
+  /** Returns the gates that have reopened with a task, and have admitted no other since. */
+  List<Gate> probedBy(Turn turn, Instant admittedAt) {
+    return of(turn.limits(), turn.key()).stream().filter(gate -> gate.isLoneProbe(admittedAt)).toList();
+  }
+
   /** Counts a task whose permits this round frees. */
   void release(Turn turn) {
     of(turn.limits(), turn.key()).forEach(Gate::release);

@@ -124,7 +124,8 @@ final class TurnChanges {
    * @param parks false for a reader, which must not write
    * @param isStopped the queues whose tasks cannot start, and so need no permits
    */
-  void countPermits(boolean parks, Predicate<String> isStopped) {
+  void countPermits(boolean parks, Predicate<String> isStopped, WorkerLiveness workers) {
+    Map<UUID, ProbeRun> runs = new HashMap<>();
     List<Request> givenBack = new ArrayList<>();
     List<TurnOf> admitted = new ArrayList<>();
     Map<UUID, Whereabouts> tasks = new HashMap<>();
@@ -134,7 +135,9 @@ final class TurnChanges {
       admittedAt.put(
           turn.task(), Objects.requireNonNullElse(TaskRows.timestamp(row, "admitted_at"), now));
       if (row.getString("state") != null) {
-        tasks.put(turn.task(), whereabouts(row));
+        Whereabouts found = whereabouts(row);
+        tasks.put(turn.task(), found);
+        runs.put(turn.task(), ProbeRun.read(row, found.state));
       }
       Instant dueAt = TaskRows.timestamp(row, "publish_at");
       Whereabouts task = tasks.getOrDefault(turn.task(), Whereabouts.DELETED);
@@ -161,6 +164,10 @@ final class TurnChanges {
       stored.put(turn.task(), turn);
       turns.put(turn.task(), turn);
       Whereabouts task = tasks.getOrDefault(turn.task(), Whereabouts.DELETED);
+      ProbeRun run = runs.get(turn.task());
+      if (run != null) {
+        reviewProbe(turn, task, run, workers, parks);
+      }
       if (task.isOut()) {
         boolean hasStarted = task.state == TaskState.STARTED;
         gates.hold(turn.turn(), hasStarted, admittedAt.getOrDefault(turn.task(), now));
@@ -174,6 +181,28 @@ final class TurnChanges {
     gates.all().forEach(Gate::countStarts);
     loadLanes(ended.stream().filter(turn -> turn.order() != Flow.Order.NONE));
     ended.forEach(turn -> review(turn, tasks.getOrDefault(turn.task(), Whereabouts.DELETED)));
+  }
+
+  /** Keeps the gates whose lone probe a task is from learning anything from a lost run. */
+  private void reviewProbe(
+      TurnOf turn, Whereabouts task, ProbeRun run, WorkerLiveness workers, boolean writes) {
+    Instant admitted = admittedAt.getOrDefault(turn.task(), now);
+    List<Gate> probed = gates.probedBy(turn.turn(), admitted);
+    if (probed.isEmpty()) {
+      return;
+    }
+    if (!task.isOut() && (run.isLost() || withdrawn.contains(turn.task()))) {
+      probed.forEach(Gate::forgetProbe);
+      return;
+    }
+    Instant dated = run.redate(probed, admitted, now);
+    admittedAt.put(turn.task(), dated);
+    if (writes && !dated.equals(admitted)) {
+      rows.admit(List.of(turn.task()), dated);
+    }
+    if (task.isOut()) {
+      run.confirm(probed, workers);
+    }
   }
 
   /**

@@ -54,7 +54,7 @@ public record TurnRows(Database database) {
             : "task on id = task_id";
     database
         .sql(
-            "select turn.*, state, heard_at, publish_at, %s as parked from turn left join %s where admitted = true"
+            "select turn.*, state, heard_at, publish_at, worker, started_at, error_type, %s as parked from turn left join %s where admitted = true"
                 .formatted(TaskRows.PARKED, task))
         .query(each);
   }

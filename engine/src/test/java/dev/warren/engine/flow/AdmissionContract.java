@@ -507,10 +507,10 @@ public abstract class AdmissionContract extends FlowFixture {
   void tasksThatAPauseKeepsInTheStoreGiveUpTheirPermitsAndKeepTheirPlaces() {
     limit("crm", "{'concurrent':2}");
     List<UUID> paused = submit(4, "'limits':'crm'");
-    rounds.run(clock, new AdmissionRound.Queues(_ -> window, _ -> null, _ -> false, _ -> false));
+    rounds.run(clock, new AdmissionRound.Queues(_ -> window, _ -> null, _ -> false, _ -> false, workers));
     assertThat(reads.uses(clock.instant()).get("crm").admitted()).isEqualTo(2);
 
-    rounds.run(clock, new AdmissionRound.Queues(_ -> 0, _ -> null, _ -> true, _ -> false));
+    rounds.run(clock, new AdmissionRound.Queues(_ -> 0, _ -> null, _ -> true, _ -> false, workers));
 
     assertThat(reads.uses(clock.instant()).get("crm").admitted()).isZero();
     assertThat(admit()).isEqualTo(paused.subList(0, 2));

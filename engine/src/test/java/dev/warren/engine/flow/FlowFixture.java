@@ -51,6 +51,7 @@ public abstract class FlowFixture {
   protected int window = 1000;
   boolean isStopped;
   boolean canRecall;
+  WorkerLiveness workers = WorkerLiveness.ASSUMED;
 
   /** An empty database with the store's tables. */
   protected abstract DataSource emptyDatabase();
@@ -113,7 +114,7 @@ public abstract class FlowFixture {
             queue -> window,
             queue -> clock.instant().plusSeconds(4),
             _ -> isStopped,
-            _ -> canRecall);
+            _ -> canRecall, workers);
     List<Claim> claims = new ArrayList<>();
     for (int round = 0; round < 100; round++) {
       AdmissionRound.Admitted admitted = round(queues);
