@@ -106,6 +106,7 @@ final class WaitingSide {
             "warren.engine.schema=" + name,
             "warren.default-queue=" + name,
             "warren.intake=warren.intake." + name,
+            "warren.worker.virtual-threads=true",
             "warren.worker.concurrency=" + slots)
         .run();
   }

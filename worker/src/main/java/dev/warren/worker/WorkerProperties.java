@@ -1,5 +1,6 @@
 package dev.warren.worker;
 
+import dev.warren.WarrenException.ConfigurationException;
 import static dev.warren.worker.PropertyChecks.atLeast;
 import static dev.warren.worker.PropertyChecks.notNegative;
 import static dev.warren.worker.PropertyChecks.positive;
@@ -25,7 +26,7 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  *
  * @param concurrency the number of slots, that is, how many tasks run at once. At most 100000.
  *     Default: the machine's processors
- * @param virtualThreads whether tasks run in virtual threads. Default: with more than 256 slots
+ * @param virtualThreads whether tasks run in virtual threads, which suit only tasks that wait: one that computes keeps its carrier thread. More than 5,000 slots need this setting. Default: false
  * @param name the worker's name for callers and operators. Default: pid@host
  * @param queue the task queue to consume. Default: warren.default-queue
  * @param queues several task queues to consume instead of queue, each as name or name:weight. With
@@ -103,8 +104,8 @@ public record WorkerProperties(
   /** The highest {@link #concurrency()}. */
   public static final int MAX_SLOTS = 100_000;
 
-  /** Up to so many slots, tasks run in platform threads, which share the processors in turn. */
-  public static final int MAX_PLATFORM_SLOTS = 256;
+  /** More platform threads than these may exhaust a container, so the user has to choose. */
+  private static final int MAX_DEFAULT_PLATFORM_SLOTS = 5_000;
 
   private static final Duration SHORTEST_RENEWAL = Duration.ofSeconds(1);
 
@@ -184,9 +185,23 @@ public record WorkerProperties(
         null, null, null, null, null, null, null, null, null);
   }
 
-  /** Returns whether tasks run in virtual threads, by {@link #virtualThreads()} or its default. */
+  /**
+   * Returns whether tasks run in virtual threads, by {@link #virtualThreads()} or its default.
+   *
+   * @throws ConfigurationException if it is not set, and there are more than 5,000 slots
+   */
   public boolean hasVirtualThreads() {
-    return virtualThreads == null ? concurrency > MAX_PLATFORM_SLOTS : virtualThreads;
+    // Tasks that compute would starve all virtual threads of the JVM. Raising the scheduler's
+    // parallelism is no remedy: it starts no carrier while its queues already have work.
+    if (virtualThreads == null && concurrency > MAX_DEFAULT_PLATFORM_SLOTS) {
+      throw new ConfigurationException(
+          ("warren.worker.concurrency is %d, so choose the kind of threads: set"
+                  + " warren.worker.virtual-threads=true if all tasks mostly wait, or false to"
+                  + " give each running task a platform thread")
+              .formatted(concurrency),
+          null);
+    }
+    return Boolean.TRUE.equals(virtualThreads);
   }
 
   /** Returns these settings with another {@link #virtualThreads()}. */

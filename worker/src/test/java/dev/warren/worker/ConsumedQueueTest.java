@@ -64,11 +64,12 @@ class ConsumedQueueTest {
   }
 
   @Test
-  void onlyTheNumberOfSlotsHasABoundAndItChoosesTheKindOfThreads() {
+  void tasksRunInVirtualThreadsOnlyIfTheUserChoosesThem() {
     String slots = "warren.worker.concurrency";
-    assertThat(worker(Map.of(slots, 100_000, "warren.worker.queues", "a,b")).hasVirtualThreads())
-        .isTrue();
-    assertThat(worker(Map.of(slots, 256)).hasVirtualThreads()).isFalse();
+    assertThatThrownBy(worker(Map.of(slots, 100_000, "warren.worker.queues", "a,b"))::hasVirtualThreads)
+        .hasMessageContaining("set warren.worker.virtual-threads=true");
+    assertThat(worker(Map.of(slots, 5_000)).hasVirtualThreads()).isFalse();
+    assertThat(worker(Map.of(slots, 100_000, "warren.worker.virtual-threads", false)).hasVirtualThreads()).isFalse();
     assertThat(worker(Map.of(slots, 1, "warren.worker.virtual-threads", true)).hasVirtualThreads())
         .isTrue();
     assertThatThrownBy(() -> worker(Map.of(slots, 100_001)))

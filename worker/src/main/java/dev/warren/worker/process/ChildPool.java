@@ -89,7 +89,7 @@ final class ChildPool implements AutoCloseable {
 
   /** Changes the maximum number of children. Running tasks continue to their end. */
   void resize(int count) {
-    int few = WorkerProperties.MAX_PLATFORM_SLOTS;
+    int few = ChildSettings.MAX_SLOTS_WITH_OWN_CHILD;
     boolean followsSlots = count <= few || settings.most() > few;
     synchronized (this) {
       most = followsSlots ? count : most;

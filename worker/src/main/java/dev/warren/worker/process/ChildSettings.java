@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  */
 public record ChildSettings(int most, ChildProperties child, int maxMessageBytes) {
 
+  /** Beyond so many slots, a worker whose tasks run in threads has one child for each processor. */
+  static final int MAX_SLOTS_WITH_OWN_CHILD = 256;
+
   /**
    * Returns the settings for a worker's children.
    *
@@ -26,7 +29,7 @@ public record ChildSettings(int most, ChildProperties child, int maxMessageBytes
     List<String> all = Stream.concat(inherited.stream(), child.environment().stream()).toList();
     // Thousands of slots are for tasks that wait. As many JVMs would take the machine down.
     boolean isWide =
-        worker.concurrency() > WorkerProperties.MAX_PLATFORM_SLOTS
+        worker.concurrency() > MAX_SLOTS_WITH_OWN_CHILD
             && worker.isolation() != Isolation.PROCESS;
     int most = isWide ? Runtime.getRuntime().availableProcessors() : worker.concurrency();
     return new ChildSettings(most, child.withEnvironment(all), maxMessageBytes);
