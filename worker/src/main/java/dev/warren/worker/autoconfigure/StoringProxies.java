@@ -195,6 +195,7 @@ final class StoringProxies
     stored.requireJson(json.get());
     SelfCalls.requireNone(stored);
     LocalScheduling.requireAlone(stored, beans);
+    SecuredMethods.requirePrincipal(beans, stored.owner(), stored.method());
     if (stored.transactionalListener() != null
         && beans.getBeanNamesForType(TransactionOutbox.class, true, false).length == 0) {
       throw stored.refused(

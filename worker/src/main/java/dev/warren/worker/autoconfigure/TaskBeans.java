@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringValueResolver;
 
 /**
@@ -148,6 +149,11 @@ record TaskBeans(ListableBeanFactory beans, TaskRegistry registry) {
         ProxiedMethods.of(
             bean, task.method(), declared instanceof ParameterizedType ? declared : Object.class),
         () -> onceForSteps(bean, task));
+    if (!StoredMethod.isMarked(
+        task.method())) { // StoringProxies checks those, also without a worker
+      SecuredMethods.requirePrincipal(
+          beans, ClassUtils.getUserClass(AopUtils.getTargetClass(bean)), task.method());
+    }
     if (task.isDurable()) {
       requireNoTransaction(task, AopUtils.getTargetClass(bean));
     }
