@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param concurrent 0 pauses; null for any number
  * @param rate such as {@code 100/s}, {@code 5/min} or {@code 10/30s}; null for any rate
- * @param burst how many may start at once after an idle time, on top of the rate. With null, no window of the rate's period has more starts than the rate
+ * @param burst how many may start at once after an idle time, on top of the rate. With null, no
+ *     window of the rate's period has more starts than the rate
  */
 public record Limit(@Nullable Integer concurrent, @Nullable String rate, @Nullable Integer burst) {
   /** Lets any number of tasks run. */

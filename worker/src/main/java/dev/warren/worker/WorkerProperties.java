@@ -1,11 +1,11 @@
 package dev.warren.worker;
 
-import dev.warren.WarrenException.ConfigurationException;
 import static dev.warren.worker.PropertyChecks.atLeast;
 import static dev.warren.worker.PropertyChecks.notNegative;
 import static dev.warren.worker.PropertyChecks.positive;
 import static dev.warren.worker.PropertyChecks.share;
 
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.logging.HostName;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,9 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
  *
  * @param concurrency the number of slots, that is, how many tasks run at once. At most 100000.
  *     Default: the machine's processors
- * @param virtualThreads whether tasks run in virtual threads, which suit only tasks that wait: one that computes keeps its carrier thread. More than 5,000 slots need this setting. Default: false
+ * @param virtualThreads whether tasks run in virtual threads, which suit only tasks that wait: one
+ *     that computes keeps its carrier thread. More than 5,000 slots need this setting. Default:
+ *     false
  * @param name the worker's name for callers and operators. Default: pid@host
  * @param queue the task queue to consume. Default: warren.default-queue
  * @param queues several task queues to consume instead of queue, each as name or name:weight. With

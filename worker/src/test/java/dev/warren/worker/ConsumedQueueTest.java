@@ -66,10 +66,14 @@ class ConsumedQueueTest {
   @Test
   void tasksRunInVirtualThreadsOnlyIfTheUserChoosesThem() {
     String slots = "warren.worker.concurrency";
-    assertThatThrownBy(worker(Map.of(slots, 100_000, "warren.worker.queues", "a,b"))::hasVirtualThreads)
+    assertThatThrownBy(
+            worker(Map.of(slots, 100_000, "warren.worker.queues", "a,b"))::hasVirtualThreads)
         .hasMessageContaining("set warren.worker.virtual-threads=true");
     assertThat(worker(Map.of(slots, 5_000)).hasVirtualThreads()).isFalse();
-    assertThat(worker(Map.of(slots, 100_000, "warren.worker.virtual-threads", false)).hasVirtualThreads()).isFalse();
+    assertThat(
+            worker(Map.of(slots, 100_000, "warren.worker.virtual-threads", false))
+                .hasVirtualThreads())
+        .isFalse();
     assertThat(worker(Map.of(slots, 1, "warren.worker.virtual-threads", true)).hasVirtualThreads())
         .isTrue();
     assertThatThrownBy(() -> worker(Map.of(slots, 100_001)))

@@ -73,7 +73,7 @@ public final class LimitCommands {
     @Option(
         names = "--burst",
         paramLabel = "N",
-        description = "Starts at once. Default: those of one second")
+        description = "Starts at once, on top of the rate. Default: none")
     private @Nullable String burst;
 
     boolean areGiven() {

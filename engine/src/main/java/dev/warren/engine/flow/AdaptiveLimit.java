@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *       outage has begun teaches little. The pauses between probes grow.
  *   <li><b>I4</b> It climbs only while it binds: slowly up to the level of the last refusal, and
  *       then ever faster.
- *   <li><b>I5</b> A probe that is lost teaches nothing. The limit reopens with the probe's next run,
- *       or with another task, and the time until then counts as time without tasks.
+ *   <li><b>I5</b> A probe that is lost teaches nothing. The limit reopens with the probe's next
+ *       run, or with another task, and the time until then counts as time without tasks.
  * </ol>
  *
  * @param level where the partner has refused, without a pending refusal
@@ -197,13 +197,23 @@ public record AdaptiveLimit(Level level, Refusal refusal, Climb climb, Level ear
   /** Moves the reopening to a later time (I5). */
   AdaptiveLimit reopenedAt(double at) {
     double next = climb.next + (at - climb.since);
-    return with(new Climb(at, climb.closedFor, climb.plateau, climb.starts, climb.cost, climb.progress, at, next));
+    return with(
+        new Climb(
+            at,
+            climb.closedFor,
+            climb.plateau,
+            climb.starts,
+            climb.cost,
+            climb.progress,
+            at,
+            next));
   }
 
   /** Takes the start of the lone probe back, so that the next task is the probe (I5). */
   AdaptiveLimit withoutProbe() {
     double since = climb.since;
-    return with(new Climb(since, climb.closedFor, climb.plateau, 0, 0, climb.progress, since, since));
+    return with(
+        new Climb(since, climb.closedFor, climb.plateau, 0, 0, climb.progress, since, since));
   }
 
   private AdaptiveLimit with(Climb other) {

@@ -108,7 +108,11 @@ public final class Admission implements AutoCloseable {
         lookAtWorkers();
         admit(
             new AdmissionRound.Queues(
-                this::window, relay::leaseFor, stopped::contains, stopped::canRecall, WorkerLiveness.of(workers)));
+                this::window,
+                relay::leaseFor,
+                stopped::contains,
+                stopped::canRecall,
+                WorkerLiveness.of(workers)));
       }
     } catch (StoreUnavailableException e) {
       log.debug("Database unavailable; tasks wait for their turns", e);
@@ -131,7 +135,8 @@ public final class Admission implements AutoCloseable {
             queue -> keeps.isOpen(queue) ? window : 0,
             relay::leaseFor,
             keeps.paused()::isPaused,
-            _ -> false, WorkerLiveness.ASSUMED));
+            _ -> false,
+            WorkerLiveness.ASSUMED));
     return true;
   }
 

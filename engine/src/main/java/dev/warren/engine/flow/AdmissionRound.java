@@ -91,7 +91,7 @@ public final class AdmissionRound {
       Function<String, @Nullable Instant> lease,
       Predicate<String> isStopped,
       Predicate<String> canRecall,
- WorkerLiveness workers) {}
+      WorkerLiveness workers) {}
 
   /**
    * What a round has done.

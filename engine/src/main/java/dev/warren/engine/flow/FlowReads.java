@@ -96,7 +96,8 @@ public final class FlowReads {
 
   private Gates gates(Instant now) {
     Gates gates = limits.gates(now);
-    new TurnChanges(database, new LaneRows(database), gates, now).countPermits(false, _ -> false, WorkerLiveness.ASSUMED);
+    new TurnChanges(database, new LaneRows(database), gates, now)
+        .countPermits(false, _ -> false, WorkerLiveness.ASSUMED);
     return gates;
   }
 

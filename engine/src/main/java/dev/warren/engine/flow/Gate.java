@@ -46,7 +46,11 @@ public final class Gate {
    * @param adaptive null while the gate is at its ceiling
    * @param starts null unless the gate has had a rate without a burst
    */
-  record Bucket(Instant openAt, int unstarted, @Nullable AdaptiveLimit adaptive, RateWindows.@Nullable Log starts) {
+  record Bucket(
+      Instant openAt,
+      int unstarted,
+      @Nullable AdaptiveLimit adaptive,
+      RateWindows.@Nullable Log starts) {
     static final Bucket FULL = new Bucket(Instant.EPOCH, 0, null, null);
   }
 
@@ -268,7 +272,8 @@ public final class Gate {
     if (admitted >= permits()) {
       return Block.FULL;
     }
-    if (unstarted > burst - neededTokens() || (windows != null && windows.awaitsStarts(unstarted, needed))) {
+    if (unstarted > burst - neededTokens()
+        || (windows != null && windows.awaitsStarts(unstarted, needed))) {
       return Block.UNSTARTED;
     }
     if (openAt().isAfter(now)) {
@@ -304,7 +309,10 @@ public final class Gate {
     openAt = openAt.plus(refill(cost));
     isChanged |= countsCost();
     if (adaptive != null) {
-      boolean isAtCeiling = admitted + 1 >= ceiling || openAt.isAfter(now) || (windows != null && windows.openAt((long) unstarted + cost, 1).isAfter(now));
+      boolean isAtCeiling =
+          admitted + 1 >= ceiling
+              || openAt.isAfter(now)
+              || (windows != null && windows.openAt((long) unstarted + cost, 1).isAfter(now));
       adaptive = adaptive.started(seconds(now), cost, admitted, isAtCeiling);
     }
     hold(cost, false, now);

@@ -144,7 +144,9 @@ public final class Gates {
 
   /** Returns the gates that have reopened with a task, and have admitted no other since. */
   List<Gate> probedBy(Turn turn, Instant admittedAt) {
-    return of(turn.limits(), turn.key()).stream().filter(gate -> gate.isLoneProbe(admittedAt)).toList();
+    return of(turn.limits(), turn.key()).stream()
+        .filter(gate -> gate.isLoneProbe(admittedAt))
+        .toList();
   }
 
   /** Counts a task whose permits this round frees. */

@@ -37,7 +37,9 @@ public record LimitBody(
         @Max(MOST)
         @ErrorDetail(BURST_RULE)
         @JsonSetter(nulls = Nulls.SKIP)
-        @Schema(description = "how many may start at once, on top of the rate. Without it, no window exceeds the rate")
+        @Schema(
+            description =
+                "how many may start at once, on top of the rate. Without it, no window exceeds the rate")
         @Nullable Integer burst,
     @JsonSetter(nulls = Nulls.SKIP) @Schema(description = "the same for each key")
         @Nullable PerKeyBody perKey,

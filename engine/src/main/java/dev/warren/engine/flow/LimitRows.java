@@ -1,6 +1,5 @@
 package dev.warren.engine.flow;
 
-import org.jspecify.annotations.Nullable;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.OldRows;
 import dev.warren.engine.db.SqlValues;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -32,7 +32,8 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
   public static final int MOST = 1000;
 
   /** Resets token buckets and what they have learned. Past starts count under a new rate, too. */
-  static final String RESET_GATES = "update gate set open_at = :never, adaptive = null where limit_name = :name";
+  static final String RESET_GATES =
+      "update gate set open_at = :never, adaptive = null where limit_name = :name";
 
   private static final String TOTAL = "";
 
@@ -91,7 +92,11 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
    */
   private void changed(String name, boolean hasNewRate) {
     if (hasNewRate) {
-      database.sql(RESET_GATES).param("never", SqlValues.time(Instant.EPOCH)).param("name", name).update();
+      database
+          .sql(RESET_GATES)
+          .param("never", SqlValues.time(Instant.EPOCH))
+          .param("name", name)
+          .update();
       database.sql("delete from limit_value where limit_name = ?").param(name).update();
     }
     database

@@ -39,7 +39,8 @@ record ProbeRun(@Nullable String worker, @Nullable Instant startedAt, boolean is
       return admittedAt;
     }
     Instant start = startedAt.isBefore(now) ? startedAt : now; // its worker's clock may be ahead
-    if (gates.stream().noneMatch(gate -> gate.outlastsRefusal(Duration.between(admittedAt, start)))) {
+    if (gates.stream()
+        .noneMatch(gate -> gate.outlastsRefusal(Duration.between(admittedAt, start)))) {
       return admittedAt;
     }
     gates.forEach(gate -> gate.moveProbe(start));

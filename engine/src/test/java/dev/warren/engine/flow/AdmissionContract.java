@@ -232,6 +232,25 @@ public abstract class AdmissionContract extends FlowFixture {
     assertThat(started).isEqualTo(3 + 21);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"{'rate':'%d/s'}", "{'perKey':{'rate':'%d/s'}}"})
+  void withoutABurstNoSecondExceedsTheRateNotEvenWhenThatChanges(String limit) {
+    limit("r", limit.formatted(4));
+    submit(12, "'key':'a','limits':'r'");
+    assertThat(succeed(admit())).hasSize(4);
+    admit();
+    clock.tick(Duration.ofMillis(990));
+    limits.prune(clock.instant());
+    assertThat(admit()).isEmpty();
+
+    limit("r", limit.formatted(5));
+    assertThat(succeed(admit())).hasSize(1);
+    admit();
+    clock.tick(Duration.ofMillis(10));
+
+    assertThat(admit()).hasSize(4);
+  }
+
   @Test
   void whenTheWorkersReturnNoMoreThanTheBurstStart() {
     limit("r", "{'rate':'10/s','burst':3}");
@@ -453,6 +472,55 @@ public abstract class AdmissionContract extends FlowFixture {
     assertThat(admit()).hasSize(keyOnly ? 9 : 0);
   }
 
+  /** Closes the limit crm for a minute, and returns the probe that starts afterwards. */
+  private List<UUID> startProbe(boolean keyOnly) {
+    limit("crm", "{'concurrent':5}");
+    submit(20, "'key':'a','limits':'crm'");
+    List<UUID> first = start(admit());
+    refuse(first.subList(4, 5), keyOnly);
+    admit();
+    succeed(first.subList(0, 4));
+    clock.tick(MINUTE);
+    return start(admit());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aProbeThatDiesWithItsWorkerTeachesNothing(boolean keyOnly) {
+    List<UUID> probe = startProbe(keyOnly);
+    workers = (_, _) -> Duration.ZERO;
+    clock.tick(MINUTE);
+    assertThat(admit()).as("while nobody knows of the death").isEmpty();
+    new HandedOutTasks(store.database, mock(), new AfterCommit(), clock)
+        .giveBack(
+            List.of(new HandedOutTasks.Return(probe.get(0), 0, 0, HandedOutTasks.PROCESS_LOST)));
+    assertThat(admit()).isEmpty();
+    workers = WorkerLiveness.ASSUMED;
+
+    start(probe);
+
+    assertThat(admit()).as("while its second run may still be refused").isEmpty();
+    clock.tick(Duration.ofSeconds(1));
+    assertThat(admit()).hasSize(3);
+  }
+
+  @Test
+  void aProbeThatEndsWithoutAnAnswerLeavesItsPlaceToOneOtherTask() {
+    UUID probe = startProbe(false).get(0);
+    TaskError lost = new TaskError(TaskError.WORKER_LOST, "its child has crashed", null);
+    TaskUpdate.Extras last = new TaskUpdate.Extras(null, null, true);
+    store.apply(
+        List.of(new TaskUpdate(probe, 0, TaskStatus.FAILURE, null, lost, "w", 2, null, null, last)),
+        clock.instant());
+    clock.tick(MINUTE);
+
+    List<UUID> next = admit();
+
+    assertThat(next).hasSize(1).doesNotContain(probe);
+    succeed(next);
+    assertThat(admit()).hasSize(4);
+  }
+
   @Test
   void aTaskThatIsAlwaysRefusedStopsLoweringItsLimit() {
     limit("crm", "{'concurrent':20}");
@@ -507,7 +575,8 @@ public abstract class AdmissionContract extends FlowFixture {
   void tasksThatAPauseKeepsInTheStoreGiveUpTheirPermitsAndKeepTheirPlaces() {
     limit("crm", "{'concurrent':2}");
     List<UUID> paused = submit(4, "'limits':'crm'");
-    rounds.run(clock, new AdmissionRound.Queues(_ -> window, _ -> null, _ -> false, _ -> false, workers));
+    rounds.run(
+        clock, new AdmissionRound.Queues(_ -> window, _ -> null, _ -> false, _ -> false, workers));
     assertThat(reads.uses(clock.instant()).get("crm").admitted()).isEqualTo(2);
 
     rounds.run(clock, new AdmissionRound.Queues(_ -> 0, _ -> null, _ -> true, _ -> false, workers));

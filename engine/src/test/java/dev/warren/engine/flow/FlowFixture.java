@@ -114,7 +114,8 @@ public abstract class FlowFixture {
             queue -> window,
             queue -> clock.instant().plusSeconds(4),
             _ -> isStopped,
-            _ -> canRecall, workers);
+            _ -> canRecall,
+            workers);
     List<Claim> claims = new ArrayList<>();
     for (int round = 0; round < 100; round++) {
       AdmissionRound.Admitted admitted = round(queues);

@@ -133,6 +133,7 @@ public final class StoreFixture {
             new ClassPathResource("dev/warren/engine/migration/V43__values_from_java.sql"),
             new ClassPathResource("dev/warren/engine/migration/V47__instance_leases.sql"),
             new ClassPathResource("dev/warren/engine/migration/V49__adaptive_limits.sql"),
+            new ClassPathResource("dev/warren/engine/migration/V50__sliding_windows.sql"),
             new ClassPathResource("dev/warren/engine/migration/V44__item_errors.sql")),
         source);
     return source;

@@ -1,11 +1,11 @@
 package dev.warren.worker.execute;
 
-import java.util.List;
-import dev.warren.schedule.SlidingWindow;
 import dev.warren.schedule.RateText;
+import dev.warren.schedule.SlidingWindow;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,6 @@ package dev.warren.worker.process;
 
 import dev.warren.time.Deadline;
 import dev.warren.time.Pace;
-import dev.warren.worker.WorkerProperties;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -29,8 +29,7 @@ public record ChildSettings(int most, ChildProperties child, int maxMessageBytes
     List<String> all = Stream.concat(inherited.stream(), child.environment().stream()).toList();
     // Thousands of slots are for tasks that wait. As many JVMs would take the machine down.
     boolean isWide =
-        worker.concurrency() > MAX_SLOTS_WITH_OWN_CHILD
-            && worker.isolation() != Isolation.PROCESS;
+        worker.concurrency() > MAX_SLOTS_WITH_OWN_CHILD && worker.isolation() != Isolation.PROCESS;
     int most = isWide ? Runtime.getRuntime().availableProcessors() : worker.concurrency();
     return new ChildSettings(most, child.withEnvironment(all), maxMessageBytes);
   }

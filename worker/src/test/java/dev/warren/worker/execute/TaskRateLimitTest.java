@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +34,27 @@ class TaskRateLimitTest {
 
     assertThat(quota.begin()).isNull();
     assertThat(quota.begin()).isPositive();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10, 100})
+  void noSecondExceedsTheRateAfterAnIdleTimeAndABacklogReachesIt(int perSecond) {
+    Instant[] now = {Instant.EPOCH};
+    TaskRateLimit quota = quota(0, perSecond + "/s");
+    quota.follow(((InstantSource) () -> now[0]).withZone(ZoneOffset.UTC));
+    List<Integer> starts = new ArrayList<>();
+
+    for (int millis = 5_000; millis < 15_000; millis += 3) {
+      now[0] = Instant.ofEpochMilli(millis);
+      while (quota.begin() == null) {
+        starts.add(millis);
+      }
+    }
+
+    assertThat(starts).hasSizeGreaterThanOrEqualTo(perSecond * 95 / 10);
+    for (int i = perSecond; i < starts.size(); i++) {
+      assertThat(starts.get(i) - starts.get(i - perSecond)).isGreaterThanOrEqualTo(1_000);
+    }
   }
 
   @Test

@@ -22,10 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -80,6 +83,9 @@ class ThreadExecutorTest {
       Thread.currentThread().interrupt();
       cancelledWhileItRan = context.isCancelled();
     }
+
+    @Task("nothing")
+    public void nothing(int row) {}
 
     @Task("throw")
     public void raise(String what) throws Exception {
@@ -193,8 +199,35 @@ class ThreadExecutorTest {
   }
 
   @Test
-  void aTaskThatObeysItsCancelAndReturnsNothingHasNotSucceeded() {
-    TaskMessage task = TaskMessage.of("id", "keep", List.of(), Map.of());
+  void aCancelledTaskThatHasCommittedItsOnceTransactionHasSucceeded() {
+    AtomicBoolean isRevoked = new AtomicBoolean();
+    registry.runOnce(
+        "nothing",
+        (_, _, work, _) -> {
+          byte[] result = work.call();
+          isRevoked.set(true);
+          return result;
+        },
+        registry.wire());
+    TaskMessage task = TaskMessage.of("id", "nothing", List.of(mapper.valueToTree(1)), Map.of());
+
+    assertThat(executor.run(task, isRevoked::get, reports::add))
+        .isInstanceOf(Outcome.Succeeded.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCancelledTaskOrItemThatReturnsNothingHasNotSucceeded(boolean isItem) {
+    Map<String, Object> map =
+        Map.of(
+            "task",
+            mapper.valueToTree(Map.of("task", "nothing")),
+            "it",
+            mapper.valueToTree(List.of(1)));
+    TaskMessage task =
+        isItem
+            ? TaskMessage.of("id", "celery.map", List.of(), map)
+            : TaskMessage.of("id", "nothing", List.of(mapper.valueToTree(1)), Map.of());
 
     assertThat(executor.run(task, () -> true, reports::add)).isInstanceOf(Outcome.Revoked.class);
     assertThat(executor.run(task, () -> false, reports::add)).isInstanceOf(Outcome.Succeeded.class);
