@@ -31,7 +31,8 @@ class LargeWorkerTest {
   private final String uri = TestBroker.shared().uri();
   private final String queue = TestBroker.uniqueName("large");
   private final Tasks tasks = new Tasks();
-  private final WorkerProperties large = WorkerProperties.defaults().withConcurrency(SLOTS).withVirtualThreads(true);
+  private final WorkerProperties large =
+      WorkerProperties.defaults().withConcurrency(SLOTS).withVirtualThreads(true);
 
   @AutoClose private final Warren warren = Warren.connect(uri);
 
