@@ -1,5 +1,10 @@
 package dev.warren.wire;
 
+import dev.warren.wire.celery.CustomHeaders;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,12 +46,28 @@ public final class ContextHeaders {
   public static JsonNode counted(JsonNode headers, String ignored) {
     JsonNode copy = headers.deepCopy();
     if (copy instanceof ObjectNode all) {
-      all.remove(all.propertyNames().stream().filter(TRACING.asMatchPredicate()).toList());
-      all.remove(IGNORED);
-      Stream.of(ignored.split(",", -1))
-          .map(String::strip)
-          .forEach(name -> PREFIXES.forEach(prefix -> all.remove(prefix + name)));
+      all.remove(all.propertyNames().stream().filter(name -> !counts(name, ignored)).toList());
     }
     return copy;
+  }
+
+  /** Returns the headers of a message that count. Those of Warren and of Celery do not. */
+  public static Map<String, Object> counted(Map<String, ? extends @Nullable Object> headers) {
+    String ignored = Objects.toString(headers.get(IGNORED), "");
+    Map<String, Object> counted = new HashMap<>();
+    headers.forEach((name, value) -> {
+      if (value != null && CustomHeaders.isFree(name) && counts(name, ignored)) {
+        counted.put(name, value);
+      }
+    });
+    return counted;
+  }
+
+  private static boolean counts(String header, String ignored) {
+    return !header.equals(IGNORED)
+        && !TRACING.matcher(header).matches()
+        && Stream.of(ignored.split(",", -1))
+            .map(String::strip)
+            .noneMatch(name -> PREFIXES.stream().anyMatch(prefix -> header.equals(prefix + name)));
   }
 }

@@ -3,6 +3,15 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.function.BiFunction;
+import java.util.Set;
+import java.util.Collections;
+import dev.warren.worker.TaskContext;
+import dev.warren.worker.BatchContext;
+import dev.warren.StoredMap;
+import dev.warren.TaskCall;
 import dev.warren.AsyncResult;
 import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
@@ -39,6 +48,30 @@ class BatchProbeTest {
       }
 
       return numbers;
+    }
+
+    @Task("tenant")
+    @Batch
+    public List<String> tenant(List<Integer> numbers, TaskContext context) {
+      runs.add(List.copyOf(numbers));
+      return Collections.nCopies(numbers.size(), (String) context.headers().get("tenant"));
+    }
+
+    @Task("mail")
+    @Batch
+    public void mail(List<Integer> numbers, BatchContext batch) {
+      runs.add(List.copyOf(numbers));
+      batch.fail(0, new IllegalStateException("its own failure"));
+      throw new IllegalArgumentException("no address");
+    }
+
+    @Task(value = "slow", maxRetries = 1)
+    @Batch
+    public void slow(List<Integer> numbers, BatchContext batch) throws InterruptedException {
+      runs.add(List.copyOf(numbers));
+      if (batch.calls().getFirst().attempt() == 1) {
+        Thread.currentThread().join();
+      }
     }
 
     @Task("plain")
@@ -81,6 +114,66 @@ class BatchProbeTest {
     probe.drain();
 
     assertThat(runs).containsExactly(List.of(1, 5), List.of(2));
+  }
+
+  @Test
+  void callsShareABatchOnlyWithinOneContext() throws Exception {
+    TaskRef<String> tenant = TaskRef.of("tenant", String.class);
+    BiFunction<Integer, String, TaskCall<String>> call =
+        (number, name) ->
+            tenant
+                .with(number)
+                .header("tenant", name)
+                .header("x-b3-spanid", "span" + number)
+                .header("request", "request" + number)
+                .header("context-ignored", "request");
+    List<AsyncResult<String>> calls =
+        List.of(
+            pool.applyAsync(call.apply(1, "acme")),
+            pool.applyAsync(call.apply(2, "bolt")),
+            tasks.result(tasks.enqueue(call.apply(3, "acme"))),
+            tasks.result(tasks.enqueue(call.apply(4, "bolt"))));
+
+    probe.drain();
+
+    assertThat(calls).map(AsyncResult::get).containsExactly("acme", "bolt", "acme", "bolt");
+    assertThat(runs).map(Set::copyOf).containsExactlyInAnyOrder(Set.of(1, 3), Set.of(2, 4));
+  }
+
+  @Test
+  void aBatchThatThrowsFailsItsCallsAndRepeatsNone() {
+    TaskRef<Object> mail = TaskRef.of("mail", Object.class);
+    List<AsyncResult<Object>> calls =
+        List.of(
+            pool.applyAsync(mail, 0),
+            pool.applyAsync(mail, 1),
+            tasks.result(tasks.enqueue(mail.with(2))));
+    probe.drain();
+    StoredMap<Object> chunk = tasks.map(mail.with(), range(3, 7), 4);
+    probe.drain();
+
+    assertThat(runs).containsExactly(range(0, 3), range(3, 7));
+    assertThatThrownBy(calls.get(0)::get).hasMessageContaining("its own failure");
+    assertThatThrownBy(calls.get(1)::get).hasMessageContaining("no address");
+    assertThatThrownBy(calls.get(2)::get).hasMessageContaining("no address");
+    assertThat(chunk.status().failed()).isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void afterATimeLimitEachCallOfABatchFollowsItsOwnRetries(boolean isSoft) {
+    Duration limit = Duration.ofMillis(300);
+    List<AsyncResult<Object>> calls =
+        range(0, 2).stream()
+            .map(TaskRef.of("slow", Object.class)::with)
+            .map(call -> pool.applyAsync(isSoft ? call.softTimeLimit(limit) : call.timeLimit(limit)))
+            .toList();
+
+    probe.drain();
+    assertThat(runs).containsExactly(range(0, 2));
+
+    probe.advance(Duration.ofHours(1));
+    assertThat(calls).allMatch(AsyncResult::isSuccessful);
   }
 
   @Test

@@ -27,7 +27,7 @@ class MapProbeTest {
 
   static final class Work {
     @Task("share")
-    @Batch
+    @Batch(halveOnFailure = true)
     public List<Integer> share(List<Integer> numbers) {
       return numbers.stream().map(number -> 100 / number).toList();
     }
@@ -108,7 +108,7 @@ class MapProbeTest {
 
   static final class Fees {
     @Task("fee")
-    @Batch
+    @Batch(halveOnFailure = true)
     public List<Integer> add(List<int[]> amounts) {
       amounts.forEach(amount -> amount[0]++);
       return amounts.stream().map(amount -> 100 / amount[0]).toList();
@@ -167,7 +167,7 @@ class MapProbeTest {
     }
 
     @Task("batched")
-    @Batch
+    @Batch(halveOnFailure = true)
     public List<Integer> batched(List<Integer> numbers) {
       if (numbers.contains(0)) {
         throw new IllegalStateException("poison");

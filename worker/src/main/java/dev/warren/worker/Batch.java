@@ -22,25 +22,26 @@ import java.lang.annotation.Target;
  * parameter splits batches: calls run together only if they have the same value for it. The method
  * returns one result for each call, in their order, or nothing.
  *
- * <p>If it throws, it is called again with each half of the calls, until the one that fails is
- * alone. So a batch that fails should leave no effect. {@link RetryLater}, {@link Snooze} and
- * {@link DoNotRetry} hold for all its calls, and {@link BatchContext#fail} for one.
+ * <p>Calls run together only if they have the same context, such as the tenant. All headers count,
+ * except those of a trace and those that {@code warren.context.ignore-in-keys} names.
+ *
+ * <p>{@link BatchContext#fail} fails one call. If the method throws or exceeds its time limit, all
+ * its calls fail, and each follows its own retries; see {@link #halveOnFailure}. {@link
+ * RetryLater}, {@link Snooze} and {@link DoNotRetry} hold for all its calls.
  *
  * <ul>
  *   <li>All calls of a batch have the same time limits. A list of another length as the result
  *       fails them all.
- *   <li>A time limit or a killed child halves the batch, as an exception does. If a thread ignores
- *       the interrupt at its limit, all calls fail, because they would otherwise run twice at once.
+ *   <li>A child that crashes loses its calls, as it would lose a single one. They run again in
+ *       halves, so that only the call at fault fails.
  *   <li>A call whose arguments do not fit fails alone, before the batch runs.
  *   <li>A call that is cancelled before its batch begins never runs. Later it gets the batch's
  *       outcome. The batch is interrupted once all its calls are cancelled.
- *   <li>A time limit counts from the start of the batch, and includes the halves after an
- *       exception.
+ *   <li>A time limit counts from the start of the batch.
  *   <li>{@code limits}, {@code rateLimit} and {@code maxConcurrent} count calls. So a limit of 10
  *       allows no batch of more than 10. A {@code maxConcurrent} below the size stops the start.
- *   <li>Interceptors run once around the batch. They and its {@code TaskContext} see only the
- *       headers that all its calls have, so a context such as the tenant is restored only if all
- *       calls share it. {@code batch.calls()} has the headers of each.
+ *   <li>Interceptors run once around the batch. They and its {@code TaskContext} see the headers
+ *       that all its calls have. {@code batch.calls()} has the headers of each.
  *   <li>A batch cannot be durable or have {@code once}. Its calls cannot report progress, publish
  *       values or be replaced. Logs are kept only for a call that runs alone.
  *   <li>A call that has expired when its batch, or its half of one, gets a slot does not run, and
@@ -70,6 +71,16 @@ public @interface Batch {
 
   /** The most bytes that the messages of a batch have together. A larger call runs alone. */
   int maxBytes() default 4_000_000;
+
+  /**
+   * Whether a batch that throws or exceeds its time limit runs again in halves, until the call at
+   * fault is alone. The other calls then succeed, but may run several times. So choose this only if
+   * a failed batch leaves no effect, as with a computation or a transaction that rolls back.
+   *
+   * <p>The halves after an exception share the time limit of their batch. If a thread ignores the
+   * interrupt at its limit, all calls fail, because they would otherwise run twice at once.
+   */
+  boolean halveOnFailure() default false;
 
   /**
    * An interface with {@link dev.warren.TaskApi} whose method of the same name declares the single

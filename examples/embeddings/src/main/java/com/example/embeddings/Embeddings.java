@@ -36,7 +36,7 @@ public class Embeddings {
 
   /** Each caller sends one text, and gets one vector. */
   @Task("text.embed")
-  @Batch(size = 32)
+  @Batch(size = 32, halveOnFailure = true)
   public List<float[]> embed(List<String> texts) {
     return model.embedAll(texts.stream().map(TextSegment::from).toList()).content().stream()
         .map(Embedding::vector)

@@ -150,13 +150,12 @@ class BatchTest {
   }
 
   @Test
-  void aBatchHasOnlyTheHeadersThatAllItsCallsHave() throws Exception {
+  void aBatchRunsInTheContextOfItsCalls() throws Exception {
     Function<String, AsyncResult<String>> of =
         tenant -> pool.applyAsync(TENANT.with(1).header("tenant", tenant));
 
-    assertThat(ends(Stream.of("a", "a").map(of).toList())).containsOnly("a in a");
-    assertThat(ends(Stream.of("a", "b").map(of).toList()))
-        .containsExactly("a in null", "b in null");
+    assertThat(ends(Stream.of("a", "b", "a", "b").map(of).toList()))
+        .containsExactly("a in a", "b in b", "a in a", "b in b");
   }
 
   @Test

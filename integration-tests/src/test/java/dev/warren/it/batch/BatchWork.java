@@ -58,7 +58,7 @@ public class BatchWork {
 
   /** Waits so long that only a full batch runs. */
   @Task(value = "b.upper", maxRetries = 1, backoff = "10ms", retryOn = IOException.class)
-  @Batch(size = 4, maxWait = "1m")
+  @Batch(size = 4, maxWait = "1m", halveOnFailure = true)
   public List<String> upper(List<String> texts, BatchContext batch) throws InterruptedException {
     return small(texts, batch);
   }
@@ -68,7 +68,7 @@ public class BatchWork {
       maxRetries = 1,
       backoff = "10ms",
       retryOn = {IOException.class, TimeoutException.class})
-  @Batch(size = 4, maxWait = "10ms")
+  @Batch(size = 4, maxWait = "10ms", halveOnFailure = true)
   public List<String> small(List<String> texts, BatchContext batch) throws InterruptedException {
     RUNS.add(List.copyOf(texts));
     List<String> results = new ArrayList<>();

@@ -265,13 +265,12 @@ record BatchTask(
       if (batch.isAskedToEnd()) {
         throw e;
       }
-      if (items.size() == 1
-          || e instanceof RetryLater
-          || e instanceof Snooze
-          || e instanceof DoNotRetry) {
-        for (Item item : items) {
-          item.failure = e;
-          item.sharesFailure = true;
+      boolean isForAll = e instanceof RetryLater || e instanceof Snooze || e instanceof DoNotRetry;
+      if (isForAll || items.size() == 1 || !rules.halveOnFailure()) {
+        for (int i = 0; i < items.size(); i++) {
+          Exception own = isForAll ? null : its.failures.get(i);
+          items.get(i).failure = own == null ? e : own;
+          items.get(i).sharesFailure = own == null;
         }
       } else {
         Thread.interrupted(); // the method's own interrupt must not fail the halves

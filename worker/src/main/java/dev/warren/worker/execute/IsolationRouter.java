@@ -92,6 +92,13 @@ public final class IsolationRouter implements TaskExecutor {
     if (!(outcome instanceof Outcome.Failed failed && failed.hasTimeLimitError())) {
       return outcome;
     }
+    List<TaskMessage> calls = registry.callsThatFailWith(task);
+    if (calls != null) {
+      return new Outcome.Batch(
+          calls.stream()
+              .<Outcome>map(call -> failed.retried(rules.retries(), new TimeoutException(), call))
+              .toList());
+    }
     boolean hasAdvanced =
         (chunk != null && chunk.hasFinishedItems())
             || (StepLine.current() instanceof StepRun run && run.hasAdvanced());

@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.worker.batch.BatchMessage;
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.CallClock;
@@ -206,9 +207,9 @@ public final class TaskRegistry {
   }
 
   /** Lets a registered method run many calls at once. */
-  public void makeBatch(String name, int size, Duration maxWait, int maxBytes) {
+  public void makeBatch(String name, int size, Duration maxWait, int maxBytes, boolean halveOnFailure) {
     TaskMethod method = Objects.requireNonNull(methods.get(name));
-    batches.put(name, new BatchRules(size, maxWait, maxBytes, method.keyParameters()));
+    batches.put(name, new BatchRules(size, maxWait, maxBytes, halveOnFailure, method.keyParameters()));
     handlers.put(name, BatchTask.innermost(method));
   }
 
@@ -220,6 +221,12 @@ public final class TaskRegistry {
   /** How the calls of a task are gathered; null if each runs by itself. */
   public @Nullable BatchRules batchRules(String name) {
     return batches.get(name);
+  }
+
+  /** Returns the calls that share the failure of a batch; null if it is none, or is halved. */
+  @Nullable List<TaskMessage> callsThatFailWith(TaskMessage task) {
+    BatchRules its = batches.get(task.task());
+    return its == null || its.halveOnFailure() ? null : BatchMessage.callsIn(task.args());
   }
 
   public void takesSlots(String name, int count) {

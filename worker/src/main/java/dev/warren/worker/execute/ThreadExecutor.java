@@ -244,6 +244,15 @@ public final class ThreadExecutor implements TaskExecutor {
       if (!(ended instanceof Outcome.Failed failed)) {
         return ended;
       }
+      List<TaskMessage> calls = isRevoked ? null : registry.callsThatFailWith(task);
+      if (calls != null) {
+        return new Outcome.Batch(
+            calls.stream()
+                .map(call ->
+                    snoozedOrRetried(
+                        failed.hasTimeLimitError() ? failed : failure(call, thrown), thrown, call))
+                .toList());
+      }
       Outcome decided = steps != null && !failed.hasTimeLimitError() ? steps.outcome(failed) : null;
       boolean hasAdvanced = context.hasFinishedItems() || (steps != null && steps.hasAdvanced());
       TaskMessage counted = hasAdvanced ? RetryBudget.renewed(task) : task;

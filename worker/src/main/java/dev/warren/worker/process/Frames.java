@@ -39,7 +39,7 @@ final class Frames implements Closeable {
   private static final int MIN_SHARED_BYTES = 32 * 1024;
 
   private final SocketChannel socket;
-  private final int mostBytes;
+  private int mostBytes; // used by the reader
   private final Selector readable;
   private final Selector writable;
   private final ReentrantLock reading = new ReentrantLock();
@@ -65,6 +65,11 @@ final class Frames implements Closeable {
     this.writable = Selector.open();
     socket.register(readable, SelectionKey.OP_READ);
     socket.register(writable, SelectionKey.OP_WRITE);
+  }
+
+  /** Sets the maximum size of the frames that are read next. */
+  void limitTo(int bytes) {
+    mostBytes = bytes;
   }
 
   /**

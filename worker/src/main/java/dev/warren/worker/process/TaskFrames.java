@@ -73,6 +73,9 @@ final class TaskFrames {
           Outcome.Abandoned.class,
           Outcome.NotStarted.class);
 
+  /** The largest answer to a batch. Each of its results may be as large as a message. */
+  static final int MAX_BATCH_BYTES = 1 << 30;
+
   /** The head of an outcome: its kind, the wait before a retry, and the length of the log. */
   private static final int HEAD_BYTES = 1 + Long.BYTES + Integer.BYTES;
 
@@ -204,14 +207,15 @@ final class TaskFrames {
 
   private Frame batch(TaskMessage task, List<Outcome> each) {
     List<TaskMessage> calls = Objects.requireNonNull(BatchMessage.callsIn(task.args()));
-    byte[] all =
-        joined(
-            IntStream.range(0, calls.size())
-                .mapToObj(i -> done(calls.get(i), each.get(i)))
-                .toList());
-    return all.length <= wire.maxMessageBytes()
-        ? done(new Outcome.Batch(each), all)
-        : done(task, Outcome.failedAs("ResultNotEncodable", "the results fit no frame"));
+    List<Frame> parts =
+        IntStream.range(0, calls.size()).mapToObj(i -> done(calls.get(i), each.get(i))).toList();
+    return parts.stream().mapToLong(part -> part.content().length).sum() <= MAX_BATCH_BYTES / 2
+        ? done(new Outcome.Batch(each), joined(parts))
+        : done(
+            task,
+            Outcome.failedAs(
+                "ResultNotEncodable",
+                "the results of one batch exceed 512 MiB; lower the size in its @Batch"));
   }
 
   private Frame failed(String id, Outcome.Unsuccessful outcome) {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * One run of some calls of a batched task, in one slot. Thread-safe.
  *
  * <ul>
- *   <li>R1: Each call gets an outcome, or joins a run of half the size.
+ *   <li>R1: Each call gets an outcome, or joins a run of half the size. It does so only after a
+ *       crash, or if its task asks for that.
  *   <li>R2: A cancelled call that has not begun ends at once. One that runs gets the outcome of its
  *       run, which is interrupted only if all its calls are cancelled.
  * </ul>
@@ -82,10 +83,15 @@ final class BatchRun {
     }
   }
 
+  private final boolean halveOnFailure;
   private final List<Call> calls = new ArrayList<>(); // guarded by this while the run begins
   private final Thread thread = Thread.currentThread();
   private boolean hasEnded; // guarded by this
   private volatile boolean isUnwanted; // written under this lock
+
+  BatchRun(boolean halveOnFailure) {
+    this.halveOnFailure = halveOnFailure;
+  }
 
   /**
    * Runs calls in the calling thread. Never throws.
@@ -133,13 +139,14 @@ final class BatchRun {
       }
       return List.of();
     }
-    boolean mayBeOfOneCall =
+    boolean mayRunAgain =
         switch (outcome) {
-          case Outcome.Failed _, Outcome.Retry _, Outcome.GaveUp _, Outcome.Lost _ ->
-              calls.size() > 1;
+          case Outcome.Lost _ -> true;
+          // Calls that are all cancelled take this way to end as such.
+          case Outcome.Failed _, Outcome.Retry _, Outcome.GaveUp _ -> halveOnFailure || isUnwanted;
           default -> false;
         };
-    if (mayBeOfOneCall) {
+    if (mayRunAgain && calls.size() > 1) {
       return calls.stream().filter(call -> call.moveTo(null)).toList();
     }
     calls.forEach(call -> call.outcome.complete(outcome));

@@ -1,5 +1,6 @@
 package dev.warren.worker.slot;
 
+import dev.warren.wire.ContextHeaders;
 import dev.warren.time.Deadline;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
@@ -162,6 +163,7 @@ public final class Batches {
                 task.task(),
                 task.softTimeLimit(),
                 task.timeLimit(),
+                ContextHeaders.counted(task.headers()),
                 rules.keyOf(task.args(), task.kwargs()));
     Deadline recent = Deadline.in(IN_USE_FOR.plus(rules.maxWait()));
     largestCall = Math.max(inUse.isEmpty() ? 0 : largestCall, bytes);
@@ -215,7 +217,7 @@ public final class Batches {
       Instant now = clock.instant();
       calls.forEach(call -> call.expireAt(now));
       calls.forEach(Call::endIfStale);
-      again = new BatchRun().run(calls, executor, slots, held);
+      again = new BatchRun(halvesOnFailure(calls)).run(calls, executor, slots, held);
     } catch (InterruptedException e) {
       abandon(batch);
       return;
@@ -231,6 +233,12 @@ public final class Batches {
       runAgain(again.subList(0, again.size() / 2));
       runAgain(again.subList(again.size() / 2, again.size()));
     }
+  }
+
+  private boolean halvesOnFailure(List<Call> calls) {
+    return !calls.isEmpty()
+        && Objects.requireNonNull(registry.batchRules(calls.getFirst().task.task()))
+            .halveOnFailure();
   }
 
   /** Whether all its calls have ended. It then takes no more. */
