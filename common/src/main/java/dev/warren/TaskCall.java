@@ -1,5 +1,6 @@
 package dev.warren;
 
+import java.time.temporal.ChronoUnit;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class TaskCall<R> implements Callable<R> {
 
   private static final int HIGHEST_PRIORITY = 255;
+
+  /** A countdown of this length ends after the year 9999, whenever it begins. */
+  private static final Duration ENDLESS = ChronoUnit.MILLENNIA.getDuration().multipliedBy(10);
 
   private final TaskRef<R> task;
   private final List<? extends @Nullable Object> args;
@@ -180,19 +184,22 @@ public final class TaskCall<R> implements Callable<R> {
     return startingAt(timestamp, null);
   }
 
-  private TaskCall<R> startingAt(Instant timestamp, @Nullable Duration countdown) {
+  private TaskCall<R> startingAt(@Nullable Instant timestamp, @Nullable Duration countdown) {
     return with(others -> {
       others.eta = timestamp;
       others.countdown = countdown;
     });
   }
 
-  /** Like {@link #notBefore}, with a delay from now. A negative delay counts as none. */
+  /**
+   * Like {@link #notBefore}, with a delay that begins each time the call is submitted. For a step
+   * of a chain, the callback of a chord and an undo, it begins with their turn. A negative delay
+   * counts as none.
+   */
   public TaskCall<R> countdown(Duration delay) {
-    Instant now = Instant.now();
-    boolean isEndless = delay.compareTo(Duration.between(now, Instant.MAX)) >= 0;
-    Duration wait = delay.isNegative() ? Duration.ZERO : delay;
-    return isEndless ? notBefore(Instant.MAX) : startingAt(now.plus(wait), wait);
+    return delay.compareTo(ENDLESS) >= 0
+        ? notBefore(Instant.MAX)
+        : startingAt(null, delay.isNegative() ? Duration.ZERO : delay);
   }
 
   /**
@@ -449,7 +456,7 @@ public final class TaskCall<R> implements Callable<R> {
   public TaskCall<R> onFailure(TaskCall<?> followUp) {
     Options its = followUp.options;
     if (!followUp.callbacks.isEmpty()
-        || Stream.of(its.id, its.idempotencyKey, its.eta, its.expires, its.afterFailure)
+        || Stream.of(its.id, its.idempotencyKey, its.eta, its.countdown, its.expires, its.afterFailure)
             .anyMatch(Objects::nonNull)) {
       throw new IllegalArgumentException(
           "the follow-up %s cannot have callbacks, an id, an earliest start, an expiry or a follow-up"
@@ -473,6 +480,12 @@ public final class TaskCall<R> implements Callable<R> {
     return args;
   }
 
+  /** Returns this call with other arguments. Internal. */
+  public TaskCall<R> withArguments(
+      List<? extends @Nullable Object> positional, Map<String, @Nullable Object> keywords) {
+    return new TaskCall<>(task, positional, keywords, options, callbacks);
+  }
+
   TaskCall<R> keyedBy(@Nullable Object argument) {
     return with(others -> others.keyArgument = argument);
   }
@@ -492,12 +505,12 @@ public final class TaskCall<R> implements Callable<R> {
     return options.expires;
   }
 
-  /** Returns the time before which the task must not start, or null. */
+  /** Returns the time of {@link #notBefore}, or null. */
   public @Nullable Instant eta() {
     return options.eta;
   }
 
-  /** Returns the delay from which {@link #eta()} was computed, or null. */
+  /** Returns the delay of {@link #countdown(Duration)}, or null. */
   public @Nullable Duration countdown() {
     return options.countdown;
   }

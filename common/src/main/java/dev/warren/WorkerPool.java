@@ -56,8 +56,8 @@ import org.jspecify.annotations.Nullable;
  *       callbacks are dropped until it returns, and that is logged.
  *   <li>The stages of {@code toCompletableFuture()} may block. Other futures then complete on other
  *       threads, so stages may run at the same time.
- *   <li>{@code imap} reads its input 1,000 chunks ahead unless a buffer size is given, and less if
- *       its values are large. Python reads all of it.
+ *   <li>{@code imap} sends its input 1,000 chunks ahead unless a buffer size is given, and less if
+ *       its values are large. Python sends all of it.
  *   <li>{@code close()} with a stream whose input is still being read: a collection is sent to its
  *       end, as in Python. Any other input may be endless and is read no further: the stream gives
  *       what was submitted, and then {@code PoolClosedException}. Python 3.16 does the latter only
@@ -219,12 +219,11 @@ public non-sealed interface WorkerPool extends MethodCalls {
   }
 
   /**
-   * Like {@link #map(TaskRef, Iterable)}, but returns at once. Blocks only while this client reads
-   * the inputs of 1,000 other maps and streams. {@link AsyncResult#progress()} counts items.
+   * Like {@link #map(TaskRef, Iterable)}, but does not wait for the results. {@link
+   * AsyncResult#progress()} counts items.
    *
-   * @param items the items; an {@code Iterable} that is not a collection is first copied into a
-   *     list. Another thread reads the collection: do not change the collection or its items until
-   *     {@link AsyncResult#acceptance()} completes
+   * @param items the items. The call copies them, so the caller may then change them and their
+   *     collection
    */
   <R> AsyncResult<List<@Nullable R>> mapAsync(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items);
@@ -277,8 +276,9 @@ public non-sealed interface WorkerPool extends MethodCalls {
   /**
    * Runs the task once for each item and returns the results one by one, in the order of the items.
    *
-   * <p>A separate thread reads the input, never further ahead than the buffer allows, so the input
-   * may be endless. Do not change the input while the thread reads it.
+   * <p>The call copies a collection with its items, so the caller may then change them. A separate
+   * thread reads any other input, never further ahead than the buffer allows, so that input may be
+   * endless.
    */
   default <R> ResultStream<R> imap(TaskRef<R> task, Iterable<? extends @Nullable Object> items) {
     return imap(task, items, StreamOptions.DEFAULT);

@@ -24,8 +24,7 @@ import tools.jackson.databind.type.TypeFactory;
  *   <li>The order holds for the workflow as a whole. So a member that is ordered by the same key
  *       fails the workflow.
  *   <li>Two workflows share a unique or debounce key only if their stages call the same tasks.
- *   <li>A member's {@code countdown} counts from {@code enqueue}, not from its turn. For a pause
- *       between steps, use a durable task.
+ *   <li>A member's {@code countdown} begins with its turn.
  * </ul>
  */
 public final class Workflows {

@@ -1,5 +1,7 @@
 package dev.warren.client;
 
+import dev.warren.client.submit.Snapshots;
+import java.util.ArrayList;
 import dev.warren.Callbacks;
 import dev.warren.ResultStream;
 import dev.warren.StreamOptions;
@@ -52,30 +54,50 @@ final class PoolMaps {
   }
 
   /**
+   * A map that has begun.
+   *
+   * @param detach copies its unread items, for a caller that no longer waits
+   */
+  record Started<R>(MapResult<R> handle, Runnable detach) {}
+
+  /**
    * Sends a map in the background.
    *
    * @param chunkSize the most items in a chunk; null for no limit
+   * @param isAwaited whether the caller waits for it, so that its items need no copy
    */
-  <R> MapResult<R> map(
+  <R> Started<R> map(
       TaskRef<R> task,
       boolean star,
-      Collection<? extends @Nullable Object> items,
+      Iterable<? extends @Nullable Object> input,
       @Nullable Integer chunkSize,
-      Callbacks<? super List<@Nullable R>> callbacks) {
+      Callbacks<? super List<@Nullable R>> callbacks,
+      boolean isAwaited) {
     tasks.admit(Objects.requireNonNull(task, "task"), null);
+    Collection<? extends @Nullable Object> items =
+        input instanceof Collection<? extends @Nullable Object> all ? all : listed(task, star, input, isAwaited);
     int size = items.size();
 
     MapResult<R> map =
         newMap(Set.of(tasks.queueName()), size, task.resultType().getRawClass(), callbacks);
     ChunkSender sender = ChunkSender.ofMap(tasks, task, star, chunkSize, map);
     if (begin(map, sender)) {
-      sender.send(items, size);
+      sender.send(items, size, isAwaited);
     }
-    return map;
+    return new Started<>(map, sender::copyUnread);
+  }
+
+  private List<@Nullable Object> listed(
+      TaskRef<?> task, boolean star, Iterable<? extends @Nullable Object> items, boolean isAwaited) {
+    Snapshots snapshots = tasks.snapshots();
+    List<@Nullable Object> list = new ArrayList<>();
+    items.forEach(item -> list.add(isAwaited ? item : snapshots.ofItem(task, star, item)));
+    return list;
   }
 
   /** Sends the calls of a group in the background. */
-  <R> MapResult<R> group(List<TaskCall<R>> calls) {
+  <R> MapResult<R> group(List<TaskCall<R>> given) {
+    List<TaskCall<R>> calls = given.stream().map(tasks.snapshots()::ofSubmitted).toList();
     Set<String> queues =
         calls.stream().map(call -> tasks.target(call.queue())).collect(Collectors.toSet());
     MapResult<R> map = newMap(queues, calls.size(), Object.class, Callbacks.none());
@@ -116,7 +138,10 @@ final class PoolMaps {
       StreamOptions options,
       boolean ordered) {
     tasks.admit(task, null);
-    ItemStream<R> stream = new ItemStream<>(tasks, task, items, options, ordered);
+    // Any other input may be endless, so each of its items is copied when it is read.
+    Iterable<? extends @Nullable Object> own =
+        items instanceof Collection<?> ? listed(task, false, items, false) : items;
+    ItemStream<R> stream = new ItemStream<>(tasks, task, own, options, ordered);
     Input input =
         new Input(stream::isSending, stream::unfinished, stream::poolClosed, stream::abort);
     track(input, stream::abort, stream.done());

@@ -31,8 +31,6 @@ import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskMessage;
 import java.lang.ref.Reference;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -106,11 +104,11 @@ class QueuePool implements WorkerPool {
   public <R> AsyncResult<R> applyAsync(TaskCall<R> given) {
     TaskCall<R> call = warren.interceptors().apply(given);
     tasks.admit(call);
-    TaskMessage task = Messages.of(tasks.newId(), call);
+    TaskMessage task = Messages.of(tasks.newId(), call, tasks.clock());
     PendingResult<R> handle = tasks.handle(task, call.task().resultType(), call.callbacks());
     tasks.begin(handle); // from here on, a failure must end the handle instead of being thrown
     tasks.follow(handle, true);
-    handle.silentUntil(call.eta());
+    handle.silentUntil(task.eta());
     try {
       tasks.publish(handle, tasks.encode(task, call.queue()), false);
     } catch (EncodingException e) {
@@ -135,7 +133,7 @@ class QueuePool implements WorkerPool {
   @Override
   public <R> AsyncResult<List<@Nullable R>> mapAsync(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items) {
-    return begun(maps.map(task, false, listed(items), null, Callbacks.none()));
+    return begun(maps.map(task, false, items, null, Callbacks.none(), false).handle());
   }
 
   @Override
@@ -144,13 +142,13 @@ class QueuePool implements WorkerPool {
       Iterable<? extends @Nullable Object> items,
       int chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
-    return begun(maps.map(task, false, listed(items), positive(chunkSize), callbacks));
+    return begun(maps.map(task, false, items, positive(chunkSize), callbacks, false).handle());
   }
 
   @Override
   public <R> AsyncResult<List<@Nullable R>> starmapAsync(
       TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items) {
-    return begun(maps.map(task, true, listed(items), null, Callbacks.none()));
+    return begun(maps.map(task, true, items, null, Callbacks.none(), false).handle());
   }
 
   @Override
@@ -159,16 +157,7 @@ class QueuePool implements WorkerPool {
       Iterable<? extends List<? extends @Nullable Object>> items,
       int chunkSize,
       Callbacks<? super List<@Nullable R>> callbacks) {
-    return begun(maps.map(task, true, listed(items), positive(chunkSize), callbacks));
-  }
-
-  private static <T> Collection<T> listed(Iterable<T> items) {
-    if (items instanceof Collection<T> collection) {
-      return collection;
-    }
-    List<T> list = new ArrayList<>();
-    items.forEach(list::add);
-    return list;
+    return begun(maps.map(task, true, items, positive(chunkSize), callbacks, false).handle());
   }
 
   private static int positive(int chunkSize) {
@@ -220,6 +209,18 @@ class QueuePool implements WorkerPool {
     return results == null ? List.of() : results;
   }
 
+  private <R> List<@Nullable R> awaitMap(
+      TaskRef<R> task, boolean star, Iterable<? extends @Nullable Object> items, @Nullable Integer chunkSize)
+      throws InterruptedException {
+    PoolMaps.Started<R> map = begun(maps.map(task, star, items, chunkSize, Callbacks.none(), true));
+    try {
+      return awaitAll(map.handle());
+    } catch (InterruptedException | CallTimeoutException e) { // the map goes on
+      map.detach().run();
+      throw e;
+    }
+  }
+
   @Override
   public <R> @Nullable R apply(TaskCall<R> call) throws InterruptedException {
     return await(applyAsync(call));
@@ -243,28 +244,28 @@ class QueuePool implements WorkerPool {
   @Override
   public <R> List<@Nullable R> map(TaskRef<R> task, Iterable<? extends @Nullable Object> items)
       throws InterruptedException {
-    return awaitAll(mapAsync(task, items));
+    return awaitMap(task, false, items, null);
   }
 
   @Override
   public <R> List<@Nullable R> map(
       TaskRef<R> task, Iterable<? extends @Nullable Object> items, int chunkSize)
       throws InterruptedException {
-    return awaitAll(mapAsync(task, items, chunkSize, Callbacks.none()));
+    return awaitMap(task, false, items, positive(chunkSize));
   }
 
   @Override
   public <R> List<@Nullable R> starmap(
       TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items)
       throws InterruptedException {
-    return awaitAll(starmapAsync(task, items));
+    return awaitMap(task, true, items, null);
   }
 
   @Override
   public <R> List<@Nullable R> starmap(
       TaskRef<R> task, Iterable<? extends List<? extends @Nullable Object>> items, int chunkSize)
       throws InterruptedException {
-    return awaitAll(starmapAsync(task, items, chunkSize, Callbacks.none()));
+    return awaitMap(task, true, items, positive(chunkSize));
   }
 
   // --- streams -----------------------------------------------------------------------------------

@@ -20,14 +20,9 @@ public final class CallClock {
     return clock == null ? Instant.now() : clock.instant();
   }
 
-  /** Returns a call whose countdown, and that of its follow-up, counts from this clock's time. */
-  public <R> TaskCall<R> counted(TaskCall<R> given) {
-    if (ofATest == null) {
-      return given;
-    }
-    TaskCall<?> followUp = given.followUp();
-    TaskCall<R> call = followUp == null ? given : given.onFailure(counted(followUp));
+  /** Returns the earliest start of a call whose turn is now; null if it has none. */
+  public @Nullable Instant eta(TaskCall<?> call) {
     Duration countdown = call.countdown();
-    return countdown == null ? call : call.notBefore(now().plus(countdown));
+    return countdown == null ? call.eta() : now().plus(countdown);
   }
 }

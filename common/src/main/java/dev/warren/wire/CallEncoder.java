@@ -1,5 +1,6 @@
 package dev.warren.wire;
 
+import java.util.Objects;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
@@ -41,12 +42,16 @@ public final class CallEncoder {
 
   /** As above, for the tasks that replace a running one, in the order in which they run. */
   public static List<Signature> encode(List<Signature> steps, Payloads payloads, String taskId) {
-    return new CallEncoder(payloads, new Owner(taskId, false, null)).signatures(steps);
+    CallEncoder encoder = new CallEncoder(payloads, new Owner(taskId, false, null));
+    steps.forEach(encoder::waitFor);
+    encoder.addCountdowns(steps);
+    return encoder.signatures(steps);
   }
 
   private TaskMessage message(TaskMessage task) {
     Canvas canvas = task.canvas();
     canvas.chain().forEach(this::waitFor); // the next step is the last one there
+    addCountdowns(canvas.chain());
     return task.calling(
             task.task(), args(task.task(), task.args()), kwargs(task.task(), task.kwargs()))
         .in(
@@ -66,6 +71,16 @@ public final class CallEncoder {
       Instant eta = Timestamps.parse(text);
       if (owner.due() == null || eta.isAfter(owner.due())) {
         owner = new Owner(owner.taskId(), owner.isStored(), eta);
+      }
+    }
+  }
+
+  /** Keeps the values for the countdowns of all steps, which pass one after the other. */
+  private void addCountdowns(List<Signature> steps) {
+    for (Signature step : steps) {
+      if (step.options().get("countdown") instanceof Double seconds) {
+        Instant from = Objects.requireNonNullElseGet(owner.due(), Instant::now);
+        owner = new Owner(owner.taskId(), owner.isStored(), from.plusSeconds(seconds.longValue()));
       }
     }
   }

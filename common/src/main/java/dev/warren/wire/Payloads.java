@@ -144,7 +144,8 @@ public final class Payloads {
     return envelope == null ? value : envelope;
   }
 
-  byte[] write(Object value, String what) {
+  /** Returns the JSON of a value, whatever its size: a codec may still make it fit a message. */
+  public byte[] write(@Nullable Object value, String what) {
     return json.write(what, out -> out.writePOJO(value));
   }
 

@@ -128,7 +128,7 @@ final class SubmittedCalls {
     facts.put("kwargs", plain(call.kwargs()));
     facts.put("queue", call.queue());
     facts.put("countdown", call.countdown());
-    facts.put("eta", call.countdown() == null ? call.eta() : null);
+    facts.put("eta", call.eta());
     facts.put("expires", call.expires());
     facts.put("priority", call.priority());
     facts.put("softTimeLimit", call.softTimeLimit());

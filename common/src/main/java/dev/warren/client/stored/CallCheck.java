@@ -93,9 +93,10 @@ record CallCheck(UUID id, TaskCall<?> call, Instant now) {
 
   private void times() {
     Instant latest = now.plusSeconds(OptionRules.YEAR);
-    Instant eta = call.eta();
+    Duration countdown = call.countdown();
+    Instant eta = countdown == null ? call.eta() : now.plus(countdown);
     Instant expires = call.expires();
-    String start = call.countdown() == null ? "notBefore" : "countdown";
+    String start = countdown == null ? "notBefore" : "countdown";
     that(eta == null || !eta.isAfter(latest), start, "must be within 366 days");
     that(expires == null || !expires.isAfter(latest), "expiresAt", "must be within 366 days");
     that(
@@ -174,7 +175,7 @@ record CallCheck(UUID id, TaskCall<?> call, Instant now) {
 
   private void debounce(JsonNode debounce) {
     that(
-        call.eta() == null && !call.storedOptions().containsKey("unique"),
+        call.eta() == null && call.countdown() == null && !call.storedOptions().containsKey("unique"),
         "debounce",
         "excludes unique, countdown and notBefore");
     text("debounce key", debounce.path("key"));

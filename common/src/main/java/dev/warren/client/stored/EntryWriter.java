@@ -1,5 +1,6 @@
 package dev.warren.client.stored;
 
+import java.time.Instant;
 import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredMap;
@@ -46,18 +47,25 @@ public final class EntryWriter {
             || call.idempotencyKey() != null
             || (call.storedOptions().get("unique") instanceof Map<?, ?> unique
                 && !unique.containsKey("key"));
-    return write(id(call), call, traceParent, isCompared);
+    return write(id(call), submitted(call), traceParent, isCompared);
+  }
+
+  /** Starts the countdown of a call, because its entry may wait long for an engine. */
+  private TaskCall<?> submitted(TaskCall<?> call) {
+    Instant eta = wire.clock().eta(call);
+    return eta == null ? call : call.notBefore(eta);
   }
 
   /**
    * Returns the task, the queue and the options of a map, as the REST API takes those of a call.
    */
-  Map<String, Object> head(UUID id, TaskCall<?> call, @Nullable String traceParent) {
+  Map<String, Object> head(UUID id, TaskCall<?> given, @Nullable String traceParent) {
+    TaskCall<?> call = submitted(given);
     String queue = queue(call, defaultQueue);
     TaskMessage bare = TaskMessage.of(id.toString(), call.task().name(), List.of(), Map.of());
     Map<String, Object> head =
         format.call(
-            Messages.timed(bare, wire.clock().counted(call)).withHeaders(Messages.headers(call)),
+            Messages.timed(bare, call, call.eta()).withHeaders(Messages.headers(call)),
             queue,
             options(id, call, queue));
     if (traceParent != null) {
@@ -134,6 +142,9 @@ public final class EntryWriter {
     }
 
     Map<String, Object> options = storedOptions(call);
+    if (call.countdown() != null) { // the engine starts it when the call has its turn
+      options.put("countdown", IntakeFormat.seconds(call.countdown()));
+    }
     TaskCall<?> followUp = call.followUp();
     if (followUp != null) {
       options.put(
@@ -198,7 +209,7 @@ public final class EntryWriter {
                 isCarrier || call.kwargs().containsKey(StoredMap.AWAITED)
                     ? call.kwargs()
                     : Map.of());
-    return Messages.timed(encoded, wire.clock().counted(call)).withHeaders(headers);
+    return Messages.timed(encoded, call, call.eta()).withHeaders(headers);
   }
 
   private static UUID id(TaskCall<?> call) {

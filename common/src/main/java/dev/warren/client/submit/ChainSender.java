@@ -66,12 +66,12 @@ public final class ChainSender {
   private <T> PendingResult<T> handle(int step, TaskCall<T> call) {
     PendingResult<T> handle =
         tasks.handle(
-            Messages.of(ids.get(step), call),
+            Messages.of(ids.get(step), call, tasks.clock()),
             call.task().resultType(),
             call.callbacks(),
             some -> tasks.revoke(ids));
     if (step == 0) {
-      handle.silentUntil(call.eta());
+      handle.silentUntil(tasks.clock().eta(call));
     }
     return handle;
   }
@@ -85,7 +85,7 @@ public final class ChainSender {
               ids.get(i), link, tasks.target(link.call().queue()), tasks.replyQueue()));
     }
     Collections.reverse(rest);
-    TaskMessage first = Messages.of(ids.get(0), links.get(0).call());
+    TaskMessage first = Messages.of(ids.get(0), links.get(0).call(), tasks.clock());
     return first.in(Canvas.chain(rest).withErrbacks(first.canvas().errbacks()));
   }
 
@@ -94,13 +94,13 @@ public final class ChainSender {
     first.acceptance().thenRun(() -> accepted(links));
     for (int i = 1; i < handles.size(); i++) {
       PendingResult<?> next = handles.get(i);
-      Instant eta = links.get(i).call().eta();
+      TaskCall<?> call = links.get(i).call();
       handles
           .get(i - 1)
           .future()
           .whenComplete((value, failure) -> {
             if (failure == null) {
-              next.isNext(eta);
+              next.isNext(tasks.clock().eta(call));
             } else {
               next.fail(FutureResult.failureOf(failure));
             }

@@ -1,5 +1,9 @@
 package dev.warren.client.submit;
 
+import dev.warren.wire.celery.Canvas;
+import dev.warren.wire.TaskMessage;
+import dev.warren.Chain;
+import java.time.Duration;
 import dev.warren.Callbacks;
 import dev.warren.Chord;
 import dev.warren.TaskCall;
@@ -37,7 +41,9 @@ public final class ChordSender<R> {
 
   private final PoolTasks tasks;
   private final @Nullable ChordQueues queues; // null without a broker
-  private final Chord<R> chord;
+  private final List<TaskCall<?>> calls;
+  private final TaskCall<R> callback;
+  private final Duration maxWait;
   private final String replies = ChordReplies.newQueue();
   private final List<String> parts = new ArrayList<>();
   private final PendingResult<R> handle;
@@ -54,12 +60,14 @@ public final class ChordSender<R> {
   public ChordSender(PoolTasks tasks, @Nullable ChordQueues queues, Chord<R> chord) {
     this.tasks = tasks;
     this.queues = queues;
-    this.chord = chord;
-    chord.group().calls().forEach(call -> parts.add(TaskIds.next()));
-    TaskCall<R> callback = chord.callback();
+    Snapshots snapshots = tasks.snapshots();
+    this.calls = chord.group().calls().stream().<TaskCall<?>>map(snapshots::ofSubmitted).toList();
+    this.callback = snapshots.of(chord.callback());
+    this.maxWait = chord.waitAtMost();
+    calls.forEach(call -> parts.add(TaskIds.next()));
     this.handle =
         tasks.handle(
-            Messages.of(TaskIds.next(), callback),
+            Messages.of(TaskIds.next(), callback, tasks.clock()),
             callback.task().resultType(),
             callback.callbacks(),
             this::revoke);
@@ -147,7 +155,6 @@ public final class ChordSender<R> {
   }
 
   private void sendParts() throws InterruptedException {
-    List<? extends TaskCall<?>> calls = chord.group().calls();
     for (int i = 0; i < calls.size() && !handle.hasEnded() && refused.get() == null; i++) {
       sendPart(parts.get(i), calls.get(i));
     }
@@ -170,7 +177,7 @@ public final class ChordSender<R> {
         });
     try {
       tasks.submit(
-          part, tasks.encode(Messages.of(id, call).replyingTo(replies), call.queue()), true);
+          part, tasks.encode(Messages.of(id, call, tasks.clock()).replyingTo(replies), call.queue()), true);
       tasks.needProcesses(parts.size(), handle);
     } catch (WarrenException e) {
       part.fail(e);
@@ -188,22 +195,42 @@ public final class ChordSender<R> {
    * this client.
    */
   private <T> PendingResult<T> handle(String id, TaskCall<T> call) {
-    return tasks.handle(Messages.of(id, call), call.task().resultType(), Callbacks.none());
+    return tasks.handle(Messages.of(id, call, tasks.clock()), call.task().resultType(), Callbacks.none());
   }
 
   private void sendCallback() throws InterruptedException {
-    TaskCall<R> call = chord.callback();
-    Signature signature =
-        new Signature(
-            call.task().name(), Messages.args(call), Messages.kwargs(call), Map.of(), null, false);
-    Instant until = tasks.client().wire().clock().now().plus(chord.waitAtMost());
-    ChordMessage message = new ChordMessage(signature, replies, parts, until);
+    Instant until = tasks.clock().now().plus(maxWait);
+    Duration countdown = callback.countdown();
+    TaskMessage message;
+    if (countdown == null || parts.isEmpty()) {
+      message = withCallback(until);
+      handle.silentUntil(message.eta());
+    } else {
+      message = beforeCallback(until);
+      // This client does not hear when the countdown begins, and no worker answers during it.
+      handle.silentUntil(until.plus(countdown));
+    }
     callbackSent = true;
     tasks.publish(
-        handle,
-        tasks.encode(
-            Messages.withOptions(message.write(handle.id()), call).replyingTo(tasks.replyQueue()),
-            call.queue()),
-        true);
+        handle, tasks.encode(message.replyingTo(tasks.replyQueue()), callback.queue()), true);
+  }
+
+  /** Returns the message that waits for the results, and then runs the callback itself. */
+  private TaskMessage withCallback(Instant until) {
+    Signature signature =
+        new Signature(
+            callback.task().name(), Messages.args(callback), Messages.kwargs(callback), Map.of(), null, false);
+    ChordMessage message = new ChordMessage(signature, replies, parts, until);
+    return Messages.withOptions(message.write(handle.id()), callback, tasks.clock());
+  }
+
+  /** As above, with the callback as the next step, so that its countdown begins with the results. */
+  private TaskMessage beforeCallback(Instant until) {
+    Signature step =
+        Messages.following(
+            handle.id(), new Chain.Link(callback, true), tasks.target(callback.queue()), tasks.replyQueue());
+    return new ChordMessage(null, replies, parts, until, null, null)
+        .write(handle.id())
+        .in(Canvas.chain(List.of(step)).withErrbacks(Messages.errbacks(callback)));
   }
 }

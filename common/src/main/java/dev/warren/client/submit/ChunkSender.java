@@ -87,7 +87,7 @@ public final class ChunkSender implements MapResult.Sender {
   private boolean isWatching;
   private @Nullable WarrenException cancelled;
 
-  private @Nullable MapInput input; // used by the pump
+  private volatile @Nullable MapInput input; // set by the caller, and cleared by the pump
 
   private ChunkSender(
       PoolTasks tasks,
@@ -128,11 +128,29 @@ public final class ChunkSender implements MapResult.Sender {
     return new ChunkSender(tasks, task, false, chunkSize == 1 ? null : chunkSize, stream);
   }
 
-  /** Sends all items of a map in the background. */
-  public synchronized void send(Collection<? extends @Nullable Object> items, int size) {
-    input = new MapInput(items);
-    unread = size;
-    wake();
+  /**
+   * Sends all items of a map in the background.
+   *
+   * @param isAwaited whether the caller waits for the map, and so changes no item
+   */
+  public void send(Collection<? extends @Nullable Object> items, int size, boolean isAwaited) {
+    input = new MapInput(items, size);
+    if (!isAwaited) {
+      copyUnread();
+    }
+    synchronized (this) {
+      unread = size;
+      wake();
+    }
+  }
+
+  /** Copies the items of a map that are not read yet, so that its caller may change them. */
+  public void copyUnread() {
+    MapInput rest = input;
+    if (rest != null) {
+      Snapshots snapshots = tasks.snapshots();
+      rest.copyRest(item -> snapshots.ofItem(task, star, item));
+    }
   }
 
   /** Sends the next items of a stream in the background. Those that wait anyway travel together. */

@@ -54,11 +54,11 @@ public final class GroupSender<R> implements MapResult.Sender {
   private void send(int index, TaskCall<R> call) throws InterruptedException {
     tasks.requireSending();
     Canvas place = new Canvas(null, null, group, index, List.of(), List.of(), List.of());
-    TaskMessage alone = Messages.of(tasks.newId(), call);
+    TaskMessage alone = Messages.of(tasks.newId(), call, tasks.clock());
     TaskMessage message = alone.in(place.withErrbacks(alone.canvas().errbacks()));
     unaccepted.acquire(); // released by every handle, accepted or failed
     PendingResult<R> handle = tasks.handle(message, call.task().resultType(), call.callbacks());
-    handle.silentUntil(call.eta());
+    handle.silentUntil(message.eta());
     follow(index, handle);
     try {
       EncodedCall encoded = tasks.encode(message, call.queue());

@@ -1,5 +1,6 @@
 package dev.warren.client.submit;
 
+import java.util.function.UnaryOperator;
 import dev.warren.ResultStream;
 import dev.warren.StreamOptions;
 import dev.warren.TaskRef;
@@ -28,6 +29,7 @@ public final class ItemStream<R> implements ResultStream<R> {
   private static final int MAX_READ_AT_ONCE = 1_024;
 
   private final Iterable<? extends @Nullable Object> input;
+  private final UnaryOperator<@Nullable Object> copy;
   private final int chunkSize;
   private final StreamResults<R> results;
   private final ChunkSender sender;
@@ -36,6 +38,9 @@ public final class ItemStream<R> implements ResultStream<R> {
   private boolean isStopped; // guarded by this
   private @Nullable Thread reading; // guarded by this; the feeder, while it runs the user's code
 
+  /**
+   * @param input if it is a collection, one that the caller cannot change
+   */
   public ItemStream(
       PoolTasks tasks,
       TaskRef<R> task,
@@ -43,6 +48,8 @@ public final class ItemStream<R> implements ResultStream<R> {
       StreamOptions options,
       boolean isOrdered) {
     this.input = input;
+    Snapshots snapshots = tasks.snapshots();
+    this.copy = input instanceof Collection<?> ? item -> item : item -> snapshots.ofItem(task, false, item);
     this.chunkSize = options.chunkSize();
     this.results =
         new StreamResults<>(
@@ -103,7 +110,7 @@ public final class ItemStream<R> implements ResultStream<R> {
           interruptibly(
               () -> {
                 while (read.size() < count && items.hasNext()) {
-                  read.add(items.next());
+                  read.add(copy.apply(items.next()));
                 }
                 return read.size() == count;
               },

@@ -1,5 +1,7 @@
 package dev.warren.client.submit;
 
+import java.time.Instant;
+import dev.warren.wire.CallClock;
 import dev.warren.Chain;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
@@ -26,9 +28,9 @@ public final class Messages {
 
   private Messages() {}
 
-  /** Returns the message of a call. */
-  public static TaskMessage of(String id, TaskCall<?> call) {
-    return withOptions(TaskMessage.of(id, call.task().name(), args(call), kwargs(call)), call);
+  /** Returns the message of a call whose countdown begins now. */
+  public static TaskMessage of(String id, TaskCall<?> call, CallClock clock) {
+    return withOptions(TaskMessage.of(id, call.task().name(), args(call), kwargs(call)), call, clock);
   }
 
   /** Returns the positional arguments of a call, as they are to be written. */
@@ -46,7 +48,9 @@ public final class Messages {
 
   /** Returns one positional argument, as it is to be written. */
   public static @Nullable Object argument(TaskRef<?> task, int index, @Nullable Object value) {
-    return styled(task, CheckedValue.of(value, task.parameterType(index)));
+    return value instanceof Snapshots.Written written
+        ? written.json()
+        : styled(task, CheckedValue.of(value, task.parameterType(index)));
   }
 
   private static @Nullable Object styled(TaskRef<?> task, @Nullable Object checked) {
@@ -56,30 +60,30 @@ public final class Messages {
   /** Returns the keyword arguments of a call, as they are to be written. */
   public static Map<String, @Nullable Object> kwargs(TaskCall<?> call) {
     Map<String, @Nullable Object> written = new LinkedHashMap<>(call.kwargs());
-    written.replaceAll((name, value) -> CheckedValue.of(value, null));
+    written.replaceAll((name, value) -> value instanceof Snapshots.Written copy ? copy.json() : CheckedValue.of(value, null));
     return written;
   }
 
   /** Returns a message with the options of a call. */
-  static TaskMessage withOptions(TaskMessage message, TaskCall<?> call) {
+  static TaskMessage withOptions(TaskMessage message, TaskCall<?> call, CallClock clock) {
     requireDirect(call);
     TaskMessage task =
-        timed(call.headers().isEmpty() ? message : message.withHeaders(headers(call)), call);
+        timed(call.headers().isEmpty() ? message : message.withHeaders(headers(call)), call, clock.eta(call));
     return call.followUp() == null ? task : task.in(task.canvas().withErrbacks(errbacks(call)));
   }
 
-  private static List<Signature> errbacks(TaskCall<?> call) {
+  static List<Signature> errbacks(TaskCall<?> call) {
     TaskCall<?> followUp = call.followUp();
     return followUp == null
         ? List.of()
         : List.of(following(null, new Chain.Link(followUp, false), followUp.queue(), null));
   }
 
-  /** Returns a message with the times, the limits and the priority of a call. */
-  public static TaskMessage timed(TaskMessage message, TaskCall<?> call) {
+  /** Returns a message with an earliest start, and the expiry, limits and priority of a call. */
+  public static TaskMessage timed(TaskMessage message, TaskCall<?> call, @Nullable Instant eta) {
     return message
         .expiringAt(call.expires())
-        .notBefore(call.eta())
+        .notBefore(eta)
         .softlyLimitedTo(call.softTimeLimit())
         .withPriority(call.priority())
         .limitedTo(call.timeLimit());
@@ -107,6 +111,7 @@ public final class Messages {
     options.put("reply_to", replyTo);
     options.put("queue", queue);
     options.put("eta", call.eta() == null ? null : Timestamps.forCelery(call.eta()));
+    options.put("countdown", seconds(call.countdown()));
     options.put("expires", call.expires() == null ? null : Timestamps.forCelery(call.expires()));
     options.put("soft_time_limit", seconds(call.softTimeLimit()));
     options.put("time_limit", seconds(call.timeLimit()));

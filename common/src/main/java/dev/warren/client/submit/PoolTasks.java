@@ -1,5 +1,6 @@
 package dev.warren.client.submit;
 
+import dev.warren.wire.CallClock;
 import dev.warren.Callbacks;
 import dev.warren.ReferencedMethod;
 import dev.warren.TaskCall;
@@ -103,6 +104,16 @@ public final class PoolTasks {
     } catch (WarrenException gone) {
       return true;
     }
+  }
+
+  /** Returns the time at which calls are made. */
+  public CallClock clock() {
+    return warren.wire().clock();
+  }
+
+  /** Returns what copies the arguments that are sent in the background. */
+  public Snapshots snapshots() {
+    return new Snapshots(warren.wire());
   }
 
   /** Returns the id for a new task. */

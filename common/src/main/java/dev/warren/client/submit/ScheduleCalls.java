@@ -34,6 +34,7 @@ public final class ScheduleCalls {
     if (call.id() != null
         || call.idempotencyKey() != null
         || call.eta() != null
+        || call.countdown() != null
         || call.expires() != null) {
       throw new IllegalArgumentException(
           "each tick of schedule '%s' is a task of its own, so the call of %s cannot have an id, an idempotency key, a countdown, notBefore or expiresAt"

@@ -37,11 +37,11 @@ class MessagesTest {
   @ParameterizedTest
   @MethodSource("callsAtTheEndsOfTime")
   void anyMomentAndDurationOfACallReachesTheWorker(TaskCall<String> call) {
-    WireMessage message = wire.writeTask(Messages.of("i", call));
+    WireMessage message = wire.writeTask(Messages.of("i", call, wire.clock()));
     TaskMessage read = wire.readTask(message).value();
 
     assertThat(read).isNotNull();
-    assertThat(read.eta() == null).isEqualTo(call.eta() == null);
+    assertThat(read.eta() == null).isEqualTo(wire.clock().eta(call) == null);
     assertThat(read.expires() == null).isEqualTo(call.expires() == null);
     Chain.Link link = Chain.of(CALL).then(call).links().get(1);
     assertThat(Messages.following("i", link, "q", "r").options()).isNotEmpty();

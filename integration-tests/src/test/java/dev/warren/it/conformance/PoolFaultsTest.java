@@ -276,18 +276,16 @@ class PoolFaultsTest {
   // --- the input is stuck, and does not heed interrupts ------------------------------------------
 
   @Test
-  void aStreamOrMapWhoseInputIsStuckEndsWithItsWarren() throws Exception {
+  void aStreamWhoseInputIsStuckEndsWithItsWarren() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     Warren warren = Warren.connect(broker.uri());
     try (ResultStream<Long> stream = warren.pool(queue).imap(SQUARE, stuckUntil(never))) {
-      AsyncResult<List<Long>> map = warren.pool(queue).mapAsync(SQUARE, stuckUntil(never));
       CompletableFuture<Long> reader = CompletableFuture.supplyAsync(stream::next);
 
       warren.close();
 
       assertThatThrownBy(() -> reader.get(20, TimeUnit.SECONDS))
           .hasCauseInstanceOf(PoolClosedException.class);
-      assertThatThrownBy(() -> map.get(Deadline.TASK)).isInstanceOf(PoolClosedException.class);
     } finally {
       never.countDown();
     }
@@ -309,8 +307,8 @@ class PoolFaultsTest {
     }
   }
 
-  private List<Integer> stuckUntil(CountDownLatch latch) {
-    return new AbstractList<>() {
+  private Iterable<Integer> stuckUntil(CountDownLatch latch) {
+    return new AbstractList<Integer>() {
       @Override
       public int size() {
         return 1;
@@ -325,6 +323,6 @@ class PoolFaultsTest {
         }
         return index;
       }
-    };
+    }::iterator;
   }
 }

@@ -104,12 +104,13 @@ public final class MillionClient {
     return item % 3 + 1;
   }
 
-  /** Made when they are asked for: only what Warren holds is to be seen in the heap. */
+  /** Shares three texts, so that only what Warren holds is to be seen in the heap. */
   private static List<String> texts(int items) {
+    List<String> texts = List.of("w ", "w w ", "w w w ");
     return new AbstractList<>() {
       @Override
       public String get(int item) {
-        return "w ".repeat(words(item));
+        return texts.get(words(item) - 1);
       }
 
       @Override

@@ -36,7 +36,7 @@ final class ProbeWarren implements Warren {
     this.client = rig.client;
     this.recorder = recorder;
     client.intercept(
-        call -> isMapping.get() ? interceptors.apply(call) : client.wire().clock().counted(call));
+        call -> isMapping.get() ? interceptors.apply(call) : call);
     this.stored = around.apply(new ProbeTasks(rig, this));
   }
 

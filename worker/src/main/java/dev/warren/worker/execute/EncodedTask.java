@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.wire.celery.Signature;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.CallEncoder;
@@ -15,7 +16,6 @@ import dev.warren.worker.outcome.SecretTexts;
 import dev.warren.worker.outcome.TaskArgumentException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,12 +126,15 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, Re
   static Owner owner(TaskMessage task) {
     String queue = task.replyTo();
     ItemPlace place = ItemPlace.of(task.headers());
-    Instant due =
-        task.canvas().chain().stream()
-            .map(step -> Step.of(step).eta())
-            .filter(Objects::nonNull)
-            .max(Comparator.naturalOrder())
-            .orElse(null);
+    Instant due = null;
+    for (Signature signature : task.canvas().chain().reversed()) {
+      Step step = Step.of(signature);
+      if (step.eta() != null && (due == null || step.eta().isAfter(due))) {
+        due = step.eta();
+      } else if (step.countdown() != null) {
+        due = Objects.requireNonNullElseGet(due, Instant::now).plus(step.countdown());
+      }
+    }
     return new Owner(
         place == null ? task.id() : place.part(),
         queue != null && queue.startsWith(WireFormat.STORE_REPLIES),

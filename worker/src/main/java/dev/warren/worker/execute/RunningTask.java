@@ -9,7 +9,6 @@ import dev.warren.TaskStream;
 import dev.warren.TaskValue;
 import dev.warren.client.submit.Messages;
 import dev.warren.concurrent.DeferredInterrupts;
-import dev.warren.wire.CallClock;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.TaskIds;
@@ -68,7 +67,6 @@ public final class RunningTask implements StepHost {
 
   private final TaskMessage task;
   private volatile boolean hasSeenCancel; // written by any thread of the task
-  private volatile CallClock clock = new CallClock(); // set before the task runs
 
   private final @Nullable Instant deadline;
   private final Consumer<Progress> reports;
@@ -341,17 +339,8 @@ public final class RunningTask implements StepHost {
         List.of(new Signature(Signature.CHORD, List.of(), parts, Map.of(), "chord", false)));
   }
 
-  /** Sets the time from which the countdown of a replacement counts. */
-  void callsAt(CallClock time) {
-    clock = time;
-  }
-
   private Signature following(Chain.Link link) {
-    return Messages.following(
-        null,
-        new Chain.Link(clock.counted(link.call()), link.takesResult()),
-        link.call().queue(),
-        null);
+    return Messages.following(null, link, link.call().queue(), null);
   }
 
   private ReplacedException replacedBy(List<Signature> steps) {

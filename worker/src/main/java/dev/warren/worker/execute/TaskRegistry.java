@@ -3,7 +3,6 @@ package dev.warren.worker.execute;
 import dev.warren.worker.batch.BatchMessage;
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.wire.CallClock;
 import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
@@ -588,10 +587,5 @@ public final class TaskRegistry {
         .map(TaskRules::quota)
         .filter(Objects::nonNull)
         .forEach(quota -> quota.follow(time));
-  }
-
-  /** The time at which tasks make calls. */
-  CallClock clock() {
-    return wire.clock();
   }
 }

@@ -178,7 +178,6 @@ public final class ThreadExecutor implements TaskExecutor {
             () -> stopping,
             () -> limits.hard() != null);
     RunningTask context = new RunningTask(task, controls.reports(), watch);
-    context.callsAt(registry.clock());
     context.logsItemsIn(items);
     CurrentTask.set(context);
     try {

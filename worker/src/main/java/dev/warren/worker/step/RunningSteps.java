@@ -217,6 +217,7 @@ public final class RunningSteps implements Steps {
                     call.id(),
                     call.idempotencyKey(),
                     call.eta(),
+                    call.countdown(),
                     call.expires(),
                     call.priority(),
                     call.softTimeLimit(),
