@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Without RabbitMQ, the queue is in the memory of one process, which shares it with its
  * children.
  *
+ * <p><b>As an argument.</b> A queue travels by its name and settings. A task that declares a {@code
+ * BoundedQueue<T>} gets a handle of its own, which it need not close. Celery's workers cannot read
+ * such an argument.
+ *
  * <p><b>Bound.</b> The bound counts waiting items. Taking an item frees its place at once, and no
  * handle prefetches items for its callers. On a classic queue, the default, the bound is exact. A
  * quorum queue accepts a few items more, and once full it may reject items until it has partly

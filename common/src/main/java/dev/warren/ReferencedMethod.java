@@ -68,13 +68,18 @@ public final class ReferencedMethod {
    * What a worker makes of a method.
    *
    * @param isTask whether a worker that registers the method's object knows it
+   * @param state the fields in which two objects of the receiver's class may differ
    * @param notInChild why a child cannot run it; null if it can
    */
-  public record Description(Calls.Declared declared, boolean isTask, @Nullable String notInChild) {}
+  public record Description(
+      Calls.Declared declared, boolean isTask, List<String> state, @Nullable String notInChild) {}
 
   /** Only Warren's worker implements this, because it has the annotations. */
   public interface Describer {
     Description describe(Target target);
+
+    /** Returns the methods that a class declares as tasks, by their names. */
+    Map<String, Target> tasksOf(Class<?> type);
   }
 
   /** The references of one place in the code, by the class of their receiver. */
@@ -106,9 +111,20 @@ public final class ReferencedMethod {
   private final Description description;
   private final TaskRef<?> task;
   private final Function<@Nullable Object[], TaskCall<?>> calls;
+  private final @Nullable Object receiver; // only one with state
+
+  /** Binds a method to the object of one reference. */
+  private ReferencedMethod(ReferencedMethod method, Object receiver) {
+    this.target = method.target;
+    this.description = method.description;
+    this.receiver = receiver;
+    this.task = method.task.referring(this);
+    this.calls = arguments -> method.calls.apply(arguments).referring(this);
+  }
 
   private ReferencedMethod(Target target) {
     this.target = target;
+    this.receiver = null;
     this.description = describe(target);
     Calls.Declared declared = description.declared();
     // Only the own children of a pool need the method, and a stub has none for them.
@@ -141,7 +157,9 @@ public final class ReferencedMethod {
         known = new ReferencedMethod(target(lambda, receiver, reference.getClass()));
         site.known.put(receiver, known);
       }
-      return known;
+      return known.description.state().isEmpty()
+          ? known
+          : new ReferencedMethod(known, lambda.getCapturedArg(0));
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException("the method of a reference cannot be found: " + e, e);
     }
@@ -171,9 +189,13 @@ public final class ReferencedMethod {
           MethodType.fromMethodDescriptorString(lambda.getInstantiatedMethodType(), loader);
       return new Target(used.parameterType(0), method, Receiver.ARGUMENT);
     }
+    return new Target(ownerOf(receiver, declaring), method, Receiver.OBJECT);
+  }
+
+  private static Class<?> ownerOf(Class<?> receiver, Class<?> declaring) {
     boolean isSpringProxy = receiver.getName().contains("$$SpringCGLIB$$");
     Class<?> owner = isSpringProxy ? receiver.getSuperclass() : receiver;
-    return new Target(Proxy.isProxyClass(owner) ? declaring : owner, method, Receiver.OBJECT);
+    return Proxy.isProxyClass(owner) ? declaring : owner;
   }
 
   private static Method find(Class<?> type, String name, String descriptor)
@@ -199,16 +221,24 @@ public final class ReferencedMethod {
     if (isStub(target)) {
       return Calls.of(target.owner()).declared().stream()
           .filter(declared -> declared.method().equals(target.method()))
-          .map(declared -> new Description(declared, true, null))
+          .map(declared -> new Description(declared, true, List.of(), null))
           .findFirst()
           .orElseThrow(() -> refused(target + " is a default method, and so no task"));
     }
+    return describer(target).describe(target);
+  }
+
+  /** Returns the methods that a class declares as tasks, by their names. */
+  public static Map<String, Target> tasksOf(Class<?> type) {
+    return describer(type).tasksOf(type);
+  }
+
+  private static Describer describer(Object target) {
     try {
       return Class.forName("dev.warren.worker.process.NamedMethods$Describing")
           .asSubclass(Describer.class)
           .getConstructor()
-          .newInstance()
-          .describe(target);
+          .newInstance();
     } catch (ReflectiveOperationException e) {
       throw new ConfigurationException(
           "the reference %s needs the dependency dev.warren:warren-worker; add it, or refer to a stub of an interface with @TaskApi"
@@ -237,6 +267,24 @@ public final class ReferencedMethod {
   @SuppressWarnings("unchecked") // the compiler has checked the reference
   <R> TaskCall<R> call(@Nullable Object... arguments) {
     return (TaskCall<R>) calls.apply(arguments);
+  }
+
+  /** Returns the object of the reference; null if there is none, or it has no state. */
+  public @Nullable Object receiver() {
+    return receiver;
+  }
+
+  /** Returns whether an object of a worker can stand for a receiver that has no state. */
+  public boolean runsAlikeOn(Object object) {
+    Class<?> type = object.getClass();
+    return target.receiver() != Receiver.OBJECT || ownerOf(type, target.method().getDeclaringClass()) == target.owner();
+  }
+
+  /** Returns the error for a {@link #receiver} that is not the one on which a worker would run. */
+  public IllegalArgumentException otherObject() {
+    return new IllegalArgumentException(
+        "%s refers to an object%s, but only the name travels, and the task may run on another object; refer to the object that the worker has registered, or pass its state as an argument. To call the worker's object whatever its state, use a TaskRef or a @TaskApi interface"
+            .formatted(target, receiver == null ? "" : " with the fields " + description.state()));
   }
 
   /**

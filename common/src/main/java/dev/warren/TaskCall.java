@@ -486,6 +486,10 @@ public final class TaskCall<R> implements Callable<R> {
     return new TaskCall<>(task, positional, keywords, options, callbacks);
   }
 
+  TaskCall<R> referring(ReferencedMethod method) {
+    return new TaskCall<>(task.referring(method), args, kwargs, options, callbacks);
+  }
+
   TaskCall<R> keyedBy(@Nullable Object argument) {
     return with(others -> others.keyArgument = argument);
   }

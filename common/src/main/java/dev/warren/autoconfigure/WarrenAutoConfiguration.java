@@ -1,5 +1,6 @@
 package dev.warren.autoconfigure;
 
+import dev.warren.wire.codec.QueueJson;
 import dev.warren.CallInterceptor;
 import dev.warren.ContextCarrier;
 import dev.warren.Limits;
@@ -136,7 +137,14 @@ public class WarrenAutoConfiguration {
       ListableBeanFactory beans) {
     WireFormat wire = new WireFormat(settings.maxMessageBytes(), modules.orderedStream().toList());
     PayloadCodecs.addTo(wire.payloads(), payloads, beans);
+    QueueJson.of(wire.mapper()).openWith(() -> beans.getBean(Warren.class));
     return wire;
+  }
+
+  @Bean
+  @Lazy(false)
+  SingletonReceivers warrenSingletonReceivers(ConfigurableListableBeanFactory beans) {
+    return new SingletonReceivers(beans);
   }
 
   @Bean

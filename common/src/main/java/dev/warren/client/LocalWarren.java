@@ -143,6 +143,12 @@ public final class LocalWarren extends WarrenClient {
   }
 
   @Override
+  public List<Object> receivers(String queue, String task) {
+    LocalWorkers own = workers;
+    return own == null ? List.of() : own.receivers(queue, task);
+  }
+
+  @Override
   public Revoker revoker() {
     return ids -> port().revoke(ids);
   }

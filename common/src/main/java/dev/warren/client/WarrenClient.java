@@ -1,5 +1,6 @@
 package dev.warren.client;
 
+import dev.warren.wire.codec.QueueJson;
 import dev.warren.BoundedQueue;
 import dev.warren.CallInterceptor;
 import dev.warren.JoinableQueue;
@@ -47,6 +48,7 @@ public abstract class WarrenClient extends PoolContext implements Warren {
       ItemQueues queues) {
     super(settings, wire, telemetry, events);
     this.queues = queues;
+    QueueJson.of(wire.mapper()).openWith(() -> this);
   }
 
   /** Returns a pool with its own processes, on a new queue. */

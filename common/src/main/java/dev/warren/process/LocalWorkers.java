@@ -138,6 +138,9 @@ public interface LocalWorkers extends TaskPorts {
   /** Gives a reply to the caller that has this address. */
   void reply(String address, ReplyMessage reply);
 
+  /** Returns the objects on which the workers of a queue run a task. */
+  List<Object> receivers(String queue, String task);
+
   /** Returns how many tasks run now. */
   int running();
 

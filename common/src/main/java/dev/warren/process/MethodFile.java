@@ -1,5 +1,8 @@
 package dev.warren.process;
 
+import dev.warren.ReferencedMethod;
+import java.util.HashMap;
+import java.util.List;
 import dev.warren.ReferencedMethod.Target;
 import dev.warren.WarrenException.ConfigurationException;
 import java.io.IOException;
@@ -25,13 +28,35 @@ public final class MethodFile {
   /** The system property in which a pool's process gets the path. */
   public static final String PROPERTY = "dev.warren.methods";
 
-  private final Path path;
-  private final Map<String, Target> named = new ConcurrentHashMap<>();
-  private boolean isDeleted; // guarded by this
+  /**
+   * What a process learns about a task.
+   *
+   * @param isReference whether the process has to register it; else its classes declare it
+   * @param staticFields the parent's {@link StaticFields#digest}
+   */
+  public record Entry(Target target, boolean isReference, String staticFields) {}
 
-  /** Chooses a name in a folder. The first method creates the file. */
-  public MethodFile(Path folder) {
+  private record Named(Target target, StaticFields fields) {}
+
+  private final Path path;
+  private final List<Class<?>> taskClasses;
+  private final Consumer<Target> check;
+  private final Map<String, Named> named = new ConcurrentHashMap<>();
+  private volatile @Nullable Map<String, Target> declared; // read at the first call by name
+  private boolean isCreated; // guarded by this, as are the next two
+  private boolean isDeleted;
+  private boolean deletesOnExit;
+
+  /**
+   * Chooses a name in a folder. The first method creates the file.
+   *
+   * @param taskClasses the classes whose tasks the processes know without this file
+   * @param check runs before a new reference is written, and may refuse it
+   */
+  public MethodFile(Path folder, List<Class<?>> taskClasses, Consumer<Target> check) {
     this.path = folder.resolve("warren-methods-" + UUID.randomUUID()).toAbsolutePath();
+    this.taskClasses = taskClasses;
+    this.check = check;
   }
 
   /** Returns the orders for a process that reads this file. */
@@ -40,39 +65,82 @@ public final class MethodFile {
   }
 
   /**
-   * Names a method, unless it is known.
+   * Names the method of a reference, unless it is known. Cheap; called for every call.
    *
-   * @param check runs before a new method is written, and may refuse it
-   * @throws ConfigurationException if another method has this name
+   * @throws ConfigurationException if it cannot be a task, or another method has this name
+   * @throws IllegalArgumentException if a static field that it reads has changed since then
    */
-  public void add(String task, Target target, Consumer<Target> check) {
-    if (!target.equals(named.get(task))) {
-      addNew(task, target, check);
+  public void add(String task, Target target) {
+    add(task, target, true);
+  }
+
+  /** As {@link #add}, for a call by name. Has no effect unless the pool knows that task. */
+  public void addDeclared(String task) {
+    Named known = named.get(task);
+    Target target = known == null ? declared().get(task) : known.target;
+    if (target != null) {
+      add(task, target, false);
     }
   }
 
-  private synchronized void addNew(String task, Target target, Consumer<Target> check) {
-    Target other = named.get(task);
-    if (other != null && other.owner() != target.owner()) {
-      throw new ConfigurationException(
-          "two tasks are named '%s': %s and %s; rename one".formatted(task, other, target), null);
+  private Map<String, Target> declared() {
+    Map<String, Target> all = declared;
+    if (all == null) {
+      all = new HashMap<>();
+      for (Class<?> type : taskClasses) {
+        all.putAll(ReferencedMethod.tasksOf(type));
+      }
+      declared = all;
     }
-    if (other != null || isDeleted) {
+    return all;
+  }
+
+  private void add(String task, Target target, boolean isReference) {
+    Named known = named.get(task);
+    if (known == null) {
+      addNew(task, target, isReference);
+    } else if (known.target.owner() == target.owner()) {
+      known.fields.requireUnchanged();
+    } else {
+      throw new ConfigurationException(
+          "two tasks are named '%s': %s and %s; rename one".formatted(task, known.target, target), null);
+    }
+  }
+
+  private synchronized void addNew(String task, Target target, boolean isReference) {
+    if (isDeleted) {
       return;
     }
-    check.accept(target);
+    if (named.containsKey(task)) {
+      add(task, target, isReference);
+      return;
+    }
+    if (isReference) {
+      check.accept(target);
+    }
+    StaticFields fields = new StaticFields(target);
+    if (isReference || !fields.digest().isEmpty()) {
+      append(target, String.join("\t", task, target.toLine(), String.valueOf(isReference), fields.digest()));
+    }
+    named.put(task, new Named(target, fields));
+  }
+
+  private void append(Target target, String line) {
     try {
-      if (named.isEmpty()) {
+      if (!isCreated) {
         create();
+        isCreated = true;
+        if (deletesOnExit) {
+          path.toFile().deleteOnExit();
+        }
       }
-      Files.writeString(path, task + "\t" + target.toLine() + "\n", StandardOpenOption.APPEND);
+      Files.writeString(path, line + "\n", StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new ConfigurationException(
           "%s cannot be named to the pool's processes: %s; check java.io.tmpdir"
               .formatted(target, e),
           e);
     }
-    named.put(task, target);
   }
 
   private void create() throws IOException {
@@ -85,8 +153,9 @@ public final class MethodFile {
   }
 
   /** Lets the end of this JVM delete the file. A folder that has it must not be deleted so. */
-  void deleteOnExit() {
-    path.toFile().deleteOnExit();
+  synchronized MethodFile deletedOnExit() {
+    deletesOnExit = true;
+    return this;
   }
 
   /** Deletes the file, once the pool's processes have ended. */
@@ -96,7 +165,7 @@ public final class MethodFile {
   }
 
   /** Returns the method that this process's pool has named for a task; null if there is none. */
-  public static @Nullable Target find(String task, ClassLoader loader)
+  public static @Nullable Entry find(String task, ClassLoader loader)
       throws IOException, ReflectiveOperationException {
     byte[] content;
     try {
@@ -106,7 +175,8 @@ public final class MethodFile {
     }
     for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
       if (line.startsWith(task + "\t")) {
-        return Target.of(line.substring(task.length() + 1), loader);
+        String[] parts = line.substring(task.length() + 1).split("\t", -1);
+        return new Entry(Target.of(parts[0], loader), Boolean.parseBoolean(parts[1]), parts[2]);
       }
     }
     return null;

@@ -1,6 +1,5 @@
 package dev.warren.process;
 
-import dev.warren.ReferencedMethod;
 import dev.warren.WarrenException;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +12,8 @@ public interface OwnProcesses {
   /** Starts processes if there are too few for the tasks. Cheap; called for every task. */
   void need(int tasks);
 
-  /**
-   * Lets the processes run a method as a task. Cheap; called for every call of a reference.
-   *
-   * @throws WarrenException.ConfigurationException if it cannot be a task
-   */
-  void name(String task, ReferencedMethod.Target method);
+  /** Returns the file that names methods to the processes. */
+  MethodFile methods();
 
   /** Why no process can be started, or null. */
   @Nullable WarrenException broken();

@@ -1,7 +1,6 @@
 package dev.warren.process;
 
 import dev.warren.ProcessPoolSettings;
-import dev.warren.ReferencedMethod;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.PoolBrokenException;
@@ -66,7 +65,7 @@ public final class WorkerProcessPool implements OwnProcesses {
   private final IntSupplier unfinished;
   private final Listener listener;
   private final JvmCommand command;
-  private final MethodFile methods = new MethodFile(Path.of(System.getProperty("java.io.tmpdir")));
+  private final MethodFile methods;
   private final ScheduledExecutorService supervisor = Threads.scheduler("warren-pool");
   private final Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
   private final CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -94,6 +93,8 @@ public final class WorkerProcessPool implements OwnProcesses {
       IntSupplier unfinished,
       Listener listener) {
     this.settings = settings;
+    this.methods =
+        new MethodFile(Path.of(System.getProperty("java.io.tmpdir")), settings.taskClasses(), _ -> {}).deletedOnExit();
     this.orders = methods.in(orders);
     this.unfinished = unfinished;
     this.listener = listener;
@@ -124,8 +125,8 @@ public final class WorkerProcessPool implements OwnProcesses {
   }
 
   @Override
-  public void name(String task, ReferencedMethod.Target method) {
-    methods.add(task, method, _ -> methods.deleteOnExit());
+  public MethodFile methods() {
+    return methods;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.warren.queue;
 
+import tools.jackson.databind.json.JsonMapper;
+import dev.warren.wire.codec.QueueJson;
 import dev.warren.BoundedQueue;
 import dev.warren.JoinableQueue;
 import dev.warren.QueueSettings;
@@ -25,7 +27,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One handle of a queue that needs no broker: turns its items into bytes, and back. */
-final class LocalQueue<T> implements JoinableQueue<T> {
+final class LocalQueue<T> implements JoinableQueue<T>, QueueJson.Addressable {
   private final ItemQueue queue;
   private final ItemPort port;
   private final ItemPort.End end;
@@ -51,6 +53,16 @@ final class LocalQueue<T> implements JoinableQueue<T> {
     this.wire = wire;
     this.isJoinable = isJoinable;
     this.whenClosed = whenClosed;
+  }
+
+  @Override
+  public QueueJson.Address address() {
+    return new QueueJson.Address(queue.name(), queue.settings(), isJoinable, true);
+  }
+
+  @Override
+  public JsonMapper mapper() {
+    return wire.mapper();
   }
 
   @Override

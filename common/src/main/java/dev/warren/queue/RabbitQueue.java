@@ -1,5 +1,8 @@
 package dev.warren.queue;
 
+import dev.warren.JoinableQueue;
+import tools.jackson.databind.json.JsonMapper;
+import dev.warren.wire.codec.QueueJson;
 import dev.warren.BoundedQueue;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.QueueClosedException;
@@ -23,7 +26,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a queue on RabbitMQ: puts by {@link PendingPut}, takes by an {@link ItemConsumer}. */
-public class RabbitQueue<T> implements BoundedQueue<T> {
+public class RabbitQueue<T> implements BoundedQueue<T>, QueueJson.Addressable {
 
   private final Broker broker;
   private final WireFormat wire;
@@ -56,6 +59,16 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
     if (queue.settings().expiry() != null) {
       keepFromExpiring(queue.settings().expiry());
     }
+  }
+
+  @Override
+  public QueueJson.Address address() {
+    return new QueueJson.Address(queue.name(), queue.settings(), this instanceof JoinableQueue<?>, false);
+  }
+
+  @Override
+  public JsonMapper mapper() {
+    return wire.mapper();
   }
 
   @Override

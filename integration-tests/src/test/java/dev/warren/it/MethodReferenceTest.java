@@ -4,6 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.worker.plain.Worker;
+import dev.warren.worker.Isolation;
+import dev.warren.ProcessPoolSettings;
+import dev.warren.BoundedQueue;
+import java.util.HashMap;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
@@ -69,6 +74,10 @@ class MethodReferenceTest {
       return x % 2 == 0 ? null : x;
     }
 
+    static void produce(BoundedQueue<Point> points) throws InterruptedException {
+      points.put(new Point(3, 4));
+    }
+
     private static long add(long a, long b) {
       return a + b;
     }
@@ -131,6 +140,9 @@ class MethodReferenceTest {
     assertThat(pool.map(Point::mirrored, List.of(new Point(1, 2))))
         .containsExactly(new Point(2, 1));
     assertThat(pool.apply(plain::secondAttempt)).isEqualTo(2);
+    BoundedQueue<Point> points = warren.queue("points", 1, Point.class);
+    pool.apply(Plain::produce, points);
+    assertThat(points.poll()).isEqualTo(new Point(3, 4));
     try (Stream<Long> endless = pool.imap(plain::square, Stream.iterate(1L, x -> x + 1)).stream()) {
       assertThat(endless.limit(3).toList()).containsExactly(1L, 4L, 9L);
     }
@@ -196,6 +208,79 @@ class MethodReferenceTest {
     assertThatThrownBy(() -> pool.apply(new Scaler()::scale, 1L))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("[factor]", "static");
+  }
+
+  /** Each task reads one static field. */
+  public static class Prices {
+    static final Map<String, Long> TABLE = new HashMap<>();
+    static final Map<String, Long> CACHE = new HashMap<>();
+    static final long[] CONSTANTS = {3};
+    static final Scaler OPTIONS = new Scaler();
+    static long discount;
+    static long fee = 1;
+    static boolean isOpen = true;
+    static Random dice = new Random(1);
+
+    static long discounted() {
+      return LongStream.of(100).map(price -> price - discount).sum();
+    }
+
+    static long listed() {
+      return TABLE.size();
+    }
+
+    static long scaled() {
+      return OPTIONS.scale(1);
+    }
+
+    static long rolled() {
+      return dice.nextLong();
+    }
+
+    static void roll(long seed) {
+      dice = new Random(seed);
+    }
+
+    static long untouched() {
+      return CONSTANTS[0] + fee + CACHE.merge("calls", 1L, Long::sum);
+    }
+
+    static void charge(long cents) {
+      fee = cents;
+    }
+
+    @Task(value = "open", isolation = Isolation.PROCESS)
+    public boolean open() {
+      return isOpen;
+    }
+  }
+
+  @Test
+  void aChildNeverComputesWithoutAStaticFieldThatItsParentHasSet() throws Exception {
+    Prices.discount = 25;
+    Prices.TABLE.put("tea", 3L);
+    Prices.OPTIONS.factor = 2;
+    Prices.isOpen = false;
+    Prices.roll(2);
+    WorkerPool pool =
+        warren.pool(
+            ProcessPoolSettings.of(1).running(Prices.class).initializedBy(TaskRef.of(Prices::charge), 10L));
+    Worker.builder(warren).register(new Prices()).queue("isolated").start();
+    TaskRef<Boolean> open = TaskRef.of("open", Boolean.class);
+
+    assertThatThrownBy(() -> pool.apply(Prices::discounted)).hasMessageContaining("field discount");
+    assertThatThrownBy(() -> pool.apply(Prices::listed)).hasMessageContaining("field TABLE");
+    assertThatThrownBy(() -> pool.apply(Prices::scaled)).hasMessageContaining("field OPTIONS");
+    assertThatThrownBy(() -> pool.apply(Prices::rolled)).hasMessageContaining("field dice");
+    assertThatThrownBy(() -> pool.apply(open)).hasMessageContaining("field isOpen");
+    assertThatThrownBy(() -> warren.pool("isolated").apply(open)).hasMessageContaining("field isOpen");
+    assertThat(pool.apply(Prices::untouched)).as("with the initializer's fee").isEqualTo(14);
+    assertThat(pool.apply(Prices::untouched)).as("with the child's own cache").isEqualTo(15);
+
+    Prices.fee = 2;
+    assertThatThrownBy(() -> pool.apply(Prices::untouched))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("field fee");
   }
 
   @Test

@@ -74,6 +74,13 @@ class BatchProbeTest {
       }
     }
 
+    @Task("endless")
+    @Batch
+    public void endless(List<Integer> numbers) throws InterruptedException {
+      runs.add(List.copyOf(numbers));
+      Thread.currentThread().join();
+    }
+
     @Task("plain")
     public int plain(int number) {
       return number;
@@ -174,6 +181,17 @@ class BatchProbeTest {
 
     probe.advance(Duration.ofHours(1));
     assertThat(calls).allMatch(AsyncResult::isSuccessful);
+  }
+
+  @Test
+  void aTimeLimitFailsAllItemsOfAStoredChunksBatchAndRepeatsNone() {
+    TaskCall<Object> call = TaskRef.of("endless", Object.class).with().timeLimit(Duration.ofMillis(300));
+    StoredMap<Object> map = tasks.map(call, range(0, 3), 3);
+
+    probe.drain();
+
+    assertThat(runs).containsExactly(range(0, 3));
+    assertThat(map.status().failed()).isEqualTo(3);
   }
 
   @Test

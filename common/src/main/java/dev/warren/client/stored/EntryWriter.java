@@ -1,5 +1,6 @@
 package dev.warren.client.stored;
 
+import dev.warren.process.WorkerObjects;
 import java.time.Instant;
 import dev.warren.Schedules;
 import dev.warren.Signal;
@@ -60,6 +61,7 @@ public final class EntryWriter {
    * Returns the task, the queue and the options of a map, as the REST API takes those of a call.
    */
   Map<String, Object> head(UUID id, TaskCall<?> given, @Nullable String traceParent) {
+    WorkerObjects.requireReceiver(given.task());
     TaskCall<?> call = submitted(given);
     String queue = queue(call, defaultQueue);
     TaskMessage bare = TaskMessage.of(id.toString(), call.task().name(), List.of(), Map.of());
@@ -188,6 +190,7 @@ public final class EntryWriter {
 
   private TaskMessage message(
       UUID id, TaskCall<?> call, @Nullable String traceParent, boolean isCompared) {
+    WorkerObjects.requireReceiver(call.task());
     Map<String, @Nullable Object> headers = Messages.headers(call);
     if (traceParent != null) {
       headers.putIfAbsent(TraceHeaders.PARENT, traceParent);

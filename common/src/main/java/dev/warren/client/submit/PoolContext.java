@@ -1,5 +1,6 @@
 package dev.warren.client.submit;
 
+import java.util.List;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenSettings;
 import dev.warren.client.result.CallbackRunner;
@@ -69,6 +70,11 @@ public abstract class PoolContext {
 
   /** Returns the way to a queue; null if that is the {@link #broker}. */
   public abstract @Nullable TaskPort portTo(String queue);
+
+  /** Returns the objects on which the workers of this client run a task of a queue. */
+  public List<Object> receivers(String queue, String task) {
+    return List.of();
+  }
 
   /** Returns the broker of a client that has one. */
   public Broker broker() {

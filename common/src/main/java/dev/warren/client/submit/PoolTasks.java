@@ -1,5 +1,6 @@
 package dev.warren.client.submit;
 
+import dev.warren.process.WorkerObjects;
 import dev.warren.wire.CallClock;
 import dev.warren.Callbacks;
 import dev.warren.ReferencedMethod;
@@ -149,10 +150,14 @@ public final class PoolTasks {
    */
   public void admit(TaskRef<?> task, @Nullable String otherQueue) {
     ReferencedMethod method = task.method();
-    if (method != null && owned != null && target(otherQueue).equals(queue)) {
-      owned.name(task.name(), method.forChildren());
-    } else {
+    String target = target(otherQueue);
+    if (owned == null || !target.equals(queue)) {
       ReferencedMethod.requireRegistered(task);
+      WorkerObjects.requireReceiver(task, () -> warren.receivers(target, task.name()));
+    } else if (method == null) {
+      owned.methods().addDeclared(task.name());
+    } else {
+      owned.methods().add(task.name(), method.forChildren());
     }
   }
 

@@ -111,6 +111,7 @@ public final class Json {
             .addModule(new CommonSpellings())
             .addModule(new SecretModule())
             .addModule(TaskIdJson.module())
+            .addModule(new QueueJson(this::mapper))
             .addModule(new SimpleModule("warren-type-ids").setSerializerModifier(new TypeIds()))
             .addModule(
                 new SimpleModule("warren-styles")

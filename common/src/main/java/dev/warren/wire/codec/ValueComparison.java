@@ -129,6 +129,7 @@ final class ValueComparison {
     if (Secrets.isIdentical(sent, copy)
         || sent instanceof JsonNode
         || sent instanceof Shared<?>
+        || sent instanceof QueueJson.Addressable
         || sent.getClass().getName().contains("$HibernateProxy")) { // its fields are elsewhere
       return null;
     }

@@ -2,6 +2,7 @@ package com.example.tutorial;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.warren.BoundedQueue;
 import dev.warren.ProgressBar;
 import dev.warren.Warren;
 import java.util.stream.LongStream;
@@ -12,11 +13,9 @@ record MillionTutorial(Warren warren) {
     return x * x;
   }
 
-  void count(int to) throws InterruptedException {
-    try (var numbers = warren.queue("numbers", 100, Integer.class)) {
-      for (int i = 1; i <= to; i++) {
-        numbers.put(i); // waits while the queue is full
-      }
+  void count(BoundedQueue<Integer> numbers, int to) throws InterruptedException {
+    for (int i = 1; i <= to; i++) {
+      numbers.put(i); // waits while the queue is full
     }
   }
 
@@ -27,7 +26,7 @@ record MillionTutorial(Warren warren) {
     IO.println(squares.size() + " squares; the last is " + squares.getLast());
 
     var numbers = warren.queue("numbers", 100, Integer.class);
-    var counting = pool.applyAsync(this::count, 10_000);
+    var counting = pool.applyAsync(this::count, numbers, 10_000);
     long sum = 0;
     for (int i = 0; i < 10_000; i++) {
       sum += requireNonNull(numbers.take());

@@ -99,6 +99,8 @@ class LocalPoolTest {
 
   @Test
   void anItemThatKillsItsChildIsFoundByHalving() throws Exception {
+    BatchWork.RUNS.clear(); // a child refuses a task whose static fields its parent has filled
+    BatchWork.BROKEN.clear();
     WorkerPool pool = warren.pool(1, BatchWork.class);
     List<AsyncResult<String>> calls =
         Stream.of("a", "b", "c", "d", "e", "halt", "g", "h")

@@ -3,6 +3,9 @@ package dev.warren.it.canvas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.warren.worker.plain.Worker;
+import dev.warren.worker.Task;
+import dev.warren.BoundedQueue;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.AsyncResult;
 import dev.warren.Chord;
@@ -174,6 +177,41 @@ class ChordTest {
         .hasMessageContaining("number 1")
         .hasMessageContaining("no luck with x");
     assertThat(journal.begun()).isEmpty();
+  }
+
+  @Test
+  void aCallbackWithACountdownGetsTheResultsOrTheirFailure() throws Exception {
+    TaskCall<List<Integer>> later = callback(0).countdown(Duration.ofMillis(100));
+
+    assertThat(pool.applyAsync(Chord.of(Group.of(ADD.with(1, 2)), later)).get(Deadline.TASK))
+        .containsExactly(3);
+    assertThatThrownBy(() -> pool.applyAsync(Chord.of(Group.of(FAIL.with("x")), later)).get(Deadline.TASK))
+        .hasMessageContainingAll("ChordError", "no luck with x");
+    assertThat(journal.begun()).containsExactly("callback");
+  }
+
+  /** A task whose worker has no Spring, and so no client of its own. */
+  static class Producer {
+    @Task
+    public void produce(BoundedQueue<String> items) throws InterruptedException {
+      items.put("item");
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void theTasksOfAGroupShareAQueueThatTheyGetAsAnArgument() throws Exception {
+    Producer producer = new Producer();
+    BoundedQueue<String> items = warren.queue(queue + ".items", 2, String.class);
+    TaskCall<Void> call = TaskCall.of(producer::produce, items);
+    WorkerPool plainPool = warren.pool(queue + ".plain");
+
+    try (Worker plain = Worker.builder(uri).register(producer).queue(plainPool.queueName()).start()) {
+      plainPool.applyAsync(Group.of(call, call)).get(Deadline.TASK);
+      assertThat(items.isFull()).isTrue();
+      assertThat(items.take()).isEqualTo("item");
+    }
+    items.delete();
   }
 
   @Test

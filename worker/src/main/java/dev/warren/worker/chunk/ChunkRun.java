@@ -1,5 +1,9 @@
 package dev.warren.worker.chunk;
 
+import dev.warren.worker.step.Unwinding;
+import java.util.function.IntFunction;
+import java.util.TreeMap;
+import java.util.Map;
 import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
@@ -110,6 +114,40 @@ public final class ChunkRun {
   public synchronized boolean hasFinishedItems() {
     read();
     return !finished.isEmpty();
+  }
+
+  /**
+   * Lets all items of a stored chunk's running batch share its failure, after {@link #end}. The
+   * chunk reports it for the first one, and the others find it in their checkpoint. Blocks for the
+   * store.
+   *
+   * @param failure returns the outcome of an item that has used so many retries
+   */
+  public void failBatch(TaskMessage chunk, IntFunction<Outcome> failure) {
+    int first;
+    int end;
+    synchronized (this) {
+      first = finished.size();
+      end = begun;
+    }
+    if (end - first < 2) {
+      return;
+    }
+    try {
+      ChunkCheckpoint checkpoint = new ChunkCheckpoint(chunk);
+      Map<Integer, Outcome> others = new TreeMap<>();
+      for (int i = first + 1; i < end; i++) {
+        if (!checkpoint.has(i)) {
+          others.put(i, failure.apply(checkpoint.retries(i)));
+        }
+      }
+      checkpoint.save(others, List.of());
+    } catch (Unwinding superseded) {
+      return; // StepRun decides the outcome
+    }
+    synchronized (this) {
+      begun = first + 1;
+    }
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.warren.worker.execute;
 
+import dev.warren.worker.outcome.Failure;
+import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
@@ -89,6 +91,16 @@ public final class IsolationRouter implements TaskExecutor {
     TaskRules rules = registry.rules(task).or(byDefault);
     TaskExecutor executor = rules.isolation() == Isolation.PROCESS ? processExecutor() : threads;
     Outcome outcome = executor.run(rules.limiting(task), controls, chunk);
+    if (chunk != null
+        && outcome instanceof Outcome.Unsuccessful ended
+        && ended.hasTimeLimitError()
+        && ChunkMessage.isStored(task)
+        && registry.failsAsAWhole(ChunkMessage.called(task))) {
+      Outcome.Failed timeout = new Outcome.Failed(new Failure(ended.error()));
+      chunk.failBatch(
+          task,
+          used -> timeout.retried(rules.retries(), new TimeoutException(), RetryBudget.withUsed(task, used)));
+    }
     if (!(outcome instanceof Outcome.Failed failed && failed.hasTimeLimitError())) {
       return outcome;
     }

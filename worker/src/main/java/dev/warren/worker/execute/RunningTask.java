@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.process.WorkerObjects;
 import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.Progress;
@@ -340,6 +341,7 @@ public final class RunningTask implements StepHost {
   }
 
   private Signature following(Chain.Link link) {
+    WorkerObjects.requireReceiver(link.call().task());
     return Messages.following(null, link, link.call().queue(), null);
   }
 

@@ -230,6 +230,10 @@ final class TaskMethod implements TaskHandler {
     return beanClass == type;
   }
 
+  Object receiver() {
+    return bean;
+  }
+
   boolean isStored() {
     return isStored;
   }

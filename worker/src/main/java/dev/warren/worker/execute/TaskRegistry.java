@@ -1,5 +1,6 @@
 package dev.warren.worker.execute;
 
+import dev.warren.process.WorkerObjects;
 import dev.warren.worker.batch.BatchMessage;
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
@@ -87,7 +88,8 @@ public final class TaskRegistry {
   private final BuildId build = new BuildId();
   private final Set<String> onceNames = new HashSet<>();
   private final List<TaskInterceptor> around = new ArrayList<>(); // the innermost first
-  private volatile @Nullable Consumer<String> whenUnknown;
+  private final Set<String> lookedUp = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Consumer<String> beforeFirstCall;
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
@@ -149,6 +151,7 @@ public final class TaskRegistry {
       throw new ConfigurationException(
           "two tasks are named '%s': %s and %s; rename one".formatted(name, other, task), null);
     }
+    WorkerObjects.add(method.receiver());
     TaskHandler handler = task;
     for (TaskInterceptor interceptor : around) {
       handler = new InterceptedTask(interceptor, handler);
@@ -166,14 +169,20 @@ public final class TaskRegistry {
     return method != null && method.isOf(owner);
   }
 
-  /** Sets what may register a task when its name is first met. Only a pool's process has that. */
-  public void whenUnknown(Consumer<String> lookup) {
-    whenUnknown = lookup;
+  /** Returns the object on which a task runs; null if there is no such task. */
+  public @Nullable Object receiverOf(String name) {
+    TaskMethod method = methods.get(name);
+    return method == null ? null : method.receiver();
+  }
+
+  /** Sets what may register or refuse a task when it is first met. Only a pool's process has that. */
+  public void beforeFirstCall(Consumer<String> lookup) {
+    beforeFirstCall = lookup;
   }
 
   /** Returns whether there is a task, or a pool may name one. */
   public boolean expectsTasks() {
-    return !methods.isEmpty() || whenUnknown != null;
+    return !methods.isEmpty() || beforeFirstCall != null;
   }
 
   /** Lets each call of a name fail, because its method cannot be registered. */
@@ -186,11 +195,14 @@ public final class TaskRegistry {
   }
 
   private void lookUp(String name) {
-    Consumer<String> lookup = whenUnknown;
-    if (lookup != null && !handlers.containsKey(name)) {
+    Consumer<String> lookup = beforeFirstCall;
+    if (lookup != null && !lookedUp.contains(name)) {
       synchronized (this) {
-        if (!handlers.containsKey(name)) {
+        if (!lookedUp.contains(name)) {
           lookup.accept(name);
+          if (handlers.containsKey(name)) {
+            lookedUp.add(name);
+          }
         }
       }
     }
@@ -224,8 +236,13 @@ public final class TaskRegistry {
 
   /** Returns the calls that share the failure of a batch; null if it is none, or is halved. */
   @Nullable List<TaskMessage> callsThatFailWith(TaskMessage task) {
-    BatchRules its = batches.get(task.task());
-    return its == null || its.halveOnFailure() ? null : BatchMessage.callsIn(task.args());
+    return failsAsAWhole(task.task()) ? BatchMessage.callsIn(task.args()) : null;
+  }
+
+  /** Returns whether a task has batches that are not halved when they fail. */
+  boolean failsAsAWhole(String name) {
+    BatchRules its = batches.get(name);
+    return its != null && !its.halveOnFailure();
   }
 
   public void takesSlots(String name, int count) {
@@ -539,7 +556,7 @@ public final class TaskRegistry {
         .formatted(
             name,
             names(),
-            whenUnknown != null && methods.isEmpty()
+            beforeFirstCall != null && methods.isEmpty()
                 ? "; name its class: warren.pool(4, MyTasks.class)"
                 : "");
   }

@@ -1,7 +1,6 @@
 package dev.warren.worker.local;
 
 import dev.warren.ProcessPoolSettings;
-import dev.warren.ReferencedMethod;
 import dev.warren.WarrenException;
 import dev.warren.WarrenException.PoolBrokenException;
 import dev.warren.concurrent.Threads;
@@ -67,7 +66,7 @@ final class LocalPool implements OwnProcesses {
             .retryingByDefault(properties.defaultRetries());
     PoolClasses classes = new PoolClasses(settings.taskClasses(), source.client().isInSpring());
     classes.register(registry);
-    this.methods = new MethodFile(Path.of(source.childSocket()).resolveSibling(""));
+    this.methods = new MethodFile(Path.of(source.childSocket()).resolveSibling(""), settings.taskClasses(), target -> NamedMethods.register(target, registry, type -> type));
     ProcessOrders orders =
         methods
             .in(classes.orders(given, properties, wire.maxMessageBytes()))
@@ -109,8 +108,8 @@ final class LocalPool implements OwnProcesses {
   public void need(int tasks) {}
 
   @Override
-  public void name(String task, ReferencedMethod.Target method) {
-    methods.add(task, method, target -> NamedMethods.register(target, registry, type -> type));
+  public MethodFile methods() {
+    return methods;
   }
 
   @Override

@@ -201,6 +201,11 @@ public final class MemoryHub implements LocalWorkers {
   }
 
   @Override
+  public List<Object> receivers(String queue, String task) {
+    return workers.stream().flatMap(worker -> worker.receiver(queue, task).stream()).toList();
+  }
+
+  @Override
   public int running() {
     return queues.running();
   }

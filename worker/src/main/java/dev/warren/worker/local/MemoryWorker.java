@@ -1,5 +1,6 @@
 package dev.warren.worker.local;
 
+import java.util.Optional;
 import dev.warren.concurrent.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.time.Deadline;
@@ -29,7 +30,7 @@ public final class MemoryWorker {
   private static final long POLL_MILLIS = 5;
 
   private final MemoryHub hub;
-  private final WorkerProperties properties;
+  private final List<ConsumedQueue> queues;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-settlement");
   private final Slots slots;
   private final MemorySource source;
@@ -45,7 +46,7 @@ public final class MemoryWorker {
       WorkerProperties properties,
       Function<ScheduledExecutorService, TaskExecutor> executors) {
     this.hub = hub;
-    this.properties = properties;
+    this.queues = properties.consumed(hub.client().settings().defaultQueue());
     Clock clock = hub.host().clock();
     this.slots =
         new Slots(registry, executors.apply(timer), hub.revocations(), properties, timer, clock);
@@ -60,12 +61,18 @@ public final class MemoryWorker {
   /** Begins to take tasks. */
   public void start() {
     hub.add(this);
-    List<ConsumedQueue> queues = properties.consumed(hub.client().settings().defaultQueue());
     List<String> names = queues.stream().map(ConsumedQueue::name).toList();
     SpareSlots spare = new SpareSlots(slots.threads(), LENDING_CHECK, () -> names, slots::resize);
     long period = LENDING_CHECK.toMillis();
     var _ = timer.scheduleWithFixedDelay(spare::update, period, period, TimeUnit.MILLISECONDS);
     source.serve(queues);
+  }
+
+  /** Returns the object on which this worker runs a task of a queue. */
+  Optional<Object> receiver(String queue, String task) {
+    return queues.stream().anyMatch(one -> one.name().equals(queue))
+        ? Optional.ofNullable(slots.registry().receiverOf(task))
+        : Optional.empty();
   }
 
   MemorySource source() {

@@ -66,7 +66,7 @@ final class PoolClasses {
     Map<String, String> system = new HashMap<>(given.systemProperties());
     system.put(ProcessOrders.STARTING, "true");
     if (!usesSpring) {
-      return new PlainChild(classes, List.of(), List.of(), List.of())
+      return new PlainChild(classes, List.of(), List.of(), List.of(), Map.of())
           .orders(worker, maxBytes, system);
     }
     List<String> sources = new ArrayList<>(List.of(POOL_WORKER));

@@ -1,5 +1,10 @@
 package dev.warren.worker.plain;
 
+import dev.warren.wire.codec.QueueJson;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.HashMap;
+import dev.warren.ReferencedMethod;
+import dev.warren.process.StaticFields;
 import dev.warren.ContextCarrier;
 import dev.warren.PayloadCodec;
 import dev.warren.Warren;
@@ -294,11 +299,16 @@ public final class Worker implements AutoCloseable {
         broker.close();
         throw e;
       }
+      // Only a task that uses a queue from its arguments needs a client.
+      Map<String, Warren> client = new ConcurrentHashMap<>();
+      QueueJson.of(parts.registry.wire().mapper())
+          .openWith(() -> client.computeIfAbsent(uri, _ -> Warren.connect(uri, settings)));
       Worker worker =
           new Worker(
               () -> runtime.health().reasonNotReady() == null,
               () -> {
                 runtime.stop();
+                client.values().forEach(Warren::close);
                 broker.close();
               });
       try {
@@ -341,8 +351,19 @@ public final class Worker implements AutoCloseable {
               .filter(type -> PlainTasks.of(type).stream().anyMatch(this::runsInChild))
               .toList();
       return tasks.isEmpty()
-          ? new PlainChild(tasks, List.of(), List.of(), List.of())
-          : new PlainChild(tasks, classes(carriers), classes(interceptors), classes(codecs));
+          ? new PlainChild(tasks, List.of(), List.of(), List.of(), Map.of())
+          : new PlainChild(tasks, classes(carriers), classes(interceptors), classes(codecs), staticFields(tasks));
+    }
+
+    /** Reads what the program has set before it starts this worker. */
+    private static Map<String, String> staticFields(List<Class<?>> tasks) {
+      Map<String, String> digests = new HashMap<>();
+      for (Class<?> type : tasks) {
+        ReferencedMethod.tasksOf(type)
+            .forEach((name, target) -> digests.put(name, new StaticFields(target).digest()));
+      }
+      digests.values().removeIf(String::isEmpty);
+      return digests;
     }
 
     private boolean runsInChild(DeclaredTask task) {

@@ -203,7 +203,7 @@ record LibraryArchive(Path folder, List<Path> jars, List<String> classPath) {
             .withChild(ChildProperties.defaults().withJvmArgs(List.of("-Xmx512m")));
     int maxBytes = WarrenSettings.defaults().maxMessageBytes();
     ProcessOrders orders =
-        new PlainChild(List.of(), List.of(), List.of(), List.of())
+        new PlainChild(List.of(), List.of(), List.of(), List.of(), Map.of())
             .orders(worker, maxBytes, Map.of());
     try (ChildLauncher launcher =
         new ChildLauncher(

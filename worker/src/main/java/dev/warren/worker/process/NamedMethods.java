@@ -1,5 +1,6 @@
 package dev.warren.worker.process;
 
+import dev.warren.process.StaticFields;
 import dev.warren.Calls;
 import dev.warren.ReferencedMethod;
 import dev.warren.ReferencedMethod.Receiver;
@@ -53,12 +54,24 @@ public final class NamedMethods {
                 + " takes the lists of a batch; call it by a TaskRef, or by the interface of its single calls");
       }
       Calls.Declared api = task.api();
+      boolean hasObject = target.receiver() == Receiver.OBJECT;
+      List<String> state = hasObject ? state(target.owner()) : List.of();
       return new ReferencedMethod.Description(
           api == null
               ? new Calls.Declared(task.method(), reference(task, target.owner()), List.of(), null)
               : api,
           declared != null,
-          target.receiver() == Receiver.OBJECT ? notInChild(target) : null);
+          state,
+          hasObject ? notInChild(target, state) : null);
+    }
+
+    @Override
+    public Map<String, Target> tasksOf(Class<?> type) {
+      Map<String, Target> targets = new HashMap<>();
+      for (DeclaredTask task : PlainTasks.of(type)) {
+        task.names().forEach(name -> targets.put(name, new Target(type, task.method(), Receiver.OBJECT)));
+      }
+      return targets;
     }
   }
 
@@ -126,21 +139,23 @@ public final class NamedMethods {
         });
   }
 
-  /** Returns why a child's own object would not be like the caller's; null if it would. */
-  private static @Nullable String notInChild(Target target) {
-    Class<?> type = target.owner();
-    List<String> fields =
-        Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+  /** Returns the fields in which two objects of a class may differ. */
+  private static List<String> state(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
             .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
             .filter(field -> !Modifier.isStatic(field.getModifiers()))
             .filter(field -> field.getType() != Warren.class || !PlainChild.takesWarren(type))
             .filter(field -> !isConstant(field))
             .map(Field::getName)
             .toList();
-    if (fields.isEmpty() && PlainChild.canCreate(type)) {
+  }
+
+  /** Returns why a child's own object would not be like the caller's; null if it would. */
+  private static @Nullable String notInChild(Target target, List<String> fields) {
+    if (fields.isEmpty() && PlainChild.canCreate(target.owner())) {
       return null;
     }
-    return "%s refers to an object %s, and state does not travel to a child; make the method static, and pass what it needs as arguments, as in pool.apply(Images::shrink, file, width)"
+    return "%s refers to an object %s, and state does not travel to a child; pass what it needs as arguments of a static method, as in pool.apply(Images::shrink, file, width)"
         .formatted(
             target, fields.isEmpty() ? "that a child cannot create" : "with the fields " + fields);
   }
@@ -204,12 +219,19 @@ public final class NamedMethods {
     Map<Class<?>, Object> objects = new HashMap<>(); // the registry looks up one name at a time
     Function<Class<?>, Object> creation =
         type -> Objects.requireNonNullElseGet(existing.apply(type), () -> create(type, warren));
-    registry.whenUnknown(name -> {
+    registry.beforeFirstCall(name -> {
       try {
-        Target target = MethodFile.find(name, loader);
-        if (target != null) {
-          register(target, registry, type -> objects.computeIfAbsent(type, creation));
+        MethodFile.Entry entry = MethodFile.find(name, loader);
+        if (entry != null) {
+          Target target = entry.target();
+          StaticFields.noteInitialValues(target.owner());
+          if (entry.isReference()) {
+            register(target, registry, type -> objects.computeIfAbsent(type, creation));
+          }
+          StaticFields.requireValues(target, entry.staticFields());
         }
+      } catch (ConfigurationException e) {
+        registry.refuse(name, e);
       } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
         registry.refuse(
             name, new ConfigurationException("a child cannot run %s: %s".formatted(name, e), e));

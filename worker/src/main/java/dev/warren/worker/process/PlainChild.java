@@ -1,5 +1,7 @@
 package dev.warren.worker.process;
 
+import dev.warren.ReferencedMethod;
+import dev.warren.process.StaticFields;
 import dev.warren.ContextCarrier;
 import dev.warren.PayloadCodec;
 import dev.warren.Warren;
@@ -40,12 +42,15 @@ import org.jspecify.annotations.Nullable;
  * A child without Spring. Objects cannot travel to another JVM, so it creates its own from their
  * classes, each with the constructor that has no parameters, or only the {@link Warren} of its
  * parent.
+ *
+ * @param staticFields by the names of tasks, the {@link StaticFields#digest} of the parent
  */
 public record PlainChild(
     List<Class<?>> tasks,
     List<Class<?>> carriers,
     List<Class<?>> interceptors,
-    List<Class<?>> codecs) {
+    List<Class<?>> codecs,
+    Map<String, String> staticFields) {
 
   private static final String CARRIERS = "plain.carriers";
   private static final String INTERCEPTORS = "plain.interceptors";
@@ -57,6 +62,7 @@ public record PlainChild(
   private static final String STACK_AT = "plain.stack-at";
   private static final String RESULTS = "plain.results";
   private static final String RETRIES = "plain.default-retries";
+  private static final String STATIC_FIELDS = "plain.static-fields.";
   private static final String EXCEPTION = "plain.exception.";
 
   /** A variable, as name=value, that leads to the broker. */
@@ -118,6 +124,7 @@ public record PlainChild(
     all.put(STACK_AT, String.valueOf(worker.stackAt()));
     all.put(RETRIES, String.valueOf(worker.defaultRetries()));
     all.put(RESULTS, worker.celery().results().name());
+    staticFields.forEach((task, digest) -> all.put(STATIC_FIELDS + task, digest));
     worker.celery().exceptions().forEach((java, python) -> all.put(EXCEPTION + java, python));
     return new ProcessOrders(all, systemProperties, tasks.stream().map(Class::getName).toList());
   }
@@ -162,8 +169,21 @@ public record PlainChild(
         registry,
         CaptureLogs.valueOf(text(orders, LOGS)),
         Double.parseDouble(text(orders, STACK_AT)),
-        initializer::run,
+        () -> {
+          initializer.run();
+          objects.forEach(object -> compareStaticFields(object.getClass(), orders, registry));
+        },
         WarrenTelemetry.NONE);
+  }
+
+  private static void compareStaticFields(Class<?> type, ProcessOrders orders, TaskRegistry registry) {
+    ReferencedMethod.tasksOf(type).forEach((name, target) -> {
+      try {
+        StaticFields.requireValues(target, text(orders, STATIC_FIELDS + name));
+      } catch (ConfigurationException e) {
+        registry.refuse(name, e);
+      }
+    });
   }
 
   private static String text(ProcessOrders orders, String name) {
@@ -202,6 +222,7 @@ public record PlainChild(
   public static Object create(String name, @Nullable Warren warren) {
     try {
       Class<?> type = ChildMain.load(name);
+      StaticFields.noteInitialValues(type);
       boolean getsWarren = warren != null && takesWarren(type);
       Constructor<?> constructor =
           getsWarren ? type.getDeclaredConstructor(Warren.class) : type.getDeclaredConstructor();
