@@ -277,7 +277,8 @@ public final class ReferencedMethod {
   /** Returns whether an object of a worker can stand for a receiver that has no state. */
   public boolean runsAlikeOn(Object object) {
     Class<?> type = object.getClass();
-    return target.receiver() != Receiver.OBJECT || ownerOf(type, target.method().getDeclaringClass()) == target.owner();
+    return target.receiver() != Receiver.OBJECT
+        || ownerOf(type, target.method().getDeclaringClass()) == target.owner();
   }
 
   /** Returns the error for a {@link #receiver} that is not the one on which a worker would run. */

@@ -1,9 +1,9 @@
 package dev.warren;
 
-import java.time.temporal.ChronoUnit;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -456,7 +456,8 @@ public final class TaskCall<R> implements Callable<R> {
   public TaskCall<R> onFailure(TaskCall<?> followUp) {
     Options its = followUp.options;
     if (!followUp.callbacks.isEmpty()
-        || Stream.of(its.id, its.idempotencyKey, its.eta, its.countdown, its.expires, its.afterFailure)
+        || Stream.of(
+                its.id, its.idempotencyKey, its.eta, its.countdown, its.expires, its.afterFailure)
             .anyMatch(Objects::nonNull)) {
       throw new IllegalArgumentException(
           "the follow-up %s cannot have callbacks, an id, an earliest start, an expiry or a follow-up"

@@ -1,6 +1,5 @@
 package dev.warren.autoconfigure;
 
-import dev.warren.wire.codec.QueueJson;
 import dev.warren.CallInterceptor;
 import dev.warren.ContextCarrier;
 import dev.warren.Limits;
@@ -19,6 +18,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.QueueJson;
 import io.micrometer.observation.ObservationPredicate;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;

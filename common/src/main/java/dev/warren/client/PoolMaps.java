@@ -1,7 +1,5 @@
 package dev.warren.client;
 
-import dev.warren.client.submit.Snapshots;
-import java.util.ArrayList;
 import dev.warren.Callbacks;
 import dev.warren.ResultStream;
 import dev.warren.StreamOptions;
@@ -16,7 +14,9 @@ import dev.warren.client.submit.ItemStream;
 import dev.warren.client.submit.PoolContext;
 import dev.warren.client.submit.PoolLifecycle;
 import dev.warren.client.submit.PoolTasks;
+import dev.warren.client.submit.Snapshots;
 import dev.warren.concurrent.TaskWaits;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,9 @@ final class PoolMaps {
       boolean isAwaited) {
     tasks.admit(Objects.requireNonNull(task, "task"), null);
     Collection<? extends @Nullable Object> items =
-        input instanceof Collection<? extends @Nullable Object> all ? all : listed(task, star, input, isAwaited);
+        input instanceof Collection<? extends @Nullable Object> all
+            ? all
+            : listed(task, star, input, isAwaited);
     int size = items.size();
 
     MapResult<R> map =
@@ -88,7 +90,10 @@ final class PoolMaps {
   }
 
   private List<@Nullable Object> listed(
-      TaskRef<?> task, boolean star, Iterable<? extends @Nullable Object> items, boolean isAwaited) {
+      TaskRef<?> task,
+      boolean star,
+      Iterable<? extends @Nullable Object> items,
+      boolean isAwaited) {
     Snapshots snapshots = tasks.snapshots();
     List<@Nullable Object> list = new ArrayList<>();
     items.forEach(item -> list.add(isAwaited ? item : snapshots.ofItem(task, star, item)));

@@ -210,7 +210,10 @@ class QueuePool implements WorkerPool {
   }
 
   private <R> List<@Nullable R> awaitMap(
-      TaskRef<R> task, boolean star, Iterable<? extends @Nullable Object> items, @Nullable Integer chunkSize)
+      TaskRef<R> task,
+      boolean star,
+      Iterable<? extends @Nullable Object> items,
+      @Nullable Integer chunkSize)
       throws InterruptedException {
     PoolMaps.Started<R> map = begun(maps.map(task, star, items, chunkSize, Callbacks.none(), true));
     try {

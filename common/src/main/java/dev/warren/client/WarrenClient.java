@@ -1,6 +1,5 @@
 package dev.warren.client;
 
-import dev.warren.wire.codec.QueueJson;
 import dev.warren.BoundedQueue;
 import dev.warren.CallInterceptor;
 import dev.warren.JoinableQueue;
@@ -24,6 +23,7 @@ import dev.warren.queue.ItemQueues;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.QueueJson;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;

@@ -114,7 +114,8 @@ final class FieldAccesses {
     if (visited.add(name + descriptor)) {
       code.values().stream()
           .flatMap(type -> type.methods().stream())
-          .filter(one -> one.methodName().equalsString(name) && one.methodType().equalsString(descriptor))
+          .filter(one ->
+              one.methodName().equalsString(name) && one.methodType().equalsString(descriptor))
           .forEach(this::findReads);
     }
   }
@@ -159,13 +160,15 @@ final class FieldAccesses {
 
   private static List<Instruction> instructions(MethodModel method) {
     List<Instruction> all = new ArrayList<>();
-    method.code().ifPresent(body -> {
-      for (CodeElement element : body) {
-        if (element instanceof Instruction instruction) {
-          all.add(instruction);
-        }
-      }
-    });
+    method
+        .code()
+        .ifPresent(body -> {
+          for (CodeElement element : body) {
+            if (element instanceof Instruction instruction) {
+              all.add(instruction);
+            }
+          }
+        });
     return all;
   }
 }

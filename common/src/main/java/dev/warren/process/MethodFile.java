@@ -1,8 +1,6 @@
 package dev.warren.process;
 
 import dev.warren.ReferencedMethod;
-import java.util.HashMap;
-import java.util.List;
 import dev.warren.ReferencedMethod.Target;
 import dev.warren.WarrenException.ConfigurationException;
 import java.io.IOException;
@@ -12,6 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -103,7 +103,8 @@ public final class MethodFile {
       known.fields.requireUnchanged();
     } else {
       throw new ConfigurationException(
-          "two tasks are named '%s': %s and %s; rename one".formatted(task, known.target, target), null);
+          "two tasks are named '%s': %s and %s; rename one".formatted(task, known.target, target),
+          null);
     }
   }
 
@@ -120,7 +121,9 @@ public final class MethodFile {
     }
     StaticFields fields = new StaticFields(target);
     if (isReference || !fields.digest().isEmpty()) {
-      append(target, String.join("\t", task, target.toLine(), String.valueOf(isReference), fields.digest()));
+      append(
+          target,
+          String.join("\t", task, target.toLine(), String.valueOf(isReference), fields.digest()));
     }
     named.put(task, new Named(target, fields));
   }

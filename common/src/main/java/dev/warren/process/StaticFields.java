@@ -1,18 +1,18 @@
 package dev.warren.process;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Collection;
-import java.lang.reflect.Array;
 import dev.warren.ReferencedMethod.Target;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.wire.codec.ImmutableTypes;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * so it would silently compute without what its parent has set. Thread-safe.
  *
  * <ul>
- *   <li>The parent sends a hash of each value, once. The child refuses the method unless it has
- *       the same value, or had it before its own initializer and tasks changed it.
+ *   <li>The parent sends a hash of each value, once. The child refuses the method unless it has the
+ *       same value, or had it before its own initializer and tasks changed it.
  *   <li>The parent refuses a call if a value has changed since then.
  * </ul>
  */
@@ -45,7 +45,8 @@ public final class StaticFields {
         @Override
         protected Map<String, Long> computeValue(Class<?> type) {
           Map<String, Long> hashes = new HashMap<>();
-          variables(type).forEach(field -> hashes.put(key(field), new ValueHash(type).of(read(field))));
+          variables(type)
+              .forEach(field -> hashes.put(key(field), new ValueHash(type).of(read(field))));
           return hashes;
         }
       };
@@ -74,9 +75,12 @@ public final class StaticFields {
         }
         fields.add(field);
         hashes.add(hash);
-        boolean isUnset = isFinal ? isEmpty(value) : isDefault(field, value) && !accesses.isInitialized(field);
-        // Two objects that show only their class look alike, so a replaced one must match no child's.
-        boolean mayBeReplaced = isOpaque && accesses.isInitialized(field) && accesses.isAssigned(field);
+        boolean isUnset =
+            isFinal ? isEmpty(value) : isDefault(field, value) && !accesses.isInitialized(field);
+        // Two objects that show only their class look alike, so a replaced one must match no
+        // child's.
+        boolean mayBeReplaced =
+            isOpaque && accesses.isInitialized(field) && accesses.isAssigned(field);
         if (!isUnset) {
           sent.add(key(field) + "=" + (mayBeReplaced ? ~hash : hash));
         }
@@ -147,7 +151,8 @@ public final class StaticFields {
 
   /** Returns a class and its superclasses, without those of the JDK. */
   private static List<Class<?>> classes(Class<?> type) {
-    return Stream.<Class<?>>iterate(type, one -> one != null && !ValueHash.isJdk(one), Class::getSuperclass)
+    return Stream.<Class<?>>iterate(
+            type, one -> one != null && !ValueHash.isJdk(one), Class::getSuperclass)
         .toList();
   }
 
@@ -178,7 +183,8 @@ public final class StaticFields {
 
   private static boolean isDefault(Field field, @Nullable Object value) {
     Class<?> type = field.getType();
-    return value == null || (type.isPrimitive() && value.equals(Array.get(Array.newInstance(type, 1), 0)));
+    return value == null
+        || (type.isPrimitive() && value.equals(Array.get(Array.newInstance(type, 1), 0)));
   }
 
   private static boolean isEmpty(@Nullable Object value) {

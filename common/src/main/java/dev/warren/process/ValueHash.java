@@ -39,8 +39,16 @@ final class ValueHash {
   /** Besides the immutable scalars, these show their whole value in {@code toString}. */
   private static final List<Class<?>> TEXTS =
       List.of(
-          CharSequence.class, Number.class, AtomicBoolean.class, AtomicIntegerArray.class,
-          AtomicLongArray.class, BitSet.class, Charset.class, Class.class, Date.class, Pattern.class);
+          CharSequence.class,
+          Number.class,
+          AtomicBoolean.class,
+          AtomicIntegerArray.class,
+          AtomicLongArray.class,
+          BitSet.class,
+          Charset.class,
+          Class.class,
+          Date.class,
+          Pattern.class);
 
   private static final List<Class<?>> CONTAINERS =
       List.of(Collection.class, Map.class, Optional.class, AtomicReference.class);
@@ -100,7 +108,9 @@ final class ValueHash {
       // The order of a set or a map may differ between two JVMs.
       case Collection<?> all -> all.stream().mapToLong(part -> mix(1, of(part))).sum();
       case Map<?, ?> map ->
-          map.entrySet().stream().mapToLong(one -> mix(mix(2, of(one.getKey())), of(one.getValue()))).sum();
+          map.entrySet().stream()
+              .mapToLong(one -> mix(mix(2, of(one.getKey())), of(one.getValue())))
+              .sum();
       case Optional<?> one -> mix(3, of(one.orElse(null)));
       case AtomicReference<?> one -> mix(4, of(one.get()));
       case Object[] all -> inOrder(Arrays.asList(all));
@@ -123,7 +133,9 @@ final class ValueHash {
 
   private long ofFields(Object value) {
     long hash = ofText(value.getClass().getName());
-    for (Class<?> type = value.getClass(); type != null && hasFields(type); type = type.getSuperclass()) {
+    for (Class<?> type = value.getClass();
+        type != null && hasFields(type);
+        type = type.getSuperclass()) {
       for (Field field : type.getDeclaredFields()) {
         if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
           try {
@@ -141,7 +153,9 @@ final class ValueHash {
     return type.isRecord()
         || (!type.isHidden()
             && !isJdk(type)
-            && Objects.equals(type.getProtectionDomain().getCodeSource(), program.getProtectionDomain().getCodeSource()));
+            && Objects.equals(
+                type.getProtectionDomain().getCodeSource(),
+                program.getProtectionDomain().getCodeSource()));
   }
 
   private static boolean isText(Class<?> type) {

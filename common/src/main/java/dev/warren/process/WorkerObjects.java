@@ -11,8 +11,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The objects on which workers run tasks, as far as this JVM knows them. Only the name of a method
- * reference travels, so a reference to another object with state would silently run on the worker's.
- * Thread-safe.
+ * reference travels, so a reference to another object with state would silently run on the
+ * worker's. Thread-safe.
  */
 @NullMarked
 public final class WorkerObjects {

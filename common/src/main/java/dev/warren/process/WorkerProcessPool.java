@@ -94,7 +94,9 @@ public final class WorkerProcessPool implements OwnProcesses {
       Listener listener) {
     this.settings = settings;
     this.methods =
-        new MethodFile(Path.of(System.getProperty("java.io.tmpdir")), settings.taskClasses(), _ -> {}).deletedOnExit();
+        new MethodFile(
+                Path.of(System.getProperty("java.io.tmpdir")), settings.taskClasses(), _ -> {})
+            .deletedOnExit();
     this.orders = methods.in(orders);
     this.unfinished = unfinished;
     this.listener = listener;

@@ -1,7 +1,5 @@
 package dev.warren.queue;
 
-import tools.jackson.databind.json.JsonMapper;
-import dev.warren.wire.codec.QueueJson;
 import dev.warren.BoundedQueue;
 import dev.warren.JoinableQueue;
 import dev.warren.QueueSettings;
@@ -13,6 +11,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.PackedValues;
+import dev.warren.wire.codec.QueueJson;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -25,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One handle of a queue that needs no broker: turns its items into bytes, and back. */
 final class LocalQueue<T> implements JoinableQueue<T>, QueueJson.Addressable {

@@ -1,9 +1,7 @@
 package dev.warren.queue;
 
-import dev.warren.JoinableQueue;
-import tools.jackson.databind.json.JsonMapper;
-import dev.warren.wire.codec.QueueJson;
 import dev.warren.BoundedQueue;
+import dev.warren.JoinableQueue;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.QueueClosedException;
 import dev.warren.WarrenException.QueueFullException;
@@ -15,6 +13,7 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.time.Deadline;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.CheckedValue;
+import dev.warren.wire.codec.QueueJson;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One end of a queue on RabbitMQ: puts by {@link PendingPut}, takes by an {@link ItemConsumer}. */
 public class RabbitQueue<T> implements BoundedQueue<T>, QueueJson.Addressable {
@@ -63,7 +63,8 @@ public class RabbitQueue<T> implements BoundedQueue<T>, QueueJson.Addressable {
 
   @Override
   public QueueJson.Address address() {
-    return new QueueJson.Address(queue.name(), queue.settings(), this instanceof JoinableQueue<?>, false);
+    return new QueueJson.Address(
+        queue.name(), queue.settings(), this instanceof JoinableQueue<?>, false);
   }
 
   @Override

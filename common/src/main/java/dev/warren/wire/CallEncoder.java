@@ -1,6 +1,5 @@
 package dev.warren.wire;
 
-import java.util.Objects;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

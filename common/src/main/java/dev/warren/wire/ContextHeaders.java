@@ -1,13 +1,13 @@
 package dev.warren.wire;
 
 import dev.warren.wire.celery.CustomHeaders;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

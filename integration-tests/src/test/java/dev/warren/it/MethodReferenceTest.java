@@ -4,11 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.worker.plain.Worker;
-import dev.warren.worker.Isolation;
-import dev.warren.ProcessPoolSettings;
 import dev.warren.BoundedQueue;
-import java.util.HashMap;
+import dev.warren.ProcessPoolSettings;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
@@ -17,11 +14,14 @@ import dev.warren.WorkerPool;
 import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.process.JvmCommand;
+import dev.warren.worker.Isolation;
 import dev.warren.worker.Task;
+import dev.warren.worker.plain.Worker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -264,7 +264,9 @@ class MethodReferenceTest {
     Prices.roll(2);
     WorkerPool pool =
         warren.pool(
-            ProcessPoolSettings.of(1).running(Prices.class).initializedBy(TaskRef.of(Prices::charge), 10L));
+            ProcessPoolSettings.of(1)
+                .running(Prices.class)
+                .initializedBy(TaskRef.of(Prices::charge), 10L));
     Worker.builder(warren).register(new Prices()).queue("isolated").start();
     TaskRef<Boolean> open = TaskRef.of("open", Boolean.class);
 
@@ -273,7 +275,8 @@ class MethodReferenceTest {
     assertThatThrownBy(() -> pool.apply(Prices::scaled)).hasMessageContaining("field OPTIONS");
     assertThatThrownBy(() -> pool.apply(Prices::rolled)).hasMessageContaining("field dice");
     assertThatThrownBy(() -> pool.apply(open)).hasMessageContaining("field isOpen");
-    assertThatThrownBy(() -> warren.pool("isolated").apply(open)).hasMessageContaining("field isOpen");
+    assertThatThrownBy(() -> warren.pool("isolated").apply(open))
+        .hasMessageContaining("field isOpen");
     assertThat(pool.apply(Prices::untouched)).as("with the initializer's fee").isEqualTo(14);
     assertThat(pool.apply(Prices::untouched)).as("with the child's own cache").isEqualTo(15);
 

@@ -3,30 +3,30 @@ package dev.warren.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.BiFunction;
-import java.util.Set;
-import java.util.Collections;
-import dev.warren.worker.TaskContext;
-import dev.warren.worker.BatchContext;
-import dev.warren.StoredMap;
-import dev.warren.TaskCall;
 import dev.warren.AsyncResult;
+import dev.warren.StoredMap;
 import dev.warren.StoredTasks;
+import dev.warren.TaskCall;
 import dev.warren.TaskRef;
 import dev.warren.WorkerPool;
 import dev.warren.worker.Batch;
+import dev.warren.worker.BatchContext;
 import dev.warren.worker.Task;
+import dev.warren.worker.TaskContext;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single calls of a batched task, in the kit. */
 @Timeout(120)
@@ -173,7 +173,8 @@ class BatchProbeTest {
     List<AsyncResult<Object>> calls =
         range(0, 2).stream()
             .map(TaskRef.of("slow", Object.class)::with)
-            .map(call -> pool.applyAsync(isSoft ? call.softTimeLimit(limit) : call.timeLimit(limit)))
+            .map(
+                call -> pool.applyAsync(isSoft ? call.softTimeLimit(limit) : call.timeLimit(limit)))
             .toList();
 
     probe.drain();
@@ -185,7 +186,8 @@ class BatchProbeTest {
 
   @Test
   void aTimeLimitFailsAllItemsOfAStoredChunksBatchAndRepeatsNone() {
-    TaskCall<Object> call = TaskRef.of("endless", Object.class).with().timeLimit(Duration.ofMillis(300));
+    TaskCall<Object> call =
+        TaskRef.of("endless", Object.class).with().timeLimit(Duration.ofMillis(300));
     StoredMap<Object> map = tasks.map(call, range(0, 3), 3);
 
     probe.drain();

@@ -175,7 +175,9 @@ record CallCheck(UUID id, TaskCall<?> call, Instant now) {
 
   private void debounce(JsonNode debounce) {
     that(
-        call.eta() == null && call.countdown() == null && !call.storedOptions().containsKey("unique"),
+        call.eta() == null
+            && call.countdown() == null
+            && !call.storedOptions().containsKey("unique"),
         "debounce",
         "excludes unique, countdown and notBefore");
     text("debounce key", debounce.path("key"));

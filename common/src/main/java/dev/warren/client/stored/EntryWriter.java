@@ -1,13 +1,12 @@
 package dev.warren.client.stored;
 
-import dev.warren.process.WorkerObjects;
-import java.time.Instant;
 import dev.warren.Schedules;
 import dev.warren.Signal;
 import dev.warren.StoredMap;
 import dev.warren.TaskCall;
 import dev.warren.Workflows;
 import dev.warren.client.submit.Messages;
+import dev.warren.process.WorkerObjects;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.SharedValues;
@@ -19,6 +18,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
 import dev.warren.wire.step.PlanFormat;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

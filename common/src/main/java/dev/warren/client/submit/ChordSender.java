@@ -1,10 +1,7 @@
 package dev.warren.client.submit;
 
-import dev.warren.wire.celery.Canvas;
-import dev.warren.wire.TaskMessage;
-import dev.warren.Chain;
-import java.time.Duration;
 import dev.warren.Callbacks;
+import dev.warren.Chain;
 import dev.warren.Chord;
 import dev.warren.TaskCall;
 import dev.warren.WarrenException;
@@ -19,7 +16,10 @@ import dev.warren.logging.ErrorText;
 import dev.warren.rabbit.reply.ChordReplies;
 import dev.warren.wire.ChordMessage;
 import dev.warren.wire.TaskIds;
+import dev.warren.wire.TaskMessage;
+import dev.warren.wire.celery.Canvas;
 import dev.warren.wire.celery.Signature;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -177,7 +177,9 @@ public final class ChordSender<R> {
         });
     try {
       tasks.submit(
-          part, tasks.encode(Messages.of(id, call, tasks.clock()).replyingTo(replies), call.queue()), true);
+          part,
+          tasks.encode(Messages.of(id, call, tasks.clock()).replyingTo(replies), call.queue()),
+          true);
       tasks.needProcesses(parts.size(), handle);
     } catch (WarrenException e) {
       part.fail(e);
@@ -195,7 +197,8 @@ public final class ChordSender<R> {
    * this client.
    */
   private <T> PendingResult<T> handle(String id, TaskCall<T> call) {
-    return tasks.handle(Messages.of(id, call, tasks.clock()), call.task().resultType(), Callbacks.none());
+    return tasks.handle(
+        Messages.of(id, call, tasks.clock()), call.task().resultType(), Callbacks.none());
   }
 
   private void sendCallback() throws InterruptedException {
@@ -219,16 +222,26 @@ public final class ChordSender<R> {
   private TaskMessage withCallback(Instant until) {
     Signature signature =
         new Signature(
-            callback.task().name(), Messages.args(callback), Messages.kwargs(callback), Map.of(), null, false);
+            callback.task().name(),
+            Messages.args(callback),
+            Messages.kwargs(callback),
+            Map.of(),
+            null,
+            false);
     ChordMessage message = new ChordMessage(signature, replies, parts, until);
     return Messages.withOptions(message.write(handle.id()), callback, tasks.clock());
   }
 
-  /** As above, with the callback as the next step, so that its countdown begins with the results. */
+  /**
+   * As above, with the callback as the next step, so that its countdown begins with the results.
+   */
   private TaskMessage beforeCallback(Instant until) {
     Signature step =
         Messages.following(
-            handle.id(), new Chain.Link(callback, true), tasks.target(callback.queue()), tasks.replyQueue());
+            handle.id(),
+            new Chain.Link(callback, true),
+            tasks.target(callback.queue()),
+            tasks.replyQueue());
     return new ChordMessage(null, replies, parts, until, null, null)
         .write(handle.id())
         .in(Canvas.chain(List.of(step)).withErrbacks(Messages.errbacks(callback)));

@@ -1,6 +1,5 @@
 package dev.warren.client.submit;
 
-import java.util.function.UnaryOperator;
 import dev.warren.ResultStream;
 import dev.warren.StreamOptions;
 import dev.warren.TaskRef;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +49,8 @@ public final class ItemStream<R> implements ResultStream<R> {
       boolean isOrdered) {
     this.input = input;
     Snapshots snapshots = tasks.snapshots();
-    this.copy = input instanceof Collection<?> ? item -> item : item -> snapshots.ofItem(task, false, item);
+    this.copy =
+        input instanceof Collection<?> ? item -> item : item -> snapshots.ofItem(task, false, item);
     this.chunkSize = options.chunkSize();
     this.results =
         new StreamResults<>(

@@ -1,10 +1,9 @@
 package dev.warren.client.submit;
 
-import java.time.Instant;
-import dev.warren.wire.CallClock;
 import dev.warren.Chain;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
+import dev.warren.wire.CallClock;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.celery.CustomHeaders;
 import dev.warren.wire.celery.Signature;
@@ -13,6 +12,7 @@ import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
 import dev.warren.wire.codec.Timestamps;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,8 @@ public final class Messages {
 
   /** Returns the message of a call whose countdown begins now. */
   public static TaskMessage of(String id, TaskCall<?> call, CallClock clock) {
-    return withOptions(TaskMessage.of(id, call.task().name(), args(call), kwargs(call)), call, clock);
+    return withOptions(
+        TaskMessage.of(id, call.task().name(), args(call), kwargs(call)), call, clock);
   }
 
   /** Returns the positional arguments of a call, as they are to be written. */
@@ -60,7 +61,8 @@ public final class Messages {
   /** Returns the keyword arguments of a call, as they are to be written. */
   public static Map<String, @Nullable Object> kwargs(TaskCall<?> call) {
     Map<String, @Nullable Object> written = new LinkedHashMap<>(call.kwargs());
-    written.replaceAll((name, value) -> value instanceof Snapshots.Written copy ? copy.json() : CheckedValue.of(value, null));
+    written.replaceAll((name, value) ->
+        value instanceof Snapshots.Written copy ? copy.json() : CheckedValue.of(value, null));
     return written;
   }
 
@@ -68,7 +70,10 @@ public final class Messages {
   static TaskMessage withOptions(TaskMessage message, TaskCall<?> call, CallClock clock) {
     requireDirect(call);
     TaskMessage task =
-        timed(call.headers().isEmpty() ? message : message.withHeaders(headers(call)), call, clock.eta(call));
+        timed(
+            call.headers().isEmpty() ? message : message.withHeaders(headers(call)),
+            call,
+            clock.eta(call));
     return call.followUp() == null ? task : task.in(task.canvas().withErrbacks(errbacks(call)));
   }
 

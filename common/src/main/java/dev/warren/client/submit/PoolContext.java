@@ -1,6 +1,5 @@
 package dev.warren.client.submit;
 
-import java.util.List;
 import dev.warren.WarrenException.PoolClosedException;
 import dev.warren.WarrenSettings;
 import dev.warren.client.result.CallbackRunner;
@@ -14,6 +13,7 @@ import dev.warren.process.TaskPort;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 

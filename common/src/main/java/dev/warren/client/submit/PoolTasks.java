@@ -1,7 +1,5 @@
 package dev.warren.client.submit;
 
-import dev.warren.process.WorkerObjects;
-import dev.warren.wire.CallClock;
 import dev.warren.Callbacks;
 import dev.warren.ReferencedMethod;
 import dev.warren.TaskCall;
@@ -15,9 +13,11 @@ import dev.warren.event.SentEvents;
 import dev.warren.logging.ErrorText;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.TaskPort;
+import dev.warren.process.WorkerObjects;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.CallClock;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;

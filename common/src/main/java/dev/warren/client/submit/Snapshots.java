@@ -59,7 +59,8 @@ public final class Snapshots {
   /** Copies the arguments of a call and of its follow-up. */
   <R> TaskCall<R> of(TaskCall<R> call) {
     Map<String, @Nullable Object> kwargs = new LinkedHashMap<>(call.kwargs());
-    kwargs.replaceAll((name, value) -> needsJson(value) ? write(CheckedValue.of(value, null)) : cloned(value));
+    kwargs.replaceAll(
+        (name, value) -> needsJson(value) ? write(CheckedValue.of(value, null)) : cloned(value));
     TaskCall<R> copy = call.withArguments(arguments(call.task(), call.args()), kwargs);
     TaskCall<?> followUp = call.followUp();
     return followUp == null ? copy : copy.onFailure(of(followUp));

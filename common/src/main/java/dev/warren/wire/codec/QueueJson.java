@@ -29,7 +29,8 @@ public final class QueueJson extends SimpleModule {
   private static final String MARK = "__warren_queue__";
 
   /** What a receiver needs to open the same queue. */
-  public record Address(String name, QueueSettings settings, boolean isJoinable, boolean isInMemory) {}
+  public record Address(
+      String name, QueueSettings settings, boolean isJoinable, boolean isInMemory) {}
 
   /** A handle that can travel. */
   public interface Addressable {
@@ -103,11 +104,13 @@ public final class QueueJson extends SimpleModule {
     public JoinableQueue<?> deserialize(JsonParser parser, DeserializationContext context) {
       JsonNode json = context.readTree(parser).path(MARK);
       if (type == null || !json.path("name").isString() || !json.path("settings").isObject()) {
-        throw new ValueReader.Explained(parser, "a queue must be what warren.queue(name, …) has returned");
+        throw new ValueReader.Explained(
+            parser, "a queue must be what warren.queue(name, …) has returned");
       }
       Address address = context.readTreeAsValue(json, Address.class);
       if (type.hasRawClass(JoinableQueue.class) && !address.isJoinable()) {
-        throw new ValueReader.Explained(parser, "its caller must open it with warren.joinableQueue(name, …)");
+        throw new ValueReader.Explained(
+            parser, "its caller must open it with warren.joinableQueue(name, …)");
       }
       return received.handle(address, type.containedTypeOrUnknown(0), mapper.get());
     }

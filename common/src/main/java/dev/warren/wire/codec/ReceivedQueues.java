@@ -113,7 +113,8 @@ final class ReceivedQueues {
       queue.close();
       throw new ConfigurationException(
           "the queue '%s' is %s, which this process cannot reach; open it with the Warren that makes the call"
-              .formatted(address.name(), address.isInMemory() ? "in its caller's memory" : "on RabbitMQ"),
+              .formatted(
+                  address.name(), address.isInMemory() ? "in its caller's memory" : "on RabbitMQ"),
           null);
     }
     return queue;
@@ -145,7 +146,8 @@ final class ReceivedQueues {
           case "mapper" -> mapper;
           case "name", "toString" -> key.address.name();
           case "hashCode" -> key.address.hashCode();
-          case "equals" -> arguments[0] instanceof Addressable other && other.address().equals(key.address);
+          case "equals" ->
+              arguments[0] instanceof Addressable other && other.address().equals(key.address);
           // The view has to keep this handle reachable.
           case "asBlockingQueue" -> InvocationHandler.invokeDefault(proxy, method, arguments);
           case "close" -> {

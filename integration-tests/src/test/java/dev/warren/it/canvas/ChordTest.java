@@ -3,11 +3,9 @@ package dev.warren.it.canvas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.warren.worker.plain.Worker;
-import dev.warren.worker.Task;
-import dev.warren.BoundedQueue;
 import com.rabbitmq.client.GetResponse;
 import dev.warren.AsyncResult;
+import dev.warren.BoundedQueue;
 import dev.warren.Chord;
 import dev.warren.Group;
 import dev.warren.TaskCall;
@@ -23,6 +21,8 @@ import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.worker.Task;
+import dev.warren.worker.plain.Worker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -185,7 +185,8 @@ class ChordTest {
 
     assertThat(pool.applyAsync(Chord.of(Group.of(ADD.with(1, 2)), later)).get(Deadline.TASK))
         .containsExactly(3);
-    assertThatThrownBy(() -> pool.applyAsync(Chord.of(Group.of(FAIL.with("x")), later)).get(Deadline.TASK))
+    assertThatThrownBy(
+            () -> pool.applyAsync(Chord.of(Group.of(FAIL.with("x")), later)).get(Deadline.TASK))
         .hasMessageContainingAll("ChordError", "no luck with x");
     assertThat(journal.begun()).containsExactly("callback");
   }
@@ -206,7 +207,8 @@ class ChordTest {
     TaskCall<Void> call = TaskCall.of(producer::produce, items);
     WorkerPool plainPool = warren.pool(queue + ".plain");
 
-    try (Worker plain = Worker.builder(uri).register(producer).queue(plainPool.queueName()).start()) {
+    try (Worker plain =
+        Worker.builder(uri).register(producer).queue(plainPool.queueName()).start()) {
       plainPool.applyAsync(Group.of(call, call)).get(Deadline.TASK);
       assertThat(items.isFull()).isTrue();
       assertThat(items.take()).isEqualTo("item");

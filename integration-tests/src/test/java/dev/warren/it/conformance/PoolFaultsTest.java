@@ -309,20 +309,21 @@ class PoolFaultsTest {
 
   private Iterable<Integer> stuckUntil(CountDownLatch latch) {
     return new AbstractList<Integer>() {
-      @Override
-      public int size() {
-        return 1;
-      }
+          @Override
+          public int size() {
+            return 1;
+          }
 
-      @Override
-      public Integer get(int index) {
-        begun.countDown();
-        while (latch.getCount() > 0) {
-          LockSupport.parkNanos(10_000_000);
-          Thread.interrupted();
+          @Override
+          public Integer get(int index) {
+            begun.countDown();
+            while (latch.getCount() > 0) {
+              LockSupport.parkNanos(10_000_000);
+              Thread.interrupted();
+            }
+            return index;
+          }
         }
-        return index;
-      }
-    }::iterator;
+        ::iterator;
   }
 }

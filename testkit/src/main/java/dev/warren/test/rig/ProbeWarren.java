@@ -35,8 +35,7 @@ final class ProbeWarren implements Warren {
     this.rig = rig;
     this.client = rig.client;
     this.recorder = recorder;
-    client.intercept(
-        call -> isMapping.get() ? interceptors.apply(call) : call);
+    client.intercept(call -> isMapping.get() ? interceptors.apply(call) : call);
     this.stored = around.apply(new ProbeTasks(rig, this));
   }
 

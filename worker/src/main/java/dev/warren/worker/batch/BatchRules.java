@@ -16,7 +16,8 @@ import tools.jackson.databind.JsonNode;
  * @param keys the names of the parameters that all calls of a batch share, by their places
  */
 @NullMarked
-public record BatchRules(int size, Duration maxWait, int maxBytes, boolean halveOnFailure, Map<Integer, String> keys) {
+public record BatchRules(
+    int size, Duration maxWait, int maxBytes, boolean halveOnFailure, Map<Integer, String> keys) {
   /** Each call of a batch holds a delivery and a thread. */
   public static final int LARGEST = 500;
 

@@ -1,9 +1,5 @@
 package dev.warren.worker.chunk;
 
-import dev.warren.worker.step.Unwinding;
-import java.util.function.IntFunction;
-import java.util.TreeMap;
-import java.util.Map;
 import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
@@ -11,14 +7,18 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.outcome.ChunkOutcome;
 import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.step.Unwinding;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 

@@ -71,7 +71,9 @@ final class DeclaredBatch {
     if (task.api() != null) {
       requireFit(method, task.api().method(), registry.argumentTypes(task.name()));
     }
-    task.names().forEach(name -> registry.makeBatch(name, batch.size(), wait, batch.maxBytes(), batch.halveOnFailure()));
+    task.names()
+        .forEach(name ->
+            registry.makeBatch(name, batch.size(), wait, batch.maxBytes(), batch.halveOnFailure()));
   }
 
   private static void requireFit(Method method, Method single, List<JavaType> arguments) {

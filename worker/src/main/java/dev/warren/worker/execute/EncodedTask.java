@@ -1,6 +1,5 @@
 package dev.warren.worker.execute;
 
-import dev.warren.wire.celery.Signature;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.WarrenException.EncodingException;
 import dev.warren.wire.CallEncoder;
@@ -9,6 +8,7 @@ import dev.warren.wire.Payloads;
 import dev.warren.wire.SecretPlaces;
 import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.celery.Signature;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;

@@ -1,12 +1,12 @@
 package dev.warren.worker.execute;
 
-import dev.warren.worker.outcome.Failure;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.LogLine;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.chunk.ChunkRun;
+import dev.warren.worker.outcome.Failure;
 import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.outcome.RetryPolicy;
 import dev.warren.worker.step.StepLine;
@@ -99,7 +99,9 @@ public final class IsolationRouter implements TaskExecutor {
       Outcome.Failed timeout = new Outcome.Failed(new Failure(ended.error()));
       chunk.failBatch(
           task,
-          used -> timeout.retried(rules.retries(), new TimeoutException(), RetryBudget.withUsed(task, used)));
+          used ->
+              timeout.retried(
+                  rules.retries(), new TimeoutException(), RetryBudget.withUsed(task, used)));
     }
     if (!(outcome instanceof Outcome.Failed failed && failed.hasTimeLimitError())) {
       return outcome;

@@ -1,6 +1,5 @@
 package dev.warren.worker.execute;
 
-import dev.warren.process.WorkerObjects;
 import dev.warren.Chain;
 import dev.warren.Group;
 import dev.warren.Progress;
@@ -10,6 +9,7 @@ import dev.warren.TaskStream;
 import dev.warren.TaskValue;
 import dev.warren.client.submit.Messages;
 import dev.warren.concurrent.DeferredInterrupts;
+import dev.warren.process.WorkerObjects;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.TaskIds;

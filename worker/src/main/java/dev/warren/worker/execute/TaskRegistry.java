@@ -1,9 +1,8 @@
 package dev.warren.worker.execute;
 
-import dev.warren.process.WorkerObjects;
-import dev.warren.worker.batch.BatchMessage;
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.process.WorkerObjects;
 import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
@@ -21,6 +20,7 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.CeleryProperties;
 import dev.warren.worker.TaskInterceptor;
+import dev.warren.worker.batch.BatchMessage;
 import dev.warren.worker.batch.BatchRules;
 import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.outcome.PythonNames;
@@ -175,7 +175,9 @@ public final class TaskRegistry {
     return method == null ? null : method.receiver();
   }
 
-  /** Sets what may register or refuse a task when it is first met. Only a pool's process has that. */
+  /**
+   * Sets what may register or refuse a task when it is first met. Only a pool's process has that.
+   */
   public void beforeFirstCall(Consumer<String> lookup) {
     beforeFirstCall = lookup;
   }
@@ -218,9 +220,11 @@ public final class TaskRegistry {
   }
 
   /** Lets a registered method run many calls at once. */
-  public void makeBatch(String name, int size, Duration maxWait, int maxBytes, boolean halveOnFailure) {
+  public void makeBatch(
+      String name, int size, Duration maxWait, int maxBytes, boolean halveOnFailure) {
     TaskMethod method = Objects.requireNonNull(methods.get(name));
-    batches.put(name, new BatchRules(size, maxWait, maxBytes, halveOnFailure, method.keyParameters()));
+    batches.put(
+        name, new BatchRules(size, maxWait, maxBytes, halveOnFailure, method.keyParameters()));
     handlers.put(name, BatchTask.innermost(method));
   }
 

@@ -66,7 +66,11 @@ final class LocalPool implements OwnProcesses {
             .retryingByDefault(properties.defaultRetries());
     PoolClasses classes = new PoolClasses(settings.taskClasses(), source.client().isInSpring());
     classes.register(registry);
-    this.methods = new MethodFile(Path.of(source.childSocket()).resolveSibling(""), settings.taskClasses(), target -> NamedMethods.register(target, registry, type -> type));
+    this.methods =
+        new MethodFile(
+            Path.of(source.childSocket()).resolveSibling(""),
+            settings.taskClasses(),
+            target -> NamedMethods.register(target, registry, type -> type));
     ProcessOrders orders =
         methods
             .in(classes.orders(given, properties, wire.maxMessageBytes()))

@@ -1,6 +1,5 @@
 package dev.warren.worker.local;
 
-import java.util.Optional;
 import dev.warren.concurrent.Threads;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.time.Deadline;
@@ -17,6 +16,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,12 +1,8 @@
 package dev.warren.worker.plain;
 
-import dev.warren.wire.codec.QueueJson;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.HashMap;
-import dev.warren.ReferencedMethod;
-import dev.warren.process.StaticFields;
 import dev.warren.ContextCarrier;
 import dev.warren.PayloadCodec;
+import dev.warren.ReferencedMethod;
 import dev.warren.Warren;
 import dev.warren.WarrenException.AccessRefusedException;
 import dev.warren.WarrenException.ConfigurationException;
@@ -16,10 +12,12 @@ import dev.warren.concurrent.Threads;
 import dev.warren.logging.DefaultLogging;
 import dev.warren.process.LocalWorkers;
 import dev.warren.process.ProcessOrders;
+import dev.warren.process.StaticFields;
 import dev.warren.rabbit.Broker;
 import dev.warren.rabbit.connection.BrokerUris;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.QueueJson;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.Rehearsal;
 import dev.warren.worker.Schedule;
@@ -43,10 +41,12 @@ import dev.warren.worker.process.ProcessExecutor;
 import dev.warren.worker.runtime.WorkerRuntime;
 import dev.warren.worker.telemetry.WorkerTelemetry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -352,7 +352,12 @@ public final class Worker implements AutoCloseable {
               .toList();
       return tasks.isEmpty()
           ? new PlainChild(tasks, List.of(), List.of(), List.of(), Map.of())
-          : new PlainChild(tasks, classes(carriers), classes(interceptors), classes(codecs), staticFields(tasks));
+          : new PlainChild(
+              tasks,
+              classes(carriers),
+              classes(interceptors),
+              classes(codecs),
+              staticFields(tasks));
     }
 
     /** Reads what the program has set before it starts this worker. */

@@ -124,7 +124,10 @@ final class Child extends ChildProcess {
     Frames socket = frames;
     try {
       if (socket != null) {
-        socket.limitTo(task.type() == Type.BATCH ? Math.max(mostBytes, TaskFrames.MAX_BATCH_BYTES) : mostBytes);
+        socket.limitTo(
+            task.type() == Type.BATCH
+                ? Math.max(mostBytes, TaskFrames.MAX_BATCH_BYTES)
+                : mostBytes);
         socket.writeInterruptibly(task);
         Frame end = awaitDone(socket, running);
         if (running.decide()) {

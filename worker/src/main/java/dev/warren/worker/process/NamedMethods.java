@@ -1,6 +1,5 @@
 package dev.warren.worker.process;
 
-import dev.warren.process.StaticFields;
 import dev.warren.Calls;
 import dev.warren.ReferencedMethod;
 import dev.warren.ReferencedMethod.Receiver;
@@ -9,6 +8,7 @@ import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.process.MethodFile;
+import dev.warren.process.StaticFields;
 import dev.warren.worker.Batch;
 import dev.warren.worker.declare.DeclaredTask;
 import dev.warren.worker.declare.PlainTasks;
@@ -69,7 +69,8 @@ public final class NamedMethods {
     public Map<String, Target> tasksOf(Class<?> type) {
       Map<String, Target> targets = new HashMap<>();
       for (DeclaredTask task : PlainTasks.of(type)) {
-        task.names().forEach(name -> targets.put(name, new Target(type, task.method(), Receiver.OBJECT)));
+        task.names()
+            .forEach(name -> targets.put(name, new Target(type, task.method(), Receiver.OBJECT)));
       }
       return targets;
     }
@@ -142,12 +143,12 @@ public final class NamedMethods {
   /** Returns the fields in which two objects of a class may differ. */
   private static List<String> state(Class<?> type) {
     return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-            .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
-            .filter(field -> !Modifier.isStatic(field.getModifiers()))
-            .filter(field -> field.getType() != Warren.class || !PlainChild.takesWarren(type))
-            .filter(field -> !isConstant(field))
-            .map(Field::getName)
-            .toList();
+        .flatMap(owner -> Arrays.stream(owner.getDeclaredFields()))
+        .filter(field -> !Modifier.isStatic(field.getModifiers()))
+        .filter(field -> field.getType() != Warren.class || !PlainChild.takesWarren(type))
+        .filter(field -> !isConstant(field))
+        .map(Field::getName)
+        .toList();
   }
 
   /** Returns why a child's own object would not be like the caller's; null if it would. */

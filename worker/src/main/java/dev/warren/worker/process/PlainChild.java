@@ -1,15 +1,15 @@
 package dev.warren.worker.process;
 
-import dev.warren.ReferencedMethod;
-import dev.warren.process.StaticFields;
 import dev.warren.ContextCarrier;
 import dev.warren.PayloadCodec;
+import dev.warren.ReferencedMethod;
 import dev.warren.Warren;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenSettings;
 import dev.warren.client.LocalWarren;
 import dev.warren.process.JvmCommand;
 import dev.warren.process.ProcessOrders;
+import dev.warren.process.StaticFields;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.CaptureLogs;
@@ -176,14 +176,16 @@ public record PlainChild(
         WarrenTelemetry.NONE);
   }
 
-  private static void compareStaticFields(Class<?> type, ProcessOrders orders, TaskRegistry registry) {
-    ReferencedMethod.tasksOf(type).forEach((name, target) -> {
-      try {
-        StaticFields.requireValues(target, text(orders, STATIC_FIELDS + name));
-      } catch (ConfigurationException e) {
-        registry.refuse(name, e);
-      }
-    });
+  private static void compareStaticFields(
+      Class<?> type, ProcessOrders orders, TaskRegistry registry) {
+    ReferencedMethod.tasksOf(type)
+        .forEach((name, target) -> {
+          try {
+            StaticFields.requireValues(target, text(orders, STATIC_FIELDS + name));
+          } catch (ConfigurationException e) {
+            registry.refuse(name, e);
+          }
+        });
   }
 
   private static String text(ProcessOrders orders, String name) {

@@ -1,7 +1,7 @@
 package dev.warren.worker.slot;
 
-import dev.warren.wire.ContextHeaders;
 import dev.warren.time.Deadline;
+import dev.warren.wire.ContextHeaders;
 import dev.warren.wire.TaskMessage;
 import dev.warren.worker.Isolation;
 import dev.warren.worker.batch.BatchRules;

@@ -19,17 +19,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import tools.jackson.core.type.TypeReference;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.type.TypeReference;
 
 /** A call runs with the arguments and on the object that it had when it was submitted. */
 @NullMarked
@@ -176,7 +176,9 @@ class SubmittedArgumentsTest {
             List.<ThrowingCallable>of(
                 () -> pool.apply(reduced::gross, 100L),
                 () -> pool.map(reduced::gross, List.of(100L)),
-                () -> pool.apply(Chain.of(SHOW.with(List.of())).thenOnly(TaskCall.of(reduced::gross, 1L))),
+                () ->
+                    pool.apply(
+                        Chain.of(SHOW.with(List.of())).thenOnly(TaskCall.of(reduced::gross, 1L))),
                 () -> warren.pool("later").applyAsync(new Vat(0)::gross, 100L),
                 () -> warren.pool("words").apply(new French()::greet)))
         .allSatisfy(call ->

@@ -26,7 +26,8 @@ class BatchesTest {
   void aCancelFreesABatchThatWaitsForSlots() throws Exception {
     TaskMessage task = TaskMessage.of("id", "heavy", List.of(), Map.of());
     TaskRegistry registry = mock();
-    when(registry.batchRules("heavy")).thenReturn(new BatchRules(1, Duration.ZERO, 100, false, Map.of()));
+    when(registry.batchRules("heavy"))
+        .thenReturn(new BatchRules(1, Duration.ZERO, 100, false, Map.of()));
     when(registry.slotsOf(task)).thenReturn(2);
     TaskExecutor executor = mock();
     SlotThreads slots = new SlotThreads(2, false);
@@ -58,7 +59,8 @@ class BatchesTest {
   void aCallWhoseClaimHasGoneStaleInItsBatchDoesNotRun() throws Exception {
     TaskMessage task = TaskMessage.of("id", "many", List.of(), Map.of());
     TaskRegistry registry = mock();
-    when(registry.batchRules("many")).thenReturn(new BatchRules(1, Duration.ZERO, 100, false, Map.of()));
+    when(registry.batchRules("many"))
+        .thenReturn(new BatchRules(1, Duration.ZERO, 100, false, Map.of()));
     when(registry.slotsOf(task)).thenReturn(1);
     TaskExecutor executor = mock();
     SlotThreads slots = new SlotThreads(1, false);
