@@ -5,7 +5,6 @@ import dev.warren.JoinableQueue;
 import dev.warren.Warren;
 import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.WarrenException.QueueClosedException;
-import dev.warren.concurrent.Threads;
 import dev.warren.wire.codec.QueueJson.Address;
 import dev.warren.wire.codec.QueueJson.Addressable;
 import java.lang.ref.Cleaner;
@@ -51,7 +50,7 @@ final class ReceivedQueues {
 
   /** Its thread starts with the first queue that is opened. */
   private static final class Cleanup {
-    static final Cleaner CLEANER = Cleaner.create(Threads.named("warren-queue-cleaner"));
+    static final Cleaner CLEANER = Cleaner.create();
   }
 
   private final Map<Key, Opened> opened = new HashMap<>(); // guarded by this
