@@ -18,6 +18,7 @@ import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.transport.Transport;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.QueueJson;
 import io.micrometer.observation.ObservationPredicate;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -136,7 +137,14 @@ public class WarrenAutoConfiguration {
       ListableBeanFactory beans) {
     WireFormat wire = new WireFormat(settings.maxMessageBytes(), modules.orderedStream().toList());
     PayloadCodecs.addTo(wire.payloads(), payloads, beans);
+    QueueJson.of(wire.mapper()).openWith(() -> beans.getBean(Warren.class));
     return wire;
+  }
+
+  @Bean
+  @Lazy(false)
+  SingletonReceivers warrenSingletonReceivers(ConfigurableListableBeanFactory beans) {
+    return new SingletonReceivers(beans);
   }
 
   @Bean

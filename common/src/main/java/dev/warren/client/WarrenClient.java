@@ -23,6 +23,7 @@ import dev.warren.queue.ItemQueues;
 import dev.warren.rabbit.connection.Topology;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.QueueJson;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ public abstract class WarrenClient extends PoolContext implements Warren {
       ItemQueues queues) {
     super(settings, wire, telemetry, events);
     this.queues = queues;
+    QueueJson.of(wire.mapper()).openWith(() -> this);
   }
 
   /** Returns a pool with its own processes, on a new queue. */

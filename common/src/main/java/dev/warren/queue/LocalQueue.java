@@ -11,6 +11,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.Decoded;
 import dev.warren.wire.codec.PackedValues;
+import dev.warren.wire.codec.QueueJson;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -23,9 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One handle of a queue that needs no broker: turns its items into bytes, and back. */
-final class LocalQueue<T> implements JoinableQueue<T> {
+final class LocalQueue<T> implements JoinableQueue<T>, QueueJson.Addressable {
   private final ItemQueue queue;
   private final ItemPort port;
   private final ItemPort.End end;
@@ -51,6 +53,16 @@ final class LocalQueue<T> implements JoinableQueue<T> {
     this.wire = wire;
     this.isJoinable = isJoinable;
     this.whenClosed = whenClosed;
+  }
+
+  @Override
+  public QueueJson.Address address() {
+    return new QueueJson.Address(queue.name(), queue.settings(), isJoinable, true);
+  }
+
+  @Override
+  public JsonMapper mapper() {
+    return wire.mapper();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.warren.queue;
 
 import dev.warren.BoundedQueue;
+import dev.warren.JoinableQueue;
 import dev.warren.WarrenException.BrokerUnavailableException;
 import dev.warren.WarrenException.QueueClosedException;
 import dev.warren.WarrenException.QueueFullException;
@@ -12,6 +13,7 @@ import dev.warren.rabbit.connection.Topology;
 import dev.warren.time.Deadline;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.CheckedValue;
+import dev.warren.wire.codec.QueueJson;
 import dev.warren.wire.codec.WireMessage;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,9 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One end of a queue on RabbitMQ: puts by {@link PendingPut}, takes by an {@link ItemConsumer}. */
-public class RabbitQueue<T> implements BoundedQueue<T> {
+public class RabbitQueue<T> implements BoundedQueue<T>, QueueJson.Addressable {
 
   private final Broker broker;
   private final WireFormat wire;
@@ -56,6 +59,17 @@ public class RabbitQueue<T> implements BoundedQueue<T> {
     if (queue.settings().expiry() != null) {
       keepFromExpiring(queue.settings().expiry());
     }
+  }
+
+  @Override
+  public QueueJson.Address address() {
+    return new QueueJson.Address(
+        queue.name(), queue.settings(), this instanceof JoinableQueue<?>, false);
+  }
+
+  @Override
+  public JsonMapper mapper() {
+    return wire.mapper();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.warren.StoredMap;
 import dev.warren.TaskCall;
 import dev.warren.Workflows;
 import dev.warren.client.submit.Messages;
+import dev.warren.process.WorkerObjects;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.SharedValues;
@@ -17,6 +18,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
 import dev.warren.wire.step.PlanFormat;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,18 +48,26 @@ public final class EntryWriter {
             || call.idempotencyKey() != null
             || (call.storedOptions().get("unique") instanceof Map<?, ?> unique
                 && !unique.containsKey("key"));
-    return write(id(call), call, traceParent, isCompared);
+    return write(id(call), submitted(call), traceParent, isCompared);
+  }
+
+  /** Starts the countdown of a call, because its entry may wait long for an engine. */
+  private TaskCall<?> submitted(TaskCall<?> call) {
+    Instant eta = wire.clock().eta(call);
+    return eta == null ? call : call.notBefore(eta);
   }
 
   /**
    * Returns the task, the queue and the options of a map, as the REST API takes those of a call.
    */
-  Map<String, Object> head(UUID id, TaskCall<?> call, @Nullable String traceParent) {
+  Map<String, Object> head(UUID id, TaskCall<?> given, @Nullable String traceParent) {
+    WorkerObjects.requireReceiver(given.task());
+    TaskCall<?> call = submitted(given);
     String queue = queue(call, defaultQueue);
     TaskMessage bare = TaskMessage.of(id.toString(), call.task().name(), List.of(), Map.of());
     Map<String, Object> head =
         format.call(
-            Messages.timed(bare, wire.clock().counted(call)).withHeaders(Messages.headers(call)),
+            Messages.timed(bare, call, call.eta()).withHeaders(Messages.headers(call)),
             queue,
             options(id, call, queue));
     if (traceParent != null) {
@@ -134,6 +144,9 @@ public final class EntryWriter {
     }
 
     Map<String, Object> options = storedOptions(call);
+    if (call.countdown() != null) { // the engine starts it when the call has its turn
+      options.put("countdown", IntakeFormat.seconds(call.countdown()));
+    }
     TaskCall<?> followUp = call.followUp();
     if (followUp != null) {
       options.put(
@@ -177,6 +190,7 @@ public final class EntryWriter {
 
   private TaskMessage message(
       UUID id, TaskCall<?> call, @Nullable String traceParent, boolean isCompared) {
+    WorkerObjects.requireReceiver(call.task());
     Map<String, @Nullable Object> headers = Messages.headers(call);
     if (traceParent != null) {
       headers.putIfAbsent(TraceHeaders.PARENT, traceParent);
@@ -198,7 +212,7 @@ public final class EntryWriter {
                 isCarrier || call.kwargs().containsKey(StoredMap.AWAITED)
                     ? call.kwargs()
                     : Map.of());
-    return Messages.timed(encoded, wire.clock().counted(call)).withHeaders(headers);
+    return Messages.timed(encoded, call, call.eta()).withHeaders(headers);
   }
 
   private static UUID id(TaskCall<?> call) {

@@ -13,6 +13,7 @@ import dev.warren.process.TaskPort;
 import dev.warren.rabbit.Broker;
 import dev.warren.telemetry.WarrenTelemetry;
 import dev.warren.wire.WireFormat;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,11 @@ public abstract class PoolContext {
 
   /** Returns the way to a queue; null if that is the {@link #broker}. */
   public abstract @Nullable TaskPort portTo(String queue);
+
+  /** Returns the objects on which the workers of this client run a task of a queue. */
+  public List<Object> receivers(String queue, String task) {
+    return List.of();
+  }
 
   /** Returns the broker of a client that has one. */
   public Broker broker() {

@@ -13,9 +13,11 @@ import dev.warren.event.SentEvents;
 import dev.warren.logging.ErrorText;
 import dev.warren.process.OwnProcesses;
 import dev.warren.process.TaskPort;
+import dev.warren.process.WorkerObjects;
 import dev.warren.process.WorkerProcessPool;
 import dev.warren.rabbit.TaskSender;
 import dev.warren.telemetry.WarrenTelemetry;
+import dev.warren.wire.CallClock;
 import dev.warren.wire.CallEncoder;
 import dev.warren.wire.TaskIds;
 import dev.warren.wire.TaskMessage;
@@ -105,6 +107,16 @@ public final class PoolTasks {
     }
   }
 
+  /** Returns the time at which calls are made. */
+  public CallClock clock() {
+    return warren.wire().clock();
+  }
+
+  /** Returns what copies the arguments that are sent in the background. */
+  public Snapshots snapshots() {
+    return new Snapshots(warren.wire());
+  }
+
   /** Returns the id for a new task. */
   public String newId() {
     return port == null ? TaskIds.next() : TaskIds.nextLocal();
@@ -138,10 +150,14 @@ public final class PoolTasks {
    */
   public void admit(TaskRef<?> task, @Nullable String otherQueue) {
     ReferencedMethod method = task.method();
-    if (method != null && owned != null && target(otherQueue).equals(queue)) {
-      owned.name(task.name(), method.forChildren());
-    } else {
+    String target = target(otherQueue);
+    if (owned == null || !target.equals(queue)) {
       ReferencedMethod.requireRegistered(task);
+      WorkerObjects.requireReceiver(task, () -> warren.receivers(target, task.name()));
+    } else if (method == null) {
+      owned.methods().addDeclared(task.name());
+    } else {
+      owned.methods().add(task.name(), method.forChildren());
     }
   }
 

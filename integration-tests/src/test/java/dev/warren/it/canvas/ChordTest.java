@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.GetResponse;
 import dev.warren.AsyncResult;
+import dev.warren.BoundedQueue;
 import dev.warren.Chord;
 import dev.warren.Group;
 import dev.warren.TaskCall;
@@ -20,6 +21,8 @@ import dev.warren.it.kit.EmbeddedWorker;
 import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.WorkerProcess;
+import dev.warren.worker.Task;
+import dev.warren.worker.plain.Worker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -174,6 +177,43 @@ class ChordTest {
         .hasMessageContaining("number 1")
         .hasMessageContaining("no luck with x");
     assertThat(journal.begun()).isEmpty();
+  }
+
+  @Test
+  void aCallbackWithACountdownGetsTheResultsOrTheirFailure() throws Exception {
+    TaskCall<List<Integer>> later = callback(0).countdown(Duration.ofMillis(100));
+
+    assertThat(pool.applyAsync(Chord.of(Group.of(ADD.with(1, 2)), later)).get(Deadline.TASK))
+        .containsExactly(3);
+    assertThatThrownBy(
+            () -> pool.applyAsync(Chord.of(Group.of(FAIL.with("x")), later)).get(Deadline.TASK))
+        .hasMessageContainingAll("ChordError", "no luck with x");
+    assertThat(journal.begun()).containsExactly("callback");
+  }
+
+  /** A task whose worker has no Spring, and so no client of its own. */
+  static class Producer {
+    @Task
+    public void produce(BoundedQueue<String> items) throws InterruptedException {
+      items.put("item");
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // the worker only has to run
+  void theTasksOfAGroupShareAQueueThatTheyGetAsAnArgument() throws Exception {
+    Producer producer = new Producer();
+    BoundedQueue<String> items = warren.queue(queue + ".items", 2, String.class);
+    TaskCall<Void> call = TaskCall.of(producer::produce, items);
+    WorkerPool plainPool = warren.pool(queue + ".plain");
+
+    try (Worker plain =
+        Worker.builder(uri).register(producer).queue(plainPool.queueName()).start()) {
+      plainPool.applyAsync(Group.of(call, call)).get(Deadline.TASK);
+      assertThat(items.isFull()).isTrue();
+      assertThat(items.take()).isEqualTo("item");
+    }
+    items.delete();
   }
 
   @Test

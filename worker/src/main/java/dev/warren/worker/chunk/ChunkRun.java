@@ -7,14 +7,18 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.WireFormat;
 import dev.warren.worker.outcome.ChunkOutcome;
 import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.step.Unwinding;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -110,6 +114,40 @@ public final class ChunkRun {
   public synchronized boolean hasFinishedItems() {
     read();
     return !finished.isEmpty();
+  }
+
+  /**
+   * Lets all items of a stored chunk's running batch share its failure, after {@link #end}. The
+   * chunk reports it for the first one, and the others find it in their checkpoint. Blocks for the
+   * store.
+   *
+   * @param failure returns the outcome of an item that has used so many retries
+   */
+  public void failBatch(TaskMessage chunk, IntFunction<Outcome> failure) {
+    int first;
+    int end;
+    synchronized (this) {
+      first = finished.size();
+      end = begun;
+    }
+    if (end - first < 2) {
+      return;
+    }
+    try {
+      ChunkCheckpoint checkpoint = new ChunkCheckpoint(chunk);
+      Map<Integer, Outcome> others = new TreeMap<>();
+      for (int i = first + 1; i < end; i++) {
+        if (!checkpoint.has(i)) {
+          others.put(i, failure.apply(checkpoint.retries(i)));
+        }
+      }
+      checkpoint.save(others, List.of());
+    } catch (Unwinding superseded) {
+      return; // StepRun decides the outcome
+    }
+    synchronized (this) {
+      begun = first + 1;
+    }
   }
 
   /**

@@ -9,7 +9,7 @@ import dev.warren.TaskStream;
 import dev.warren.TaskValue;
 import dev.warren.client.submit.Messages;
 import dev.warren.concurrent.DeferredInterrupts;
-import dev.warren.wire.CallClock;
+import dev.warren.process.WorkerObjects;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ItemPlace;
 import dev.warren.wire.TaskIds;
@@ -70,7 +70,6 @@ public final class RunningTask implements StepHost {
 
   private final TaskMessage task;
   private volatile int committedItem = -1; // written by the thread that calls the method
-  private volatile CallClock clock = new CallClock(); // set before the task runs
 
   private final @Nullable Instant deadline;
   private final Consumer<Progress> reports;
@@ -356,17 +355,9 @@ public final class RunningTask implements StepHost {
         List.of(new Signature(Signature.CHORD, List.of(), parts, Map.of(), "chord", false)));
   }
 
-  /** Sets the time from which the countdown of a replacement counts. */
-  void callsAt(CallClock time) {
-    clock = time;
-  }
-
   private Signature following(Chain.Link link) {
-    return Messages.following(
-        null,
-        new Chain.Link(clock.counted(link.call()), link.takesResult()),
-        link.call().queue(),
-        null);
+    WorkerObjects.requireReceiver(link.call().task());
+    return Messages.following(null, link, link.call().queue(), null);
   }
 
   private ReplacedException replacedBy(List<Signature> steps) {

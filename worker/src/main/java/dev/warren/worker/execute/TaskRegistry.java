@@ -2,7 +2,7 @@ package dev.warren.worker.execute;
 
 import dev.warren.ContextCarrier;
 import dev.warren.WarrenException.ConfigurationException;
-import dev.warren.wire.CallClock;
+import dev.warren.process.WorkerObjects;
 import dev.warren.wire.ChunkItems;
 import dev.warren.wire.ChunkMessage;
 import dev.warren.wire.ChunkReport;
@@ -20,6 +20,7 @@ import dev.warren.wire.step.PlanFormat;
 import dev.warren.wire.step.Ticket;
 import dev.warren.worker.CeleryProperties;
 import dev.warren.worker.TaskInterceptor;
+import dev.warren.worker.batch.BatchMessage;
 import dev.warren.worker.batch.BatchRules;
 import dev.warren.worker.outcome.Outcome;
 import dev.warren.worker.outcome.PythonNames;
@@ -87,7 +88,8 @@ public final class TaskRegistry {
   private final BuildId build = new BuildId();
   private final Set<String> onceNames = new HashSet<>();
   private final List<TaskInterceptor> around = new ArrayList<>(); // the innermost first
-  private volatile @Nullable Consumer<String> whenUnknown;
+  private final Set<String> lookedUp = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Consumer<String> beforeFirstCall;
   private volatile DeclaredSchedules schedules = DeclaredSchedules.NONE;
 
   /** Creates a registry with the tasks that every Celery worker knows. */
@@ -149,6 +151,7 @@ public final class TaskRegistry {
       throw new ConfigurationException(
           "two tasks are named '%s': %s and %s; rename one".formatted(name, other, task), null);
     }
+    WorkerObjects.add(method.receiver());
     TaskHandler handler = task;
     for (TaskInterceptor interceptor : around) {
       handler = new InterceptedTask(interceptor, handler);
@@ -166,14 +169,22 @@ public final class TaskRegistry {
     return method != null && method.isOf(owner);
   }
 
-  /** Sets what may register a task when its name is first met. Only a pool's process has that. */
-  public void whenUnknown(Consumer<String> lookup) {
-    whenUnknown = lookup;
+  /** Returns the object on which a task runs; null if there is no such task. */
+  public @Nullable Object receiverOf(String name) {
+    TaskMethod method = methods.get(name);
+    return method == null ? null : method.receiver();
+  }
+
+  /**
+   * Sets what may register or refuse a task when it is first met. Only a pool's process has that.
+   */
+  public void beforeFirstCall(Consumer<String> lookup) {
+    beforeFirstCall = lookup;
   }
 
   /** Returns whether there is a task, or a pool may name one. */
   public boolean expectsTasks() {
-    return !methods.isEmpty() || whenUnknown != null;
+    return !methods.isEmpty() || beforeFirstCall != null;
   }
 
   /** Lets each call of a name fail, because its method cannot be registered. */
@@ -186,11 +197,14 @@ public final class TaskRegistry {
   }
 
   private void lookUp(String name) {
-    Consumer<String> lookup = whenUnknown;
-    if (lookup != null && !handlers.containsKey(name)) {
+    Consumer<String> lookup = beforeFirstCall;
+    if (lookup != null && !lookedUp.contains(name)) {
       synchronized (this) {
-        if (!handlers.containsKey(name)) {
+        if (!lookedUp.contains(name)) {
           lookup.accept(name);
+          if (handlers.containsKey(name)) {
+            lookedUp.add(name);
+          }
         }
       }
     }
@@ -206,9 +220,11 @@ public final class TaskRegistry {
   }
 
   /** Lets a registered method run many calls at once. */
-  public void makeBatch(String name, int size, Duration maxWait, int maxBytes) {
+  public void makeBatch(
+      String name, int size, Duration maxWait, int maxBytes, boolean halveOnFailure) {
     TaskMethod method = Objects.requireNonNull(methods.get(name));
-    batches.put(name, new BatchRules(size, maxWait, maxBytes, method.keyParameters()));
+    batches.put(
+        name, new BatchRules(size, maxWait, maxBytes, halveOnFailure, method.keyParameters()));
     handlers.put(name, BatchTask.innermost(method));
   }
 
@@ -220,6 +236,17 @@ public final class TaskRegistry {
   /** How the calls of a task are gathered; null if each runs by itself. */
   public @Nullable BatchRules batchRules(String name) {
     return batches.get(name);
+  }
+
+  /** Returns the calls that share the failure of a batch; null if it is none, or is halved. */
+  @Nullable List<TaskMessage> callsThatFailWith(TaskMessage task) {
+    return failsAsAWhole(task.task()) ? BatchMessage.callsIn(task.args()) : null;
+  }
+
+  /** Returns whether a task has batches that are not halved when they fail. */
+  boolean failsAsAWhole(String name) {
+    BatchRules its = batches.get(name);
+    return its != null && !its.halveOnFailure();
   }
 
   public void takesSlots(String name, int count) {
@@ -533,7 +560,7 @@ public final class TaskRegistry {
         .formatted(
             name,
             names(),
-            whenUnknown != null && methods.isEmpty()
+            beforeFirstCall != null && methods.isEmpty()
                 ? "; name its class: warren.pool(4, MyTasks.class)"
                 : "");
   }
@@ -581,10 +608,5 @@ public final class TaskRegistry {
         .map(TaskRules::quota)
         .filter(Objects::nonNull)
         .forEach(quota -> quota.follow(time));
-  }
-
-  /** The time at which tasks make calls. */
-  CallClock clock() {
-    return wire.clock();
   }
 }

@@ -179,7 +179,6 @@ public final class ThreadExecutor implements TaskExecutor {
             () -> limits.hard() != null,
             revoked);
     RunningTask context = new RunningTask(task, controls.reports(), watch);
-    context.callsAt(registry.clock());
     context.logsItemsIn(items);
     CurrentTask.set(context);
     try {
@@ -243,6 +242,15 @@ public final class ThreadExecutor implements TaskExecutor {
       Outcome ended = ended(task, thrown, limits, () -> isRevoked);
       if (!(ended instanceof Outcome.Failed failed)) {
         return ended;
+      }
+      List<TaskMessage> calls = isRevoked ? null : registry.callsThatFailWith(task);
+      if (calls != null) {
+        return new Outcome.Batch(
+            calls.stream()
+                .map(call ->
+                    snoozedOrRetried(
+                        failed.hasTimeLimitError() ? failed : failure(call, thrown), thrown, call))
+                .toList());
       }
       Outcome decided = steps != null && !failed.hasTimeLimitError() ? steps.outcome(failed) : null;
       boolean hasAdvanced = context.hasFinishedItems() || (steps != null && steps.hasAdvanced());
