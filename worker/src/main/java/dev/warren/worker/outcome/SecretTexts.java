@@ -1,6 +1,7 @@
 package dev.warren.worker.outcome;
 
 import dev.warren.wire.codec.Secrets;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -16,8 +17,11 @@ import tools.jackson.databind.JsonNode;
  */
 public final class SecretTexts {
 
-  /** A shorter text occurs by chance, and its gaps in known words would give it away. */
-  private static final int SHORTEST = 4;
+  /**
+   * A shorter secret counts only where it is not a part of a longer word or number. There it occurs
+   * by chance, and its gaps in known words would give it away.
+   */
+  private static final int MIN_LENGTH_IN_WORDS = 4;
 
   /** Of arguments, and again of steps. Bounds the time that one line of a log takes. */
   private static final int MOST = 1_000;
@@ -75,7 +79,7 @@ public final class SecretTexts {
     if (value.isContainer()) {
       value.forEach(part -> collect(part, found));
     } else if ((value.isString() || value.isNumber())
-        && value.asString().length() >= SHORTEST
+        && !value.asString().isBlank()
         && found.size() < MOST) {
       found.add(value.asString());
     }
@@ -96,14 +100,76 @@ public final class SecretTexts {
   }
 
   private boolean areQuotedIn(String text) {
-    return texts.stream().anyMatch(text::contains);
+    return !hideIn(text).equals(text);
   }
 
   public String hideIn(String text) {
+    List<String> secrets = texts;
     String hidden = text;
-    for (String secret : texts) {
-      hidden = hidden.replace(secret, Secrets.HIDDEN);
+    int shortOnes = 0;
+    for (String secret : secrets) {
+      if (secret.length() >= MIN_LENGTH_IN_WORDS) {
+        hidden = hidden.replace(secret, Secrets.HIDDEN);
+      } else {
+        shortOnes++;
+      }
     }
-    return hidden;
+    return shortOnes == 0
+        ? hidden
+        : hideShort(hidden, secrets.subList(secrets.size() - shortOnes, secrets.size()));
+  }
+
+  /** Hides each run of short secrets that neither begins nor ends within a word or a number. */
+  private static String hideShort(String text, List<String> secrets) {
+    Set<String> all = new HashSet<>(secrets);
+    StringBuilder hidden = new StringBuilder(text.length());
+    int at = 0;
+    while (at < text.length()) {
+      int end = at;
+      if (text.startsWith(Secrets.HIDDEN, at)) {
+        end += Secrets.HIDDEN.length();
+      } else if (isBoundary(text, at)) {
+        end = endOfRun(text, at, all);
+      }
+      if (end > at) {
+        hidden.append(Secrets.HIDDEN);
+        at = end;
+      } else {
+        hidden.append(text.charAt(at++));
+      }
+    }
+    return hidden.toString();
+  }
+
+  /** Returns the last boundary that secrets reach from an index; that index if they reach none. */
+  private static int endOfRun(String text, int start, Set<String> secrets) {
+    BitSet reached = new BitSet(); // relative to the start
+    reached.set(0);
+    int end = start;
+    for (int i = 0; i >= 0; i = reached.nextSetBit(i + 1)) {
+      int from = start + i;
+      end = isBoundary(text, from) ? from : end;
+      for (int to = from + 1; to < from + MIN_LENGTH_IN_WORDS && to <= text.length(); to++) {
+        if (secrets.contains(text.substring(from, to))) {
+          reached.set(to - start);
+        }
+      }
+    }
+    return end;
+  }
+
+  /** Scripts without spaces, such as Chinese, have no cased letters, and a boundary everywhere. */
+  private static boolean isBoundary(String text, int index) {
+    if (index == 0 || index == text.length()) {
+      return true;
+    }
+    char before = text.charAt(index - 1);
+    char after = text.charAt(index);
+    return !(Character.isDigit(before) && Character.isDigit(after))
+        && !(isCased(before) && isCased(after));
+  }
+
+  private static boolean isCased(char letter) {
+    return Character.isLowerCase(letter) || Character.isUpperCase(letter);
   }
 }
