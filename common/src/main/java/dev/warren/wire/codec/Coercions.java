@@ -69,6 +69,7 @@ final class Coercions extends ValueDeserializerModifier {
             LocalDate.class,
             its -> its.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail))
         .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+        .addModule(new SimpleModule("warren-times").setDeserializerModifier(new ExactTimes()))
         .addModule(new SimpleModule("warren-coercions").setDeserializerModifier(new Coercions()));
   }
 
@@ -97,7 +98,7 @@ final class Coercions extends ValueDeserializerModifier {
   }
 
   /** An application's own reader decides itself what a number means. */
-  private static boolean isJacksons(ValueDeserializer<?> reader) {
+  static boolean isJacksons(ValueDeserializer<?> reader) {
     return reader instanceof DelegatingDeserializer outer
         ? isJacksons(outer.getDelegatee())
         : reader.getClass().getName().startsWith("tools.jackson.");

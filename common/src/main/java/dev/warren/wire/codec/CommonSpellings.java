@@ -64,7 +64,8 @@ public final class CommonSpellings extends SimpleModule {
     public ValueDeserializer<?> modifyDeserializer(
         DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> reader) {
       return bean.getBeanClass() == BigInteger.class // NumberReading has wrapped its reader
-              || (WHOLE.contains(bean.getBeanClass()) && ClassUtil.isJacksonStdImpl(reader))
+              || (WHOLE.contains(bean.getBeanClass())
+                  && ClassUtil.isJacksonStdImpl(NumberReading.unchecked(reader)))
           ? new WholeNumber(reader)
           : reader;
     }

@@ -24,7 +24,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -187,5 +189,71 @@ class CommonSpellingsTest {
   void aNumberThatAnIntWouldChangeIsRefused(String number) {
     assertThatThrownBy(() -> Json.forTrees().readValue(number, int.class))
         .isInstanceOf(JacksonException.class);
+  }
+
+  record Formatted(
+      @JsonFormat(pattern = "dd.MM.yyyy") LocalDate day,
+      @JsonFormat(pattern = "dd.MM.yyyy") Date date) {}
+
+  record Keyed(Map<Byte, Integer> bytes, Map<Date, Integer> dates) {}
+
+  private static Object read(String json, Class<?> type) {
+    JsonMapper mapper = Json.forTrees();
+    return ValueReader.read(mapper.readerFor(type), mapper.readTree(json.replace('\'', '"')));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          java.time.LocalDate     | '2030-03-14'          | '2030-03-14T23:00:00.000Z'
+          java.time.LocalDate     | '2030-03-14'          | '2030-03-14T23:00:00'
+          java.time.LocalDate     | '2030-03-14'          | '2030-03-14 23:00:00'
+          java.time.LocalDateTime | '2030-03-14T23:00'    | '2030-03-14T23:00:00Z'
+          java.time.LocalDateTime | '2030-03-14 23:00:00' | '2030-03-14 23:00:00Z'
+          java.time.LocalTime     | '23:00'               | '2030-03-14T23:00:00'
+          java.util.Date          | '2032-02-29'          | '2030-02-30'
+          java.util.Date          | '2030-02-01T23:59:00Z' | '2030-02-01T25:61:00Z'
+          java.util.Date          | '2030-02-01T01:00:00.123000Z' | '2030-02-01T01:00:00.123456Z'
+          java.util.Date          | 'Thu, 28 Feb 2030 01:00:00 GMT' | 'Sat, 30 Feb 2030 01:00:00 GMT'
+          java.util.Calendar      | '2030-02-28'          | '2030-02-30'
+          java.sql.Date           | '2030-02-28'          | '2030-02-30'
+          java.sql.Time           | '23:59:00'            | '25:61:00'
+          java.sql.Timestamp      | '2030-02-28T01:00:00.123456Z' | '2030-02-30T01:00:00Z'
+          byte                    | -128                  | 200
+          java.lang.Byte          | 127.0                 | 200.0
+          java.lang.Byte          | '-5'                  | '200'
+          byte[]                  | [-1, 127]             | [1, 200]
+          short                   | 32767                 | 40000
+          short[]                 | [32767]               | [40000]
+          char                    | 'a'                   | 'ab'
+          char                    | 65                    | 70000
+          float                   | 16777216              | 16777217
+          float                   | 0.1234567890123       | 1e-60
+          float[]                 | [0.1, 0, -0.0]        | [16777217]
+          double                  | 123456789012345670000 | 9007199254740993
+          double                  | 0e5                   | 1e-400
+          double[]                | [1, 'NaN', '2']       | [9007199254740993]
+          double[]                | []                    | [1e400]
+          java.util.concurrent.atomic.AtomicInteger | 5   | 3000000000
+          ~Formatted | {'day': '29.02.2032'}              | {'day': '30.02.2030'}
+          ~Formatted | {'date': '29.02.2032'}             | {'date': '30.02.2030'}
+          ~Keyed     | {'bytes': {'-1': 1}}               | {'bytes': {'200': 1}}
+          ~Keyed     | {'dates': {'2030-02-28': 1}}       | {'dates': {'2030-02-30': 1}}
+          """)
+  void aConversionThatLosesInformationIsRefused(String name, String exact, String lossy)
+      throws ClassNotFoundException {
+    Class<?> type = ClassUtils.forName(name.replace("~", getClass().getName() + "$"), null);
+
+    assertThat(read(exact, type)).isNotNull();
+    assertThatThrownBy(() -> read(lossy, type)).isInstanceOf(ValueReader.MisfitException.class);
+  }
+
+  @Test
+  void aTimestampKeepsItsMicroseconds() {
+    assertThat(read("'2030-02-28T01:00:00.123456Z'", Timestamp.class))
+        .isEqualTo(Timestamp.from(Instant.parse("2030-02-28T01:00:00.123456Z")));
   }
 }
