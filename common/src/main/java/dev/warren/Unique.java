@@ -66,7 +66,10 @@ public final class Unique {
     return new Unique(Objects.requireNonNull(key, "key"), null, null);
   }
 
-  /** Calls with equal arguments are duplicates until the first has finished. */
+  /**
+   * Calls whose arguments would arrive equal are duplicates until the first has finished. Subtypes
+   * and zones count; the order of a set or a map does not.
+   */
   public static Unique byArguments() {
     return new Unique(null, null, null);
   }

@@ -1,5 +1,6 @@
 package dev.warren.wire;
 
+import dev.warren.PayloadCodec;
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.Signal;
 import dev.warren.WarrenException.EncodingException;
@@ -9,6 +10,7 @@ import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.TypedJson;
+import dev.warren.wire.codec.ValueIdentity;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -115,6 +117,11 @@ public final class ArrivalCipher {
     if (!Secrets.isIdentical(compared, value)) { // repeats are found by the fingerprint
       String headers = "/" + Envelope.MARK + "/0/headers";
       envelope.withObject(headers).setAll(seal(compared, key).withObject(headers));
+      if (!ValueIdentity.isMissingIn(value)) {
+        JsonNode fingerprint =
+            seal(ValueIdentity.of(value), key).at(headers).path(PayloadCodec.FINGERPRINT);
+        envelope.withObject(headers).set(ValueIdentity.HEADER, fingerprint);
+      }
     }
     return envelope;
   }

@@ -136,9 +136,9 @@ public final class Payloads {
     if (value == null || codecs.isEmpty()) {
       return value;
     }
-    if (value instanceof ComparedValue(Object own, Object copy)) {
+    if (value instanceof ComparedValue(Object own, var copy, var identity)) {
       return new ComparedValue(
-          Objects.requireNonNull(encode(own, owner)), Objects.requireNonNull(encode(copy, owner)));
+          Objects.requireNonNull(encode(own, owner)), encode(copy, owner), encode(identity, owner));
     }
     JsonNode envelope = seal(write(value, "a value of task " + owner.taskId()), owner);
     return envelope == null ? value : envelope;

@@ -16,6 +16,8 @@
  *       in the value's place. Views remove it where they hide secrets. On the broker the hints
  *       stand beside the plain arguments, because the sender cannot know whether Python will read
  *       them.
+ *   <li>{@code ValueIdentity} says when two values are the same, for keys and batches. REST and
+ *       Celery get the one hint that they must also send, as {@code SubtypeNames}.
  *   <li>A secret travels inside a mark ({@code Secrets}), so a view can hide it without knowing the
  *       task. For callers that do not mark, workers announce the places of secrets, and the store
  *       keeps them ({@code KnownSecrets}). A step that waits for a signal has the places of the

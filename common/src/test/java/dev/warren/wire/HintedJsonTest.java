@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.PayloadCodec.Owner;
+import dev.warren.Secret;
 import dev.warren.payload.AesGcmCodec;
 import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.wire.codec.ValueReader;
 import dev.warren.wire.codec.WireMessage;
 import java.nio.file.Path;
@@ -74,6 +76,14 @@ class HintedJsonTest {
   sealed interface Pay {}
 
   record Card(String last4) implements Pay {}
+
+  record Voucher(String last4) implements Pay {}
+
+  enum Cash implements Pay {
+    COINS
+  }
+
+  record Bill(List<Pay> pays, Card exact, @Secret Pay hidden) {}
 
   private String written(@Nullable Object value) {
     return wire.mapper().writeValueAsString(value);
@@ -231,7 +241,7 @@ class HintedJsonTest {
     assertThat(read(tree("{\"last4\":\"1\",\"@type\":\"Card\"}"), Pay.class))
         .isEqualTo(new Card("1"));
     assertThatThrownBy(() -> read(tree("{\"last4\":\"1\"}"), Pay.class))
-        .hasMessageContaining("\"@type\", one of [Card]");
+        .hasMessageContaining("\"@type\", one of [Card, Voucher, Cash]");
   }
 
   @Test
@@ -270,5 +280,39 @@ class HintedJsonTest {
       assertThat(Envelope.mayBeEqual(HintedJson.compared(encrypted), other)).isFalse();
       assertThat(HintedJson.plain(payloads.decode(encrypted))).isEqualTo(HintedJson.plain(clear));
     }
+  }
+
+  @Test
+  void aViewNamesEachSubtypeThatACallerWouldHaveToName() {
+    Card card = new Card("1");
+    String bill = written(CheckedValue.of(new Bill(List.of(card, Cash.COINS), card, card), null));
+    String pays = "[{'@type':'Card','last4':'1'},{'@type':'Cash','@value':'COINS'}]";
+    String shown =
+        "{'pays':%s,'exact':{'last4':'1'},'hidden':'[secret]'}".formatted(pays).replace('\'', '"');
+
+    assertThat(Secrets.hide(bill)).isEqualTo(shown);
+    assertThat(Secrets.hide(tree(bill))).hasToString(shown);
+    assertThat((Pay[]) read(tree(shown).path("pays"), Pay[].class))
+        .containsExactly(card, Cash.COINS);
+    assertThat(read(tree(shown).at("/pays/0"), Card.class)).isEqualTo(card);
+    assertThat(Secrets.restore(tree(shown), tree(bill))).isEqualTo(tree(bill));
+  }
+
+  @Test
+  void anEngineThatEncryptsACallKeepsItsIdentity() {
+    WireFormat engine = new WireFormat(100_000);
+    engine
+        .payloads()
+        .add(new AesGcmCodec("k", Map.of("k", Base64.getEncoder().encodeToString(new byte[32]))));
+    List<JsonNode> sealed =
+        Stream.of(new Card("1"), new Card("1"), new Voucher("1"))
+            .map(pay -> tree(written(wire.compared(CheckedValue.of(pay, null)))))
+            .map(engine.payloads().cipher("1")::value)
+            .toList();
+    JsonNode older = engine.payloads().cipher("1").value(tree("{\"last4\":\"1\"}"));
+
+    assertThat(ValueIdentity.mayBeSame(sealed.get(0), sealed.get(1))).isTrue();
+    assertThat(ValueIdentity.mayBeSame(sealed.get(0), sealed.get(2))).isFalse();
+    assertThat(ValueIdentity.mayBeSame(sealed.get(0), older)).isTrue();
   }
 }

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -446,5 +448,80 @@ class ValueCheckTest {
 
   private String loss(Object value, JavaType declared) {
     return check.loss(value, declared, false);
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Update(@Nullable List<String> roles) {}
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Rename(String name) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  static final class Filter {
+    public @Nullable List<String> tags = new ArrayList<>();
+  }
+
+  @Test
+  void emptyAndNullAreDifferentValues() {
+    Filter unset = new Filter();
+    unset.tags = null;
+
+    assertThat(List.of(new Update(null), new Rename("a"), new Filter()))
+        .allSatisfy(value -> assertThat(loss(value, null)).isNull());
+    assertThat(loss(new Update(List.of()), null)).startsWith("Update.roles is empty");
+    assertThat(loss(new Rename(""), null)).startsWith("Rename.name is empty");
+    assertThat(loss(unset, null)).startsWith("Filter.tags is null");
+  }
+
+  static final class Problem {
+    private @Nullable String title;
+
+    public String getTitle() {
+      return title == null ? "Not Found" : title.substring(0, Math.min(9, title.length()));
+    }
+
+    public void setTitle(String title) {
+      this.title = title;
+    }
+  }
+
+  @Test
+  void aGetterMayDeriveADefaultButNotChangeAValue() {
+    Problem problem = new Problem();
+    assertThat(loss(problem, null)).isNull();
+
+    problem.setTitle("Not Found anywhere");
+    assertThat(loss(problem, null)).startsWith("Problem.title");
+  }
+
+  @JsonIgnoreProperties("hibernateLazyInitializer")
+  public static class Account {
+    @JsonIgnore @Nullable String hash;
+
+    public int getId() {
+      return 1;
+    }
+  }
+
+  public record Loader(Object getImplementation) {}
+
+  /** Has the name and the method by which the check knows a proxy of Hibernate. */
+  public static final class HibernateProxy extends Account {
+    private final Account entity = new Account();
+
+    public Loader getHibernateLazyInitializer() {
+      return new Loader(entity);
+    }
+  }
+
+  @Test
+  void aLazyProxyIsCheckedAsItsEntityIs() {
+    HibernateProxy proxy = new HibernateProxy();
+    JavaType account = mapper.constructType(Account.class);
+    assertThat(loss(proxy, account)).isNull();
+
+    proxy.entity.hash = "c0ffee";
+    assertThat(List.of(loss(proxy, account), loss(proxy, null)))
+        .allMatch(loss -> loss.startsWith("Account.hash would arrive as null"));
   }
 }

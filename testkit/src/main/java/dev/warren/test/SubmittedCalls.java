@@ -1,5 +1,6 @@
 package dev.warren.test;
 
+import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.TaskCall;
 import dev.warren.test.rig.Transactions;
 import dev.warren.wire.codec.StyledValue;
@@ -146,9 +147,7 @@ final class SubmittedCalls {
 
   private String plain(Object value) {
     try {
-      return json.writer()
-          .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-          .writeValueAsString(StyledValue.of(value, Style.COMPARED));
+      return ValueIdentity.text(ValueIdentity.ofObject(value, json));
     } catch (JacksonException e) {
       return "(not JSON: " + e.getOriginalMessage() + ")";
     }

@@ -4,8 +4,8 @@ import dev.warren.PayloadCodec;
 import dev.warren.schedule.Hash;
 import dev.warren.wire.ContextHeaders;
 import dev.warren.wire.codec.Envelope;
-import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.wire.step.PlanFormat;
 import java.util.List;
 import java.util.Objects;
@@ -46,9 +46,9 @@ public final class CallIds {
   }
 
   private static JsonNode arguments(JsonNode entry) {
-    JsonNode args = HintedJson.compared(entry.path("args")).deepCopy();
+    JsonNode args = ValueIdentity.of(entry.path("args")).deepCopy();
     PlanFormat.dropOptions(entry.path("task").asString(""), args);
-    return array(List.of(args, HintedJson.compared(entry.path("kwargs"))));
+    return array(List.of(args, ValueIdentity.of(entry.path("kwargs"))));
   }
 
   private static JsonNode context(JsonNode entry) {

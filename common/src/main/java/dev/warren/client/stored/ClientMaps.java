@@ -1,5 +1,8 @@
 package dev.warren.client.stored;
 
+import static java.util.stream.Collectors.collectingAndThen;
+import static java.util.stream.Collectors.joining;
+
 import dev.warren.PayloadCodec.Owner;
 import dev.warren.ReferencedMethod;
 import dev.warren.ResultStream;
@@ -23,8 +26,10 @@ import dev.warren.wire.MapVerb;
 import dev.warren.wire.Payloads;
 import dev.warren.wire.SharedValues;
 import dev.warren.wire.TaskIds;
+import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
+import dev.warren.wire.codec.ValueIdentity;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +41,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
@@ -73,9 +80,15 @@ record ClientMaps(PoolContext warren, EngineLine line, EntryWriter entries) {
                 "key",
                 key,
                 "fingerprint",
-                fingerprint(items),
+                fingerprint(items, this::comparedText),
                 "arguments",
-                fingerprint(call.args()),
+                fingerprint(call.args(), this::comparedText),
+                "itemsIdentity",
+                fingerprint(items, item -> identityText(call, call.args().size(), item)),
+                "argumentsIdentity",
+                IntStream.range(0, call.args().size())
+                    .mapToObj(i -> identityText(call, i, unshared(call.args().get(i))))
+                    .collect(collectingAndThen(joining(","), all -> Hash.of(all).hex())),
                 "options",
                 entries.head(id, call, null).getOrDefault("options", Map.of()));
     String earlier = mapOfKey(id, request);
@@ -91,20 +104,32 @@ record ClientMaps(PoolContext warren, EngineLine line, EntryWriter entries) {
    * Only the items of a list have an order. Returns an empty text for those that may be costly to
    * read, or can be read only once.
    */
-  private String fingerprint(Iterable<? extends @Nullable Object> items) {
+  private String fingerprint(
+      Iterable<? extends @Nullable Object> items, Function<@Nullable Object, String> text) {
     if (!(items instanceof Collection<?> all)) {
       return "";
     }
     long sum = all.size();
     for (Object item : all) {
-      // A program that starts again shares its values anew.
-      Object value = item instanceof Shared<?> shared ? shared.get() : item;
-      Object sorted = StyledValue.of(StyledValue.of(value, Style.COMPARED), Style.SORTED_MAPS);
-      sum =
-          (all instanceof List ? 31 * sum : sum)
-              + Hash.of(warren.wire().mapper().writeValueAsString(sorted)).number();
+      sum = (all instanceof List ? 31 * sum : sum) + Hash.of(text.apply(unshared(item))).number();
     }
     return Long.toHexString(sum);
+  }
+
+  /** A program that starts again shares its values anew. */
+  private static @Nullable Object unshared(@Nullable Object value) {
+    return value instanceof Shared<?> shared ? shared.get() : value;
+  }
+
+  /** Returns the form of a value that the keys of older maps depend on. */
+  private String comparedText(@Nullable Object value) {
+    Object sorted = StyledValue.of(StyledValue.of(value, Style.COMPARED), Style.SORTED_MAPS);
+    return warren.wire().mapper().writeValueAsString(sorted);
+  }
+
+  private String identityText(TaskCall<?> call, int index, @Nullable Object value) {
+    Object hinted = CheckedValue.ofResult(value, call.task().parameterType(index));
+    return ValueIdentity.text(ValueIdentity.ofObject(hinted, warren.wire().mapper()));
   }
 
   private @Nullable String mapOfKey(UUID id, Map<String, Object> key) {

@@ -11,8 +11,8 @@ import dev.warren.client.result.PendingResult;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.Envelope;
-import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.SubtypeNames;
 import dev.warren.wire.codec.ValueReader;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -100,8 +100,8 @@ public record ReportedStatus<R>(
   /** An encoded value that has a secret is hidden as a whole. */
   private JsonNode shown(JsonNode result) {
     JsonNode hidden = Secrets.hide(result);
-    if (hidden.equals(HintedJson.plain(result))) {
-      return HintedJson.plain(decoder.apply(result));
+    if (hidden.equals(SubtypeNames.in(result))) {
+      return SubtypeNames.in(decoder.apply(result));
     }
     return Envelope.isIn(result) ? StringNode.valueOf(Secrets.HIDDEN) : hidden;
   }

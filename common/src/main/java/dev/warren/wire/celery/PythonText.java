@@ -6,6 +6,7 @@ import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
 import dev.warren.wire.codec.StyledValue;
+import dev.warren.wire.codec.SubtypeNames;
 import dev.warren.wire.codec.WrittenValue;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -85,6 +86,7 @@ public final class PythonText {
       case RawValue json -> writeNode(JSON.readTree(String.valueOf(json.rawValue())), depth);
       case WrittenValue written -> write(written.value(), depth);
       case CheckedValue checked -> write(checked.value(), depth);
+      case SubtypeNames named -> write(named.value(), depth);
       case StyledValue styled -> write(styled.value(), depth);
       case Boolean is -> out.append(is ? "True" : "False");
       case CharSequence text -> quote(text);
@@ -116,7 +118,7 @@ public final class PythonText {
     if (node.isNull() || node.isMissingNode()) {
       out.append("None");
     } else if (HintedJson.isWrapper(node)) {
-      writeNode(node.get(HintedJson.MARK), depth);
+      writeNode(SubtypeNames.in(node), depth);
     } else if (Secrets.isMark(node)) {
       quote(Secrets.HIDDEN);
     } else if (Envelope.read(node) != null) {

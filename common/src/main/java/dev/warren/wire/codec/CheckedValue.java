@@ -73,13 +73,20 @@ public record CheckedValue(Object value, @Nullable JavaType declared, boolean is
       }
       ValueCheck checker = check.get();
       boolean withZones = context.isEnabled(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
+      // A sorted copy only stands beside a value that has passed.
+      boolean isCopy = context.getAttribute(Style.SORTED_SETS) != null;
       String loss =
-          checked.isResult ? null : checker.loss(checked.value, checked.declared, withZones);
+          checked.isResult || isCopy
+              ? null
+              : checker.loss(checked.value, checked.declared, withZones);
       if (loss != null) {
         context.reportBadDefinition(checked.value.getClass(), loss);
       }
       HintedJson.write(
-          checked.value, checker.hints(checked.value, checked.declared), json, context);
+          checked.value,
+          checker.hints(checked.value, checked.declared, isCopy ? context : null),
+          json,
+          context);
     }
   }
 }

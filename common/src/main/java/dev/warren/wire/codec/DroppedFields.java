@@ -162,6 +162,12 @@ public final class DroppedFields extends DeserializationProblemHandler {
     if (type.startsWith("dev.warren.wire.step.") || parser.hasToken(JsonToken.VALUE_NULL)) {
       return false;
     }
+    // A view of a call by name shows the subtype also where the task declares that very class.
+    if (name.equals(SealedSubtypes.MEMBER)
+        && parser.hasToken(JsonToken.VALUE_STRING)
+        && parser.getString().equals(SealedSubtypes.nameOf(owner))) {
+      return false;
+    }
     Consumer<Dropped> listener = LISTENER.get();
     if (listener != null && !isComputed(context, owner, name)) {
       List<String> known =

@@ -23,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
@@ -55,12 +56,27 @@ final class HintFinder {
    * @param declared null if the sender does not know it
    */
   TypeHints of(Object value, @Nullable JavaType declared) {
-    return of(value, declared == null ? unknown : declared, new Ancestors());
+    return ofSorted(value, declared, null);
+  }
+
+  /**
+   * As above, for JSON with sorted sets.
+   *
+   * @param sorting the context that writes the value; null if it does not sort
+   */
+  TypeHints ofSorted(
+      Object value, @Nullable JavaType declared, @Nullable SerializationContext sorting) {
+    return of(value, declared == null ? unknown : declared, new Ancestors(sorting));
   }
 
   /** The beans from the root to the current value, which break cycles. Most values need none. */
   private static final class Ancestors {
+    final @Nullable SerializationContext sorting;
     private @Nullable Set<Object> beans;
+
+    Ancestors(@Nullable SerializationContext sorting) {
+      this.sorting = sorting;
+    }
 
     Set<Object> beans() {
       if (beans == null) {
@@ -92,7 +108,7 @@ final class HintFinder {
       case Secret.Value secret -> of(secret.value(), declared, path);
       case Map<?, ?> map -> ofMap(map, declared, path);
       case Collection<?> all -> {
-        TypeHints parts = ofElements(all, declared, path);
+        TypeHints parts = ofElements(asWritten(all, declared, path), declared, path);
         if (all instanceof Set<?> && !declared.isTypeOrSubTypeOf(Set.class)) {
           yield parts.as(TypeHints.SET, null);
         }
@@ -115,6 +131,13 @@ final class HintFinder {
       }
       default -> ofBean(value, declared, path);
     };
+  }
+
+  private Collection<?> asWritten(Collection<?> all, JavaType declared, Ancestors path) {
+    return path.sorting != null && all instanceof Set<?> set
+        ? SortedContainers.elements(
+            set, path.sorting, one -> ValueIdentity.text(of(one, contentOf(declared), path).json()))
+        : all;
   }
 
   private JavaType contentOf(JavaType container) {

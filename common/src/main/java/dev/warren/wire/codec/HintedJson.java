@@ -22,12 +22,12 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <pre>{@code
  * {"__warren_value__": {"id": "7d44…"}, "types": {"fields": {"id": "uuid"}}}
- * {"__warren_value__": ["b", "a"], "compared": ["a", "b"]}
+ * {"__warren_value__": ["b", "a"], "compared": ["a", "b"], "identity": null}
  * }</pre>
  *
- * <p>{@code types} has the {@link TypeHints}. {@code compared} has the copy by which a store finds
- * a repeated call. Views and searches get the {@link #plain} value. A message that Python may read
- * has the plain value too, with the {@link #hints} beside it.
+ * <p>{@code types} has the {@link TypeHints}. {@code compared} and {@code identity} have the copies
+ * of a {@link ComparedValue}. Views and searches get the value with its {@link SubtypeNames}. A
+ * message that Python may read has the {@link #plain} value, with the {@link #hints} beside it.
  *
  * <p>No method changes a tree that it is given.
  */
@@ -41,6 +41,7 @@ public final class HintedJson {
 
   static final String TYPES = "types";
   static final String COMPARED = "compared";
+  static final String IDENTITY = "identity";
 
   private HintedJson() {}
 
@@ -91,16 +92,18 @@ public final class HintedJson {
     return isWrapper(value) ? plain(value.get(MARK)) : Secrets.inside(value, HintedJson::plain);
   }
 
-  /** Returns a value as it is compared with that of another call. */
+  /** Returns the form without hints by which older keys know a value; see {@link ValueIdentity}. */
   public static JsonNode compared(JsonNode value) {
     return isWrapper(value)
         ? compared(value.get(value.has(COMPARED) ? COMPARED : MARK))
         : Secrets.inside(value, HintedJson::compared);
   }
 
-  /** Returns a value without the compared copy that it may have. */
+  /** Returns a value without the compared copies that it may have. */
   public static JsonNode uncompared(JsonNode value) {
-    return isWrapper(value) && value.has(COMPARED) ? value.get(MARK) : value;
+    return isWrapper(value) && (value.has(COMPARED) || value.has(IDENTITY))
+        ? value.get(MARK)
+        : value;
   }
 
   /** Returns the hints of all wrappers in a value, as those of its {@link #plain} form. */

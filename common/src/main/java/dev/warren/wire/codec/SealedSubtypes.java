@@ -20,8 +20,12 @@ import tools.jackson.databind.node.ObjectNode;
  * permitted subtypes.
  */
 @NullMarked
-final class SealedSubtypes {
-  private static final String MEMBER = "@type";
+public final class SealedSubtypes {
+  /** The member in which REST and Celery name a subtype. */
+  public static final String MEMBER = "@type";
+
+  /** The member with a subtype whose JSON is no object, such as an enum constant. */
+  static final String CONTENT = "@value";
 
   private static final ClassValue<Optional<String>> NAMES =
       new ClassValue<>() {
@@ -69,6 +73,13 @@ final class SealedSubtypes {
     return NAMES.get(type).orElse(null);
   }
 
+  /** Returns the names that choose a type's subtypes; none unless this class reads that type. */
+  public static List<String> namesIn(Class<?> type) {
+    return type.isSealed() && Modifier.isAbstract(type.getModifiers()) && !type.isEnum()
+        ? SUBTYPES.get(type).stream().flatMap(one -> NAMES.get(one).stream()).toList()
+        : List.of();
+  }
+
   /**
    * Reads the value at the parser's current token.
    *
@@ -81,7 +92,9 @@ final class SealedSubtypes {
     }
     JsonNode tree = context.readTree(parser);
     JavaType subtype = subtype(sealed, tree.path(MEMBER).stringValue(null), parser, context);
-    return context.readTreeAsValue(((ObjectNode) tree).deepCopy().without(MEMBER), subtype);
+    boolean isWrapped = tree.size() == 2 && tree.has(CONTENT) && !tree.get(CONTENT).isObject();
+    return context.readTreeAsValue(
+        isWrapped ? tree.get(CONTENT) : ((ObjectNode) tree).deepCopy().without(MEMBER), subtype);
   }
 
   private static JavaType subtype(

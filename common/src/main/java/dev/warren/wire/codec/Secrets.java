@@ -1,6 +1,7 @@
 package dev.warren.wire.codec;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.warren.Secret;
 import java.util.Arrays;
@@ -77,11 +78,25 @@ public final class Secrets {
 
   /**
    * Returns JSON, which may be cut off, for a view: with {@link #HIDDEN} in place of each mark, and
-   * without the notes of {@link HintedJson}.
+   * with {@link SubtypeNames} in place of the notes of {@link HintedJson}.
    */
   public static String hide(String json) {
-    String plain = HintedJson.plain(json);
+    String plain = HintedJson.plain(withSubtypeNames(json));
     return plain.contains(MARK) ? MARKS.matcher(plain).replaceAll('"' + HIDDEN + '"') : plain;
+  }
+
+  private static String withSubtypeNames(String json) {
+    if (!json.contains(HintedJson.MARK) || !json.contains("\"detail\"")) {
+      return json;
+    }
+    try {
+      JsonNode tree = Json.forTrees().readTree(json);
+      return HintedJson.hints(tree).hasSubtype()
+          ? new String(Json.forTrees().writeValueAsBytes(SubtypeNames.in(tree)), UTF_8)
+          : json;
+    } catch (JacksonException | NumberFormatException cutOff) { // the hints come after the value
+      return json;
+    }
   }
 
   /** As above; null stays null. */
@@ -92,7 +107,7 @@ public final class Secrets {
   /** As above, for a tree. */
   public static JsonNode hide(JsonNode value) {
     if (HintedJson.isWrapper(value)) {
-      return hide(value.get(HintedJson.MARK));
+      return hide(SubtypeNames.in(value));
     }
     return isMark(value) ? JsonLimits.NODES.stringNode(HIDDEN) : inside(value, Secrets::hide);
   }

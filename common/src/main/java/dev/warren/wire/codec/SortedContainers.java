@@ -40,7 +40,7 @@ final class SortedContainers extends ValueSerializerModifier {
       BeanDescription.Supplier bean,
       ValueSerializer<?> plain) {
     return type.isTypeOrSubTypeOf(Set.class) && ClassUtil.isJacksonStdImpl(plain)
-        ? new Sorting(plain, Style.COMPARED)
+        ? new Sorting(plain, Style.SORTED_SETS)
         : plain;
   }
 
@@ -82,6 +82,16 @@ final class SortedContainers extends ValueSerializerModifier {
     return container instanceof EnumSet<?>
         ? container
         : new LinkedHashSet<>(inOrder((Set<?>) container, element -> text(element, context)));
+  }
+
+  /**
+   * Returns the elements of a set in the order in which they are written.
+   *
+   * @param tieBreak orders the elements that have equal JSON
+   */
+  static List<?> elements(
+      Set<?> set, SerializationContext context, Function<@Nullable Object, String> tieBreak) {
+    return inOrder(set, element -> text(element, context) + '\0' + tieBreak.apply(element));
   }
 
   /** Numbers, strings and enums keep their natural order, which a sorted set has already. */

@@ -26,10 +26,12 @@ public record StyledValue(Object value, Set<Style> styles) {
     /** NaN and the infinities are strings, which strict JSON allows and a {@code double} reads. */
     STRICT_NUMBERS,
     /**
-     * The copy that is compared: equal sets have one order, an enum is its {@code toString}, and
-     * there are no hints. Stored keys depend on this form.
+     * The copy that older keys depend on: equal sets have one order, an enum is its {@code
+     * toString}, and there are no hints.
      */
     COMPARED,
+    /** Equal sets have one order, and so have the hints of their elements. */
+    SORTED_SETS,
     /** Equal maps have one order. */
     SORTED_MAPS
   }
@@ -74,8 +76,11 @@ public record StyledValue(Object value, Set<Style> styles) {
               case ZONES -> writer.with(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
               case STRICT_NUMBERS -> writer;
               case COMPARED ->
-                  writer.withAttribute(style, true).with(EnumFeature.WRITE_ENUMS_USING_TO_STRING);
-              case SORTED_MAPS -> writer.withAttribute(style, true);
+                  writer
+                      .withAttribute(style, true)
+                      .withAttribute(Style.SORTED_SETS, true)
+                      .with(EnumFeature.WRITE_ENUMS_USING_TO_STRING);
+              case SORTED_SETS, SORTED_MAPS -> writer.withAttribute(style, true);
             };
       }
       writer.writeValue(

@@ -100,7 +100,7 @@ final class Superclasses {
     }
   }
 
-  private static boolean areNamedBy(TypeHints hints) {
+  static boolean areNamedBy(TypeHints hints) {
     String detail = hints.detail();
     return detail != null && detail.startsWith(PREFIX);
   }

@@ -95,6 +95,18 @@ public record TypeHints(
     return run == null ? NONE : run.getValue();
   }
 
+  /** Returns the name of the value's subtype of a sealed type; null if it needs none. */
+  @Nullable String subtype() {
+    return OBJECT.equals(type) && !Superclasses.areNamedBy(this) ? detail : null;
+  }
+
+  boolean hasSubtype() {
+    return !isEmpty()
+        && (subtype() != null
+            || fields.values().stream().anyMatch(TypeHints::hasSubtype)
+            || items.values().stream().anyMatch(TypeHints::hasSubtype));
+  }
+
   boolean hasForeignPart() {
     return FOREIGN.equals(type)
         || fields.values().stream().anyMatch(TypeHints::hasForeignPart)

@@ -1,7 +1,10 @@
 package dev.warren.wire.codec;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.warren.Secret;
 import dev.warren.Shared;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.TypeVariable;
 import java.math.BigDecimal;
@@ -11,6 +14,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,9 +31,12 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.ValueInstantiationException;
+import tools.jackson.databind.introspect.ClassIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
@@ -63,6 +70,9 @@ public final class ValueCheck {
 
   private static final Set<Class<?>> PLAIN_CONTAINERS =
       Set.of(List.class, Set.class, Collection.class, Iterable.class, Map.class, Optional.class);
+
+  private static final Set<Include> HARMLESS =
+      Set.of(Include.USE_DEFAULTS, Include.ALWAYS, Include.NON_NULL, Include.NON_ABSENT);
 
   /** The remedy that is open to everybody, also for a class of a library. */
   static final String OR_A_RECORD = "; or pass a record with the values that the receiver needs";
@@ -135,10 +145,17 @@ public final class ValueCheck {
     }
   }
 
+  /** Returns what to write for a Celery caller: a result with its {@link SubtypeNames}, if any. */
+  public Object withSubtypeNames(Object result, @Nullable JavaType declared) {
+    TypeHints hints = hints(result, declared, null);
+    return hints.hasSubtype() ? new SubtypeNames(result, hints) : result;
+  }
+
   /** Returns the hints of a value; none if it cannot be written, because writing it says why. */
-  TypeHints hints(Object value, @Nullable JavaType declared) {
+  TypeHints hints(
+      Object value, @Nullable JavaType declared, @Nullable SerializationContext sorting) {
     try {
-      return finder.of(value, declared);
+      return finder.ofSorted(value, declared, sorting);
     } catch (StackOverflowError | RuntimeException e) {
       return TypeHints.NONE;
     }
@@ -284,6 +301,10 @@ public final class ValueCheck {
       return mapper.constructType(PlainTypes.named(plain.type()));
     }
 
+    Object entity = ValueComparison.withoutProxy(value);
+    if (!Secrets.isIdentical(entity, value)) {
+      return ownType(entity, entity.getClass());
+    }
     TypeVariable<?>[] variables = own.getTypeParameters();
     if (Stream.of(variables).anyMatch(one -> one.getBounds()[0] != Object.class)) {
       return null;
@@ -357,13 +378,31 @@ public final class ValueCheck {
         && depth < 8 // a record may contain itself
         && mapper.serializationConfig().findMixInClassFor(type) == null
         && writtenProperties(type) == fields.size()
+        && writesAllValues(type)
         && fields.stream()
             .allMatch(
                 field -> !hasJacksonAnnotation(field) && isConstant(field.getType(), depth + 1));
   }
 
-  private static boolean hasJacksonAnnotation(Field field) {
-    return Stream.of(field.getAnnotations())
+  /** Returns whether no rule of the class or the mapper leaves out empty or default values. */
+  private boolean writesAllValues(Class<?> record) {
+    SerializationConfig config = mapper.serializationConfig();
+    ClassIntrospector classes = config.classIntrospectorInstance().forOperation(config);
+    JsonInclude.Value own =
+        config
+            .getAnnotationIntrospector()
+            .findPropertyInclusion(
+                config, classes.introspectClassAnnotations(mapper.constructType(record)));
+    return Stream.of(record.getRecordComponents())
+        .allMatch(part ->
+            !hasJacksonAnnotation(part.getAccessor())
+                && Stream.of(own, config.getDefaultInclusion(record, part.getType()))
+                    .filter(Objects::nonNull)
+                    .allMatch(rule -> HARMLESS.contains(rule.getValueInclusion())));
+  }
+
+  private static boolean hasJacksonAnnotation(AnnotatedElement member) {
+    return Stream.of(member.getAnnotations())
         .anyMatch(one -> one.annotationType().getName().contains(".jackson."));
   }
 

@@ -3,8 +3,11 @@ package dev.warren.wire.codec;
 import dev.warren.Droppable;
 import dev.warren.Shared;
 import dev.warren.TaskId;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.net.URL;
@@ -116,7 +119,7 @@ final class ValueComparison {
   /** Returns the first difference, with its remedy; null if there is none. */
   @Nullable String difference(@Nullable Object sent, @Nullable Object copy, JavaType type) {
     if (sent == null) {
-      return isEmpty(copy) ? null : changed("is null, and would arrive with a value", KEEP_OR_DROP);
+      return isNull(copy) ? null : changed("is null, and would arrive with a value", KEEP_OR_DROP);
     }
     if (copy instanceof JsonNode) {
       return type.isJavaLangObject() && !mode.isResult() && !(sent instanceof JsonNode)
@@ -124,13 +127,20 @@ final class ValueComparison {
           : check.loss(sent, null, mode);
     }
     if (copy == null) {
-      return isEmpty(sent) ? null : changed("would arrive as null", KEEP_OR_DROP);
+      if (isEmpty(sent)) {
+        return changed(
+            "is empty, and would arrive as null",
+            "give the field @JsonInclude(ALWAYS), or mark it @Droppable if no receiver needs it"
+                + ValueCheck.OR_A_RECORD);
+      }
+      return isNull(sent) ? null : changed("would arrive as null", KEEP_OR_DROP);
     }
-    if (Secrets.isIdentical(sent, copy)
-        || sent instanceof JsonNode
-        || sent instanceof Shared<?>
-        || sent.getClass().getName().contains("$HibernateProxy")) { // its fields are elsewhere
+    if (Secrets.isIdentical(sent, copy) || sent instanceof JsonNode || sent instanceof Shared<?>) {
       return null;
+    }
+    Object entity = withoutProxy(sent);
+    if (!Secrets.isIdentical(entity, sent)) {
+      return difference(entity, copy, type);
     }
     if (sent instanceof Number one
         && copy instanceof Number other
@@ -180,10 +190,30 @@ final class ValueComparison {
     return first != null ? first : next.get();
   }
 
-  private static boolean isEmpty(@Nullable Object value) {
+  /** Returns the entity behind a lazy proxy of Hibernate, whose own fields are empty. */
+  static Object withoutProxy(Object value) {
+    if (!value.getClass().getName().contains("$HibernateProxy")) {
+      return value;
+    }
+    try {
+      Method loader = value.getClass().getMethod("getHibernateLazyInitializer");
+      Object its = loader.invoke(value);
+      return its == null
+          ? value
+          : loader.getReturnType().getMethod("getImplementation").invoke(its);
+    } catch (ReflectiveOperationException e) { // the proxy then differs from its copy
+      return value;
+    }
+  }
+
+  private static boolean isNull(@Nullable Object value) {
     return value == null
+        || (value instanceof JsonNode node && (node.isNull() || node.isMissingNode()));
+  }
+
+  private static boolean isEmpty(Object value) {
+    return "".equals(value)
         || (value instanceof Optional<?> optional && optional.isEmpty())
-        || (value instanceof JsonNode node && (node.isNull() || node.isMissingNode()))
         || (value instanceof Collection<?> all && all.isEmpty())
         || (value instanceof Map<?, ?> map && map.isEmpty());
   }
@@ -292,7 +322,9 @@ final class ValueComparison {
             field.isAnnotationPresent(Droppable.class)
                 ? null
                 : difference(field.get(sent), field.get(copy), typeOf(field, own));
-        if (found != null && !isOutsideOfEquals(field, sent, copy)) {
+        if (found != null
+            && !isOutsideOfEquals(field, sent, copy)
+            && !isDerivedDefault(field, sent, copy, own)) {
           return found;
         }
       }
@@ -303,6 +335,32 @@ final class ValueComparison {
       place = outer;
       entered.remove(sent);
     }
+  }
+
+  /**
+   * Returns whether a field is unset, and the copy only holds the default that its getter derives.
+   * A class's own {@code equals} has the last word on whether that is the same.
+   */
+  private boolean isDerivedDefault(Field field, Object sent, Object copy, JavaType owner)
+      throws IllegalAccessException {
+    Object unset = Array.get(Array.newInstance(field.getType(), 1), 0);
+    if (!Objects.equals(unset, field.get(sent))
+        || (HAS_EQUALS.get(copy.getClass()) && !sent.equals(copy))) {
+      return false;
+    }
+    String name = field.getName();
+    for (Method getter : copy.getClass().getMethods()) {
+      if (getter.getParameterCount() == 0
+          && Stream.of("get" + name, "is" + name, name).anyMatch(getter.getName()::equalsIgnoreCase)
+          && getter.trySetAccessible()) {
+        try {
+          return difference(getter.invoke(sent), field.get(copy), typeOf(field, owner)) == null;
+        } catch (InvocationTargetException e) {
+          return false;
+        }
+      }
+    }
+    return false;
   }
 
   /** Returns whether a field is transient, and the class's own {@code equals} does without it. */

@@ -1,5 +1,6 @@
 package dev.warren.engine.accept;
 
+import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.QueryStore;
@@ -101,8 +102,8 @@ public record ChangedRetry(
                         wire.mapper().createObjectNode().setAll(task.kwargs()))
                     .toString());
     ArrivalCipher cipher = reader.cipher(earlier.id().toString());
-    return HintedJson.plain(Secrets.reveal(cipher.open(before)))
-            .equals(HintedJson.plain(Secrets.reveal(cipher.open(now))))
+    return ValueIdentity.of(Secrets.reveal(cipher.open(before)))
+            .equals(ValueIdentity.of(Secrets.reveal(cipher.open(now))))
         ? task.calling(before)
         : task;
   }

@@ -1,5 +1,6 @@
 package dev.warren.engine.accept;
 
+import dev.warren.engine.task.Content;
 import dev.warren.Signal;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskProperties;
@@ -261,12 +262,17 @@ public final class TaskReader implements Destinations {
     if (unique == null || unique.key() != null) {
       return task;
     }
-    NewTask clear = given.with(cipher::open);
-    UUID digest =
-        task.values().noneMatch(Envelope::isIn) || task.values().anyMatch(cipher::spares)
-            ? null
-            : UniqueKeys.ofArguments(task.task(), clear.content(Json.forTrees()));
-    return task.withOptions(task.options().withFlow(flow.comparedBy(digest)));
+    if (task.values().noneMatch(Envelope::isIn) || task.values().anyMatch(cipher::spares)) {
+      return task.withOptions(task.options().withFlow(flow.comparedBy(null, null)));
+    }
+    String name = task.task();
+    Content clear = given.with(cipher::open).content(Json.forTrees());
+    return task.withOptions(
+        task.options()
+            .withFlow(
+                flow.comparedBy(
+                    UniqueKeys.ofArguments(name, clear.compared(name)),
+                    UniqueKeys.ofArguments(name, clear.identity(name)))));
   }
 
   private NewTask followed(NewTask task, JsonNode body, ArrivalCipher cipher, FieldErrors errors) {

@@ -403,7 +403,7 @@ public record StepEnds(StepTables tables, Instant now) {
     return tables
         .content(earlier.id())
         .filter(content ->
-            content.asMeant(earlier.task()).equals(retry.content().asMeant(earlier.task())))
+            content.identity(earlier.task()).equals(retry.content().identity(earlier.task())))
         .isPresent();
   }
 

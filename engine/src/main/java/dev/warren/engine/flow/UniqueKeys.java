@@ -17,6 +17,7 @@ import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import dev.warren.schedule.Hash;
+import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.wire.step.PlanFormat;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -48,6 +50,9 @@ import tools.jackson.databind.JsonNode;
  *   <li><b>I4</b> Calls merge only within one {@link CallerContext}. A named key that another
  *       context holds is a conflict. A call that is unique by its arguments takes their row, or a
  *       row of its own while another context holds that. The first row's lock covers both.
+ *   <li><b>I5</b> The row of arguments is that of their {@link ValueIdentity}. Older releases took
+ *       the row of the arguments without hints. A call with hints reads that row too, and is a
+ *       duplicate of its task only if that is the same call.
  * </ol>
  */
 public record UniqueKeys(Database database, TaskReads reads) {
@@ -80,8 +85,15 @@ public record UniqueKeys(Database database, TaskReads reads) {
    * The rows that a call may hold (I4).
    *
    * @param context null for a named key, which all callers share
+   * @param older the row that an older release has taken, if that is another one (I5)
    */
-  private record Key(UUID shared, @Nullable String context) {
+  private record Key(UUID shared, @Nullable String context, @Nullable UUID older) {
+
+    /** Returns the rows that are only read. */
+    List<UUID> olderRows() {
+      return older == null ? List.of() : List.of(older, new Key(older, context, null).own());
+    }
+
     UUID own() {
       return context == null ? shared : hash("context", shared.toString(), context);
     }
@@ -100,9 +112,15 @@ public record UniqueKeys(Database database, TaskReads reads) {
     Map<UUID, Holder> holders = lock(byKey.keySet().stream().map(Key::shared).toList());
     holders.putAll(
         read(byKey.keySet().stream().filter(key -> key.context != null).map(Key::own).toList()));
+    Map<UUID, Holder> older =
+        readUnlocked(byKey.keySet().stream().flatMap(key -> key.olderRows().stream()).toList());
     Map<UUID, StoredTask> tasks = new HashMap<>();
     reads
-        .findAll(holders.values().stream().map(Holder::id).toList())
+        .findAll(
+            Stream.concat(holders.values().stream(), older.values().stream())
+                .map(Holder::id)
+                .distinct()
+                .toList())
         .forEach(one -> tasks.put(one.id(), one));
     Map<UUID, NewRow> kept = new LinkedHashMap<>();
     rows.forEach(row -> kept.put(row.task().id(), row));
@@ -115,6 +133,12 @@ public record UniqueKeys(Database database, TaskReads reads) {
       boolean isFree = task == null && !taken.containsKey(key.shared);
       if (key.context != null && (task == null || !agree(all.getFirst().task(), task))) {
         task = holding(holders.get(key.own()), tasks, all.getLast());
+      }
+      for (UUID row : key.olderRows()) {
+        StoredTask its = task == null ? holding(older.get(row), tasks, all.getLast()) : null;
+        if (its != null && isRepeatedBy(its, all.getFirst())) {
+          task = its;
+        }
       }
       StoredTask target = task != null ? task : all.getFirst().task();
       List<NewRow> calls = new ArrayList<>();
@@ -167,6 +191,20 @@ public record UniqueKeys(Database database, TaskReads reads) {
     return new Sifted(List.copyOf(kept.values()), duplicates, conflicts, orphans);
   }
 
+  /** Returns whether the task that holds an older row is the same call (I5). */
+  private boolean isRepeatedBy(StoredTask holder, NewRow call) {
+    Flow.Uniqueness unique = holder.options().flow().unique();
+    if (!agree(call.task(), holder) || (unique != null && unique.identity() != null)) {
+      return false;
+    }
+    // Encrypted or removed arguments tell no more than their row does.
+    return (unique != null && unique.digest() != null)
+        || reads
+            .content(holder.id())
+            .map(its -> its.mayBeSame(call.content(), holder.task()))
+            .orElse(true);
+  }
+
   private static boolean agree(StoredTask call, StoredTask holder) {
     return CallerContext.of(call.options()).agreesWith(CallerContext.of(holder.options()));
   }
@@ -193,9 +231,20 @@ public record UniqueKeys(Database database, TaskReads reads) {
 
   private static Key key(NewRow row) {
     StoredTask task = row.task();
-    return hasNamedKey(task.options().flow())
-        ? new Key(ofNamedKey(task.task(), row.args(), task.queue(), task.options().flow()), null)
-        : new Key(ofArguments(row), CallerContext.of(task.options()).text());
+    Flow flow = task.options().flow();
+    if (hasNamedKey(flow)) {
+      return new Key(ofNamedKey(task.task(), row.args(), task.queue(), flow), null, null);
+    }
+    Flow.Uniqueness unique = Objects.requireNonNull(flow.unique());
+    String name = task.task();
+    UUID older =
+        unique.digest() != null ? unique.digest() : ofArguments(name, row.content().compared(name));
+    UUID shared =
+        unique.digest() != null
+            ? Objects.requireNonNullElse(unique.identity(), older)
+            : ofArguments(name, row.content().identity(name));
+    return new Key(
+        shared, CallerContext.of(task.options()).text(), shared.equals(older) ? null : older);
   }
 
   /** Returns the task of a row if it holds that row against a call; else null. */
@@ -237,11 +286,6 @@ public record UniqueKeys(Database database, TaskReads reads) {
     return hash("key", name, Objects.requireNonNull(Objects.requireNonNull(flow.unique()).key()));
   }
 
-  private static UUID ofArguments(NewRow row) {
-    UUID digest = Objects.requireNonNull(row.task().options().flow().unique()).digest();
-    return digest != null ? digest : ofArguments(row.task().task(), row.content());
-  }
-
   /** Returns the task that has taken a unique key last, if the store still has it. */
   public Optional<UUID> holder(String task, String key) {
     return database
@@ -251,9 +295,9 @@ public record UniqueKeys(Database database, TaskReads reads) {
         .optional();
   }
 
-  /** The same for two calls of a task with equal arguments. */
-  public static UUID ofArguments(String task, Content arguments) {
-    return hash("arguments", task, ExactJson.canonical(arguments.asMeant(task)));
+  /** Returns the hash of a task's arguments, in one of the forms that {@link Content} gives. */
+  public static UUID ofArguments(String task, JsonNode arguments) {
+    return hash("arguments", task, ExactJson.canonical(arguments));
   }
 
   /** Neither a kind nor a task's name has a line break. */
@@ -287,11 +331,19 @@ public record UniqueKeys(Database database, TaskReads reads) {
 
   /** Locks the rows that exist. */
   private Map<UUID, Holder> read(List<UUID> hashes) {
+    return read(hashes, " order by hash for update");
+  }
+
+  private Map<UUID, Holder> readUnlocked(List<UUID> hashes) {
+    return read(hashes, "");
+  }
+
+  private Map<UUID, Holder> read(List<UUID> hashes, String locking) {
     if (hashes.isEmpty()) {
       return Map.of();
     }
     return database
-        .sql("select * from task_key where hash = any(:keys) order by hash for update")
+        .sql("select * from task_key where hash = any(:keys)" + locking)
         .param("keys", SqlValues.ids(hashes))
         .query(
             TaskRows.mapBy(

@@ -83,7 +83,7 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
                 key,
                 request.path("fingerprint").asString(""),
                 request.path("arguments").asString(""),
-                CallerContext.of(request.path("options"))));
+                CallerContext.of(request.path("options"))).withIdentities(request.path("itemsIdentity").asString(""), request.path("argumentsIdentity").asString("")));
   }
 
   /** Sums up the parts only at the end, where a group that is gone has no parts either. */

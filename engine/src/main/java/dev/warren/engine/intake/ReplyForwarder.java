@@ -1,5 +1,6 @@
 package dev.warren.engine.intake;
 
+import dev.warren.wire.codec.SubtypeNames;
 import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
@@ -114,7 +115,7 @@ public final class ReplyForwarder implements AutoCloseable {
   /** A Celery client knows neither marks of secrets nor hints. */
   private static Object forCelery(@Nullable String result) {
     return result != null && (result.contains(Secrets.MARK) || result.contains(HintedJson.MARK))
-        ? HintedJson.plain(Secrets.reveal(Json.forTrees().readTree(result)))
+        ? SubtypeNames.in(Secrets.reveal(Json.forTrees().readTree(result)))
         : new RawValue(result);
   }
 

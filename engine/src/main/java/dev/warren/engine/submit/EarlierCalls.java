@@ -48,7 +48,7 @@ record EarlierCalls(
     boolean mayBe(NewRow call) {
       return (task.isEmpty() || task.equals(call.task().task()))
           && (content == null
-              || Envelope.mayBeEqual(content.asMeant(task), call.content().asMeant(task)));
+              || content.mayBeSame(call.content(), task));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.warren.engine.task;
 
 import dev.warren.wire.codec.HintedJson;
+import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.wire.step.PlanFormat;
 import tools.jackson.databind.JsonNode;
 
@@ -10,10 +11,25 @@ public record Content(String args, String kwargs) {
    * The arguments as one array, for a comparison of calls. The members of a workflow count without
    * their options, as the call itself does: a countdown gives another time at each try.
    */
-  public JsonNode asMeant(String task) {
-    JsonNode both = HintedJson.compared(ExactJson.read("[" + args + "," + kwargs + "]"));
+  private JsonNode asMeant(String task) {
+    JsonNode both = ExactJson.read("[" + args + "," + kwargs + "]");
     PlanFormat.dropOptions(task, both.path(0));
     return both;
+  }
+
+  /** Returns the {@link ValueIdentity} of the arguments. */
+  public JsonNode identity(String task) {
+    return ValueIdentity.of(asMeant(task));
+  }
+
+  /** Returns the arguments without their hints, as older keys know them. */
+  public JsonNode compared(String task) {
+    return HintedJson.compared(asMeant(task));
+  }
+
+  /** As {@link ValueIdentity#mayBeSame}. */
+  public boolean mayBeSame(Content other, String task) {
+    return ValueIdentity.mayBeSame(asMeant(task), other.asMeant(task));
   }
 
   /**

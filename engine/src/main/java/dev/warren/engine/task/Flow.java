@@ -46,15 +46,17 @@ public record Flow(
    *
    * @param key null for calls with equal arguments
    * @param within for how long after the first call; null if the task's state decides
-   * @param digest stands for the arguments, if they are stored encrypted
+   * @param digest stands for the arguments without their hints, if they are stored encrypted
+   * @param identity stands for those arguments in full; null in the tasks of older releases
    */
   public record Uniqueness(
       @Nullable String key,
       boolean untilStarted,
       @Nullable Duration within,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID digest) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID digest,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID identity) {
     public Uniqueness(@Nullable String key, boolean untilStarted, @Nullable Duration within) {
-      this(key, untilStarted, within, null);
+      this(key, untilStarted, within, null, null);
     }
   }
 
@@ -111,14 +113,14 @@ public record Flow(
   }
 
   /** These options of a call that is unique by its arguments. */
-  public Flow comparedBy(@Nullable UUID digest) {
+  public Flow comparedBy(@Nullable UUID digest, @Nullable UUID identity) {
     Uniqueness by = Objects.requireNonNull(unique);
     return new Flow(
         key,
         weight,
         order,
         limits,
-        new Uniqueness(null, by.untilStarted, by.within, digest),
+        new Uniqueness(null, by.untilStarted, by.within, digest, identity),
         debounce,
         cost);
   }

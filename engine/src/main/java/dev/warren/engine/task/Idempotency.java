@@ -62,6 +62,15 @@ public record Idempotency(
   }
 
   /**
+   * Returns this key of a map with a client's fingerprints of the identities of its items and
+   * arguments. The fingerprints above leave hints out. An empty text matches any.
+   */
+  public Idempotency withIdentities(String items, String arguments) {
+    String all = String.join(":", fingerprint, Hash.of(items).hex(), Hash.of(arguments).hex());
+    return new Idempotency(key, all, context, fullContext);
+  }
+
+  /**
    * Returns this key of a posted task. If the task ignores entries of its context, the key also
    * matches a request that differs only in those.
    */
@@ -78,9 +87,22 @@ public record Idempotency(
 
   /** Whether this key of a map was sent with other items than a stored fingerprint stands for. */
   public boolean hasOtherItems(String stored) {
-    return !fingerprint.equals(stored)
-        && !fingerprint.equals(ANY_ITEMS)
-        && !stored.equals(ANY_ITEMS);
+    return differsIn(0, stored) || differsIn(1, stored);
+  }
+
+  /** As above, for the identity of the map's arguments. */
+  public boolean hasOtherArguments(String stored) {
+    return differsIn(2, stored);
+  }
+
+  /** The fingerprint of an older release has only the first part. */
+  private boolean differsIn(int part, String stored) {
+    String[] own = fingerprint.split(":", -1);
+    String[] other = stored.split(":", -1);
+    return part < Math.min(own.length, other.length)
+        && !own[part].equals(other[part])
+        && !own[part].equals(ANY_ITEMS)
+        && !other[part].equals(ANY_ITEMS);
   }
 
   /** Whether this key was sent in another context than a stored one. */

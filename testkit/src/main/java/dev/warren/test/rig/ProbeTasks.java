@@ -1,5 +1,6 @@
 package dev.warren.test.rig;
 
+import java.util.Collection;
 import dev.warren.AsyncResult;
 import dev.warren.Schedules;
 import dev.warren.StoredMap;
@@ -94,7 +95,16 @@ final class ProbeTasks extends ForwardingTasks implements Intake {
             StreamSupport.stream(items.spliterator(), false)
                 .peek(item -> record(call, item))
                 .iterator();
-    StoredMap<R> map = warren.mapping(() -> super.map(call, recorded, chunkSize));
+    // A key compares the items only if they are a collection.
+    boolean isCompared = call.idempotencyKey() != null && items instanceof Collection<T>;
+    StoredMap<R> map =
+        warren.mapping(() -> {
+          StoredMap<R> stored = super.map(call, isCompared ? items : recorded, chunkSize);
+          if (isCompared) {
+            items.forEach(item -> record(call, item));
+          }
+          return stored;
+        });
     rig.submitted();
     return new ProbeMap<>(map, rig);
   }

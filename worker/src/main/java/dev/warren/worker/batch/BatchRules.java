@@ -1,7 +1,7 @@
 package dev.warren.worker.batch;
 
 import dev.warren.wire.codec.Envelope;
-import dev.warren.wire.codec.HintedJson;
+import dev.warren.wire.codec.ValueIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public record BatchRules(int size, Duration maxWait, int maxBytes, Map<Integer, 
       Object given = place < args.size() ? args.get(place) : kwargs.get(name);
       key.add(
           given instanceof JsonNode value && !Envelope.isIn(value)
-              ? HintedJson.plain(value)
+              ? ValueIdentity.strict(value)
               : null);
     });
     return key;

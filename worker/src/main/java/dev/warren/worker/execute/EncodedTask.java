@@ -11,6 +11,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.celery.Step;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.SubtypeNames;
 import dev.warren.worker.outcome.SecretTexts;
 import dev.warren.worker.outcome.TaskArgumentException;
 import java.time.Instant;
@@ -115,7 +116,7 @@ record EncodedTask(TaskHandler inner, SecretPlaces places, Payloads payloads, Re
   private @Nullable Object encoded(@Nullable Object value, RunningTask running) {
 
     if (ThreadExecutor.hasCeleryCaller(running.message())) { // it has no codecs
-      return value instanceof JsonNode tree ? HintedJson.plain(Secrets.reveal(tree)) : value;
+      return value instanceof JsonNode tree ? SubtypeNames.in(Secrets.reveal(tree)) : value;
     }
     return payloads.hasCodecs() && running.hasCaller()
         ? payloads.encode(value, owner(running.message()))

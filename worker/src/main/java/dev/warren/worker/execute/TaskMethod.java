@@ -182,7 +182,7 @@ final class TaskMethod implements TaskHandler {
   }
 
   ResultForm resultForm() {
-    return new ResultForm(resultType, isTyped);
+    return new ResultForm(resultType, isTyped, check);
   }
 
   /** Returns the result of one call, unless it would change on its way to a caller in Java. */

@@ -1,5 +1,6 @@
 package dev.warren.worker.reflect;
 
+import dev.warren.wire.codec.SealedSubtypes;
 import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,14 @@ public final class TypeSchema extends JsonFormatVisitorWrapper.Base {
     longer.add(type);
     TypeSchema inner = new TypeSchema(mapper, longer, types);
     inner.setContext(getContext());
-    if (!path.contains(type) && path.size() < DEEPEST && types.incrementAndGet() <= MOST_TYPES) {
+    List<String> subtypes = SealedSubtypes.namesIn(type.getRawClass());
+    if (!subtypes.isEmpty()) {
+      ObjectNode name = inner.schema.putObject("properties").putObject(SealedSubtypes.MEMBER);
+      subtypes.forEach(name.put("type", "string").putArray("enum")::add);
+      inner.schema.putArray("required").add(SealedSubtypes.MEMBER);
+    } else if (!path.contains(type)
+        && path.size() < DEEPEST
+        && types.incrementAndGet() <= MOST_TYPES) {
       try {
         visit.accept(type, inner);
       } catch (RuntimeException e) { // a type that can be read need not be one that can be written

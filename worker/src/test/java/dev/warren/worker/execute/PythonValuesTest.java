@@ -9,6 +9,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
 import dev.warren.worker.CeleryProperties.Results;
 import dev.warren.worker.outcome.Outcome;
+import dev.warren.worker.reflect.TypeSchema;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +53,7 @@ class PythonValuesTest {
           date    | {'__type__':'date','__value__':'2030-01-02'}
           time    | {'__type__':'time','__value__':'03:04:00.000000'}
           uuid    | {'__type__':'uuid','__value__':{'hex':'0123456789abcdef0123456789abcdef'}}
+          pays    | [{'@type':'Card','fee':{'__type__':'decimal','__value__':'0.10'},'rate':0.1},{'@type':'Cash','@value':'COINS'}]
           bytes   | {'__type__':'base64','__value__':'/wA='}
           order   | {'prices':[{'__type__':'decimal','__value__':'0.10'}],'weight':0.1,'day':'02.01.2030'}
           """)
@@ -115,7 +117,25 @@ class PythonValuesTest {
   public record Order(
       List<BigDecimal> prices, double weight, @JsonFormat(pattern = "dd.MM.uuuu") LocalDate day) {}
 
+  public sealed interface Pay {}
+
+  public record Card(BigDecimal fee, double rate) implements Pay {}
+
+  public enum Cash implements Pay {
+    COINS
+  }
+
+  @Test
+  void theSchemaOfASealedTypeHasTheNamesThatACallerMustSend() {
+    assertThat(text(TypeSchema.of(WIRE.mapper().constructType(Pay.class), WIRE.mapper())))
+        .contains("'@type':{'type':'string','enum':['Card','Cash']}");
+  }
+
   static class Echoes {
+    public List<Pay> pays(List<Pay> value) {
+      return value;
+    }
+
     public BigDecimal decimal(BigDecimal value) {
       return value;
     }
