@@ -146,7 +146,7 @@ services:
   prometheus:
     <<: *service
     profiles: [observability]
-    image: prom/prometheus:v3.13.2
+    image: prom/prometheus:v3.17.1
     read_only: true
     volumes:
       - prometheus-data:/prometheus
@@ -159,7 +159,7 @@ services:
   grafana:
     <<: *service
     profiles: [observability]
-    image: grafana/grafana:13.2.0
+    image: grafana/grafana:13.2.3
     environment: # nobody can log in; everybody on this machine can look
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"

@@ -16,14 +16,14 @@ jobs:
     environment: release
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
           server-id: central
-          server-username: CENTRAL_USERNAME
-          server-password: CENTRAL_PASSWORD
+          server-username-env-var: CENTRAL_USERNAME
+          server-password-env-var: CENTRAL_PASSWORD
       - name: Check that the tag is the version
         run: |
           version=$(./mvnw -q help:evaluate -Dexpression=project.version -DforceStdout)
