@@ -25,6 +25,7 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /**
  * Admits tasks: one transaction that frees permits, fills lanes, and puts the next tasks into the
@@ -62,8 +63,7 @@ public final class AdmissionRound {
       "set_config('enable_bitmapscan', 'off', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true), set_config('plan_cache_mode', 'force_generic_plan', true)";
 
   /** The server ends the session of an engine that freezes with the lock, so the others go on. */
-  private static final String SHORT_STANDSTILL =
-      ", set_config('idle_in_transaction_session_timeout', '1500ms', true)";
+  private static final Duration MAX_STANDSTILL = Duration.ofMillis(1500);
 
   /**
    * Another engine's round does most of this one's work, so a queue for the lock would be waste.
@@ -76,6 +76,7 @@ public final class AdmissionRound {
   private final TurnRows turns;
   private final LimitRows limits;
   private final AfterCommit after;
+  private final long maxStandstillMillis;
 
   /**
    * What the queues take.
@@ -112,7 +113,13 @@ public final class AdmissionRound {
 
   private record Parked(UUID id, String queue, long bytes) {}
 
+  @Autowired
   public AdmissionRound(Database database, AfterCommit after) {
+    this(database, after, MAX_STANDSTILL);
+  }
+
+  AdmissionRound(Database database, AfterCommit after, Duration maxStandstill) {
+    this.maxStandstillMillis = maxStandstill.toMillis();
     this.database = database;
     this.after = after;
     this.turns = new TurnRows(database);
@@ -125,11 +132,15 @@ public final class AdmissionRound {
   }
 
   /** Returns false if another engine has the lock. */
-  static boolean lockForRound(Database database) {
-    if (database.dialect() == Dialect.MYSQL) { // as SHORT_STANDSTILL, until the transaction ends
-      database.sql("set wait_timeout = 2").update();
+  boolean lockForRound() {
+    if (database.dialect() == Dialect.MYSQL) { // it holds until the transaction ends
+      database.sql("set wait_timeout = " + Math.ceilDiv(maxStandstillMillis, 1000)).update();
     }
-    return lock(database, PLAIN_INDEX_SCANS + SHORT_STANDSTILL, " skip locked");
+    String standstill =
+        ", set_config('idle_in_transaction_session_timeout', '"
+            + maxStandstillMillis
+            + "ms', true)";
+    return lock(database, PLAIN_INDEX_SCANS + standstill, " skip locked");
   }
 
   private static boolean lock(Database database, String settings, String mode) {
@@ -166,7 +177,7 @@ public final class AdmissionRound {
   /** Runs a round, unless another engine is in one. */
   public Admitted run(Clock clock, Queues queues) {
     return database.write(() -> {
-      if (!lockForRound(database)) {
+      if (!lockForRound()) {
         return new Admitted(List.of(), Map.of(), clock.instant().plus(WHILE_BUSY), true);
       }
       Instant now = DatabaseTime.micros(clock.instant());

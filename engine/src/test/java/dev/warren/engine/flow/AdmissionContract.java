@@ -108,7 +108,7 @@ public abstract class AdmissionContract extends FlowFixture {
     assertThat(succeed(admit())).containsExactly(slow.get(0));
     assertThat(admit()).isEmpty();
 
-    rounds = new AdmissionRound(new Database(source), new AfterCommit());
+    rounds = newRounds();
     UUID other = submit("'key':'a','limits':'one'");
 
     assertThat(succeed(admit())).containsExactly(other);
@@ -724,7 +724,7 @@ public abstract class AdmissionContract extends FlowFixture {
     UUID id = submit("'key':'a'");
 
     whileUncommitted(
-        AdmissionRound::lockForRound,
+        database -> new AdmissionRound(database, new AfterCommit()).lockForRound(),
         false,
         () -> {
           limit("any", "{}");

@@ -10,7 +10,6 @@ import dev.warren.engine.accept.RequestFixture;
 import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Claim;
@@ -22,8 +21,6 @@ import dev.warren.wire.Precondition;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import dev.warren.wire.TurnNote;
-import dev.warren.wire.codec.Causes;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +57,7 @@ public abstract class FlowFixture {
     source = emptyDatabase();
     store = StoreFixture.on(source);
     limits = new LimitRows(new Database(source), new AfterCommit());
-    rounds = new AdmissionRound(new Database(source), new AfterCommit());
+    rounds = newRounds();
     reads = new FlowReads(new Database(source));
   }
 
@@ -116,7 +113,7 @@ public abstract class FlowFixture {
             _ -> canRecall);
     List<Claim> claims = new ArrayList<>();
     for (int round = 0; round < 100; round++) {
-      AdmissionRound.Admitted admitted = round(queues);
+      AdmissionRound.Admitted admitted = rounds.run(clock, queues);
       claims.addAll(admitted.claims());
       if (admitted.next().isAfter(clock.instant())) {
         return claims;
@@ -126,24 +123,10 @@ public abstract class FlowFixture {
   }
 
   /**
-   * PostgreSQL ends a round whose JVM stands still for 1.5 s, as on a crowded machine. The engine
-   * then runs it again, and so does this.
+   * Gives a round a minute, so that the server does not take a crowded machine for a frozen one.
    */
-  private AdmissionRound.Admitted round(AdmissionRound.Queues queues) {
-    try {
-      return rounds.run(clock, queues);
-    } catch (StoreUnavailableException e) {
-      if (Causes.of(e).stream().noneMatch(FlowFixture::isIdleTimeout)) {
-        throw e;
-      }
-      return rounds.run(clock, queues);
-    }
-  }
-
-  /** The driver sees either the server's last error, or only that the connection is closed. */
-  private static boolean isIdleTimeout(Throwable cause) {
-    return cause instanceof SQLException sql
-        && List.of("25P03", "08006").contains(String.valueOf(sql.getSQLState()));
+  AdmissionRound newRounds() {
+    return new AdmissionRound(new Database(source), new AfterCommit(), Duration.ofMinutes(1));
   }
 
   /** Returns the tasks that go to their queue now. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.warren.engine.accept.TaskInserts.Earlier;
-import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.search.RelatedTasks;
@@ -41,26 +40,30 @@ public abstract class UniquenessContract extends FlowFixture {
 
   private static final String SERIES = "'debounce':{'key':'d','quiet':2,'longest':5}";
 
+  /** An engine has about as many connections, so no more of its transactions wait for one row. */
   @Test
-  void sixtyFourCallersWithOneKeyGetOneTask() {
-    Phaser ready = new Phaser(64);
-    List<CompletableFuture<UUID>> callers =
-        Stream.generate(() -> call("t", "[]", "'unique':'k'"))
-            .limit(64)
-            .map(row ->
-                CompletableFuture.supplyAsync(
-                    () -> {
-                      ready.arriveAndAwaitAdvance();
-                      return submitPatiently(row);
-                    },
-                    work -> new Thread(work).start()))
-            .toList();
+  void eightCallersThatRaceForEachOfEightKeysGetOneTaskForEach() {
+    for (int key = 1; key <= 8; key++) {
+      String options = "'unique':'k%d'".formatted(key);
+      Phaser ready = new Phaser(8);
+      List<CompletableFuture<UUID>> callers =
+          Stream.generate(() -> call("t", "[]", options))
+              .limit(8)
+              .map(row ->
+                  CompletableFuture.supplyAsync(
+                      () -> {
+                        ready.arriveAndAwaitAdvance();
+                        return submit(row);
+                      },
+                      work -> new Thread(work).start()))
+              .toList();
 
-    Set<UUID> ids = callers.stream().map(CompletableFuture::join).collect(Collectors.toSet());
+      Set<UUID> ids = callers.stream().map(CompletableFuture::join).collect(Collectors.toSet());
 
-    assertThat(ids).hasSize(1);
-    assertThat(store.find(ids.iterator().next())).isPresent();
-    assertThat(rows("task")).isEqualTo(1);
+      assertThat(ids).hasSize(1);
+      assertThat(store.find(ids.iterator().next())).isPresent();
+      assertThat(rows("task")).isEqualTo(key);
+    }
   }
 
   @Test
@@ -170,19 +173,6 @@ public abstract class UniquenessContract extends FlowFixture {
     StoredTask task =
         StoredTask.submitted(id, "t", "tasks", TaskOptions.NONE, clock.instant(), null);
     return new Arrival(NewRow.due(task, args, "{}"), true, null, null, key, null);
-  }
-
-  /** On a busy machine, so many transactions on one row may time out, which callers are told. */
-  private UUID submitPatiently(NewRow row) {
-    for (int tries = 1; ; tries++) {
-      try {
-        return submit(row);
-      } catch (StoreUnavailableException e) {
-        if (tries == 10) {
-          throw e;
-        }
-      }
-    }
   }
 
   @Test

@@ -147,7 +147,16 @@ final class LocalPostgres implements TestPostgres {
         LoggedProcess.start(
             "postgres",
             command(
-                "postgres", "-D", data(), "-p", number, "-h", "127.0.0.1", "-k", base.toString()));
+                "postgres",
+                "-D",
+                data(),
+                "-p",
+                number,
+                "-h",
+                "127.0.0.1",
+                "-k",
+                base.toString(),
+                "--fsync=off")); // no test cuts the power, and a busy disk would stall commits
     server = started;
     boolean first = !Files.exists(base.resolve("made"));
     Deadline.await(

@@ -3,6 +3,7 @@ package dev.warren.it.oneprocess;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
 /** Counts the hand-offs between threads by how often the caller and Warren's threads wait. */
 final class HandOffs {
 
-  private static final int ROUNDS = 10;
+  private static final int ROUNDS = 11;
   private static final int TASKS = 10;
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
@@ -20,9 +21,9 @@ final class HandOffs {
 
   private HandOffs() {}
 
-  /** Returns the mean of the best round, because races and contended locks add to some. */
+  /** Returns the mean of the median round, because races and contended locks add to some. */
   static long of(Callable<?> task) throws Exception {
-    long lowest = Long.MAX_VALUE;
+    long[] sums = new long[ROUNDS];
     for (int round = 0; round < ROUNDS; round++) {
       long[] ids = THREADS.getAllThreadIds();
       ThreadInfo[] before = THREADS.getThreadInfo(ids);
@@ -30,17 +31,17 @@ final class HandOffs {
         Objects.requireNonNull(task.call());
       }
       ThreadInfo[] after = THREADS.getThreadInfo(ids);
-      long sum = 0;
       for (int i = 0; i < ids.length; i++) {
         if (before[i] != null && after[i] != null) {
-          sum +=
+          sums[round] +=
               handOffs(
                   after[i].getThreadName(), after[i].getWaitedCount() - before[i].getWaitedCount());
         }
       }
-      lowest = Math.min(lowest, sum);
     }
-    return Math.round((double) lowest / TASKS);
+    Arrays.sort(sums);
+    System.out.println("HANDOFFS " + Arrays.toString(sums));
+    return Math.round((double) sums[ROUNDS / 2] / TASKS);
   }
 
   private static long handOffs(String thread, long waits) {

@@ -20,6 +20,7 @@ import dev.warren.worker.Stored;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -78,16 +79,17 @@ class ShortPathTest {
     }
   }
 
-  /** Returns the lowest count of many runs, because background jobs add to some. */
+  /** Returns the median count of many runs, because background jobs add to some. */
   private static int cost(IntSupplier counter, Callable<Integer> task) throws Exception {
-
-    int lowest = Integer.MAX_VALUE;
-    for (int run = 0; run < 60; run++) {
+    int[] costs = new int[61];
+    for (int run = 0; run < costs.length; run++) {
       int before = counter.getAsInt();
       assertThat(task.call()).isEqualTo(3);
-      lowest = Math.min(lowest, counter.getAsInt() - before);
+      costs[run] = counter.getAsInt() - before;
     }
-    return lowest;
+    Arrays.sort(costs);
+    System.out.println("COSTS " + Arrays.toString(costs));
+    return costs[costs.length / 2];
   }
 
   private static Callable<Integer> run(Instance one, TaskCall<Integer> call) {
@@ -102,15 +104,13 @@ class ShortPathTest {
           PLAIN.label("shop", "north").maxRetries(3).timeLimit(Duration.ofMinutes(1));
       Work bean = one.beans.getBean(Work.class);
 
-      assertStatements(2, run(one, PLAIN));
-      assertStatements(2, run(one, withOptions));
-      assertStatements(2, () -> bean.stored().get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS));
-      assertStatements(5, run(one, STEPS));
+      assertThat(statements(run(one, PLAIN))).isEqualTo(2);
+      assertThat(statements(run(one, withOptions))).isEqualTo(2);
+      assertThat(statements(() -> bean.stored().get(Deadline.TASK.toSeconds(), TimeUnit.SECONDS)))
+          .isEqualTo(2);
+      assertThat(statements(run(one, STEPS))).isEqualTo(5);
       assertThat(run(one, TaskRef.of("woken", Integer.class).with()).call()).isOne();
-      Deadline.awaitAsserted(
-          "the replies stay off the broker, also after a slow commit",
-          Deadline.TASK,
-          () -> assertThat(HandOffs.of(run(one, withOptions))).isBetween(2L, 5L));
+      assertThat(HandOffs.of(run(one, withOptions))).isBetween(2L, 5L);
     }
   }
 
@@ -130,13 +130,6 @@ class ShortPathTest {
         assertThat(counter.get()).isLessThanOrEqualTo(backlog.size() * 3 / 10);
       }
     }
-  }
-
-  private static void assertStatements(int count, Callable<Integer> task) {
-    Deadline.awaitAsserted(
-        "a task reaches its slot in time for an eager start",
-        Deadline.TASK,
-        () -> assertThat(statements(task)).isEqualTo(count));
   }
 
   @Test
@@ -175,14 +168,9 @@ class ShortPathTest {
         onward.send(frame);
       });
 
-      Deadline.awaitAsserted(
-          "the replies stay off the broker, also after a slow commit",
-          Deadline.TASK,
-          () -> {
-            assertThat(cost(messages::get, run(one, PLAIN))).isEqualTo(1);
-            // The handle's read runs beside the task, and may end after it.
-            assertThat(statements(run(one, PLAIN))).isBetween(2, 3);
-          });
+      assertThat(cost(messages::get, run(one, PLAIN))).isEqualTo(1);
+      // The handle's read runs beside the task, and may end after it.
+      assertThat(statements(run(one, PLAIN))).isBetween(2, 3);
     }
   }
 
