@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -80,7 +80,7 @@ class OnceTest {
 
   /** The full form lets the second copy wait for longer than one statement may. */
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void ofTwoCopiesAtATimeOneEntersTheMethodAndBothGetItsResult(UserDatabase database)
       throws Exception {
     LedgerContext app = site.on(database);
@@ -107,7 +107,7 @@ class OnceTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void aFlushThatFailsAtTheCommitLeavesNoMarker(UserDatabase database) {
     LedgerContext app = site.on(database);
     app.jdbc().update("insert into booking values (?)", entry);
@@ -123,7 +123,7 @@ class OnceTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void aDeadlockRepeatsTheTransactionOfATaskWithoutRetries(UserDatabase database) throws Exception {
     LedgerContext app = site.on(database);
     long other = LedgerContext.newEntry();
@@ -237,7 +237,7 @@ class OnceTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void aChunkThatIsDeliveredAgainRunsOnlyTheItemsThatHaveNotCommitted(UserDatabase database) {
     LedgerContext app = site.on(database);
     app.ledger().script(-entry, () -> assertThat(app.ledger().runs(-entry)).isGreaterThan(1));
@@ -298,7 +298,7 @@ class OnceTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void markersExpire(UserDatabase database) {
     try (LedgerContext app =
         site.own(database.newPool()).set("warren.jdbc.once-retention", "1s").withTables().start()) {

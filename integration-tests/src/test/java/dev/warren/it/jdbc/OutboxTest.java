@@ -62,7 +62,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
@@ -110,7 +110,7 @@ class OutboxTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void aTaskRunsIfItsTransactionWithJpaCommitsAndNotAfterARollback(UserDatabase database)
       throws Exception {
     LedgerContext app = site.on(database);
@@ -137,7 +137,7 @@ class OutboxTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void callsThatMayShareAKeyLeaveInOrderAcrossTheirSeries(UserDatabase database) throws Exception {
     List<UUID> sent = new CopyOnWriteArrayList<>();
     List<UUID> written = new ArrayList<>();
@@ -224,7 +224,7 @@ class OutboxTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void savepointsAndInnerTransactionsDecideForTheirOwnTasks(UserDatabase database)
       throws Exception {
     try (LedgerContext app = site.own(database.newPool()).withTables().start()) {
@@ -280,7 +280,7 @@ class OutboxTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void anOpenTransactionOfPlainJdbcHoldsNobodyUpAndItsTaskFollowsLaterOnes(UserDatabase database)
       throws Exception {
     LedgerContext app = site.on(database);
@@ -394,7 +394,7 @@ class OutboxTest {
 
   @Tag(Ci.SLOW)
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void aPublishThatHangsHoldsNoLockAndAnotherInstanceTakesOver(UserDatabase database)
       throws Exception {
     LedgerContext other = site.on(database);
@@ -465,7 +465,7 @@ class OutboxTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void manySerializableTransactionsCommitAndLeaveNoConnectionBorrowed(UserDatabase database)
       throws Exception {
     HikariDataSource pool = database.newPool();
@@ -517,7 +517,7 @@ class OutboxTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void oneIdTwiceInATransactionViolatesNoConstraintAndRunsOnce(UserDatabase database)
       throws Exception {
     LedgerContext app = site.on(database);
@@ -585,7 +585,7 @@ class OutboxTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void tasksOfAnOrderedKeyArriveInTheOrderOfTheirCommitsThroughFailuresAndTwoInstances(
       UserDatabase database) throws Exception {
     Set<UUID> arrived = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -731,7 +731,7 @@ class OutboxTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(UserDatabase.EACH)
   void missingTablesStopTheStartUntilFlywayOrLiquibaseHasMadeThem(UserDatabase database)
       throws Exception {
     StoredTasks tasks = site.on(UserDatabase.H2).tasks();

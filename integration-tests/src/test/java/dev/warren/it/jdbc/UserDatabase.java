@@ -3,8 +3,11 @@ package dev.warren.it.jdbc;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.it.kit.TestMysql;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.it.kit.Turn;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The databases that an application may have. */
 enum UserDatabase {
@@ -12,6 +15,15 @@ enum UserDatabase {
   POSTGRESQL,
   MYSQL,
   MARIADB;
+
+  /** The source of a test that runs on each database. MySQL and MariaDB take turns in CI. */
+  static final String EACH = "dev.warren.it.jdbc.UserDatabase#ofThisTurn";
+
+  static Stream<UserDatabase> ofThisTurn() {
+    return Stream.concat(
+        Stream.of(H2, POSTGRESQL),
+        Turn.alternatives("warren.test.user-databases", List.of(MARIADB, MYSQL)).stream());
+  }
 
   /** A pool on a new, empty database. */
   HikariDataSource newPool() {

@@ -39,6 +39,11 @@ public final class TestMysql implements AutoCloseable {
       this.program = program;
     }
 
+    /** Returns the server whose turn it is; in a full run, all of them. */
+    public static List<Kind> ofThisTurn() {
+      return Turn.alternatives("warren.test.mysql-servers", List.of(values()));
+    }
+
     private String vendor() {
       return name().toLowerCase(Locale.ROOT);
     }

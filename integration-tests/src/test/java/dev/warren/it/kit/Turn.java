@@ -11,9 +11,6 @@ public final class Turn {
 
   private static final int NUMBER = Integer.getInteger("warren.test.turn", 0);
 
-  /** A share, and each campaign in it, runs on every fourth turn. */
-  private static final int SHARES = 4;
-
   /** Leaves room for the tests that count up from their first seed. */
   private static final int SEEDS_PER_TURN = 1_000;
 
@@ -48,9 +45,15 @@ public final class Turn {
     return chosen;
   }
 
+  /** As {@link #faults}, for alternatives of which a short run takes one, such as servers. */
+  public static <T> List<T> alternatives(String property, List<T> all) {
+    return faults(property, all, all.size());
+  }
+
+  /** A share runs on every eleventh turn, and so meets each remainder of a shorter cycle. */
   static <T> List<T> slice(List<T> all, int cycle, int turn) {
     return IntStream.range(0, all.size())
-        .filter(i -> i % cycle == turn / SHARES % cycle)
+        .filter(i -> i % cycle == turn % cycle)
         .mapToObj(all::get)
         .toList();
   }

@@ -15,7 +15,7 @@ class TurnTest {
     for (int cycle : List.of(1, 3, 4)) {
       for (int firstTurn = 0; firstTurn < 20; firstTurn++) {
         assertThat(
-                IntStream.iterate(firstTurn, turn -> turn + 4)
+                IntStream.iterate(firstTurn, turn -> turn + 11)
                     .limit(cycle)
                     .boxed()
                     .flatMap(turn -> Turn.slice(faults, cycle, turn).stream()))

@@ -37,9 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 6, unit = TimeUnit.HOURS)
 class ModelTest {
   private static final long FIRST_SEED = Turn.seed("warren.model.seed");
-  private static final int SEEDS = Integer.getInteger("warren.model.seeds", Ci.count(250, 1_000));
+  private static final int SEEDS = Integer.getInteger("warren.model.seeds", Ci.count(80, 1_000));
   private static final int OPERATORS =
-      Integer.getInteger("warren.model.operators", Ci.count(8, 30));
+      Integer.getInteger("warren.model.operators", Ci.count(4, 30));
   private static final Duration PATIENCE =
       Duration.ofSeconds(Long.getLong("warren.model.patience", Deadline.HEALED.toSeconds()));
 

@@ -10,21 +10,18 @@ import dev.warren.engine.history.SeriesContract;
 import dev.warren.engine.observe.ObserverContract;
 import dev.warren.engine.runtime.TaskStoreContract;
 import dev.warren.engine.schedule.SchedulesContract;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.TestMysql;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The store's contracts, on each server of MySQL and MariaDB. */
-@Tag(Ci.SLOW)
+/** The store's contracts, on MySQL and MariaDB. In CI, these servers take turns. */
 @ParameterizedClass
-@EnumSource(TestMysql.Kind.class)
+@MethodSource("dev.warren.it.kit.TestMysql$Kind#ofThisTurn")
 class MysqlContractsTest {
   private final DataSource emptied;
 

@@ -9,7 +9,6 @@ import dev.warren.engine.db.StoreUnavailableException;
 import dev.warren.engine.queue.QueueNames;
 import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.engine.schema.StoreFixture;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestMysql;
 import dev.warren.it.kit.TestPostgres;
@@ -20,17 +19,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** What MySQL and MariaDB do differently by default. Their time zone here is +09:30. */
-@Tag(Ci.SLOW)
 @ParameterizedClass
-@EnumSource(TestMysql.Kind.class)
+@MethodSource("dev.warren.it.kit.TestMysql$Kind#ofThisTurn")
 class MysqlRulesTest {
   private final TestMysql server;
   private final DataSource source;
