@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 """Records a store as a release of Warren leaves it, for ReleasedStoresTest.
 
-    record.py RELEASE CHECKOUT AMQP_URI [POSTGRESQL_URL]
+    record.py RELEASE CHECKOUT AMQP_URI [DATABASE_URL]
 
 RELEASE         names the files, for instance 90ec123
 CHECKOUT        a checkout of that commit after `mvn package -DskipTests`
 AMQP_URI        an empty virtual host, for instance amqp://guest:guest@127.0.0.1:5672
-POSTGRESQL_URL  an empty database, as postgresql://user@127.0.0.1:5432/name; needs pg_dump.
-                Without it, the store is H2
+DATABASE_URL    an empty database, as postgresql://user@127.0.0.1:5432/name, which needs pg_dump. The
+                schemes mysql and mariadb need MySQL's mysqldump. Without a URL, the store is H2
 
 Runs the release's producer and demo worker, fills the store over REST and kills both. Writes two
 files beside this script: the database's own dump, and what the producer has answered.
@@ -27,8 +27,8 @@ import urllib.request
 import zipfile
 
 RELEASE, CHECKOUT, BROKER = sys.argv[1:4]
-POSTGRESQL = sys.argv[4] if len(sys.argv) > 4 else None
-NAME = os.path.join(os.path.dirname(__file__), f"{RELEASE}-{'postgresql' if POSTGRESQL else 'h2'}")
+DATABASE = urllib.parse.urlparse(sys.argv[4] if len(sys.argv) > 4 else "h2:")
+NAME = os.path.join(os.path.dirname(__file__), f"{RELEASE}-{DATABASE.scheme}")
 PRODUCER = f"{CHECKOUT}/producer/target/warren-producer-app.jar"
 JAVA = ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
 H2 = ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE"
@@ -123,9 +123,13 @@ def fill_operations(failed):
 
 
 def dump(folder):
-    if POSTGRESQL:
-        text = subprocess.check_output(["pg_dump", "--inserts", "--no-owner", "--no-privileges", POSTGRESQL],
+    if DATABASE.scheme == "postgresql":
+        text = subprocess.check_output(["pg_dump", "--inserts", "--no-owner", "--no-privileges", DATABASE.geturl()],
                                        text=True, env={**os.environ, "PGTZ": "UTC"})
+    elif DATABASE.scheme != "h2":
+        text = subprocess.check_output(
+            ["mysqldump", "--hex-blob", "--skip-extended-insert", "--column-statistics=0", "--default-character-set=utf8mb4",
+             f"--host={DATABASE.hostname}", f"--port={DATABASE.port}", f"--user={DATABASE.username}", DATABASE.path[1:]], text=True)
     else:
         with zipfile.ZipFile(PRODUCER) as jar:
             h2 = jar.extract(next(name for name in jar.namelist() if "/h2-" in name), folder)
@@ -141,10 +145,9 @@ def main(folder):
     worker = glob.glob(f"{CHECKOUT}/examples/demo-worker/target/warren-demo-worker.jar") or [
         f"{CHECKOUT}/worker/target/warren-worker-app.jar"]
     database = []
-    if POSTGRESQL:
-        url = urllib.parse.urlparse(POSTGRESQL)
-        database = [f"--spring.datasource.url=jdbc:postgresql://{url.hostname}:{url.port}{url.path}",
-                    f"--spring.datasource.username={url.username}"]
+    if DATABASE.scheme != "h2":
+        database = [f"--spring.datasource.url=jdbc:{DATABASE.scheme}://{DATABASE.hostname}:{DATABASE.port}{DATABASE.path}",
+                    f"--spring.datasource.username={DATABASE.username}"]
     commands = [["-jar", PRODUCER, "--server.address=127.0.0.1", f"--server.port={PORT}", "--management.server.port=0",
                  f"--warren.producer.data={folder}", "--warren.producer.trust-localhost=true"] + database,
                 ["-jar", worker[0], "--warren.worker.name=released", f"--warren.worker.queues={BUSY}",

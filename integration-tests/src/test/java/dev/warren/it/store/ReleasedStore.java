@@ -1,9 +1,11 @@
 package dev.warren.it.store;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.schema.StoreFixture;
 import dev.warren.it.kit.AppProcess;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.ProjectFiles;
+import dev.warren.it.kit.TestMysql;
 import dev.warren.it.kit.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +45,7 @@ public final class ReleasedStore {
   private final Duration shift;
 
   /**
-   * @param vendor {@code h2} or {@code postgresql}
+   * @param vendor {@code h2}, {@code postgresql}, {@code mysql} or {@code mariadb}
    * @param folder takes the file of H2
    */
   ReleasedStore(String release, String vendor, Path folder) throws IOException {
@@ -60,8 +63,17 @@ public final class ReleasedStore {
     boolean isH2 = vendor.equals("h2");
     recorded = JSON.readTree(moved(answers, age));
     user = isH2 ? "" : TestPostgres.USER;
-    url = isH2 ? h2Url(folder) : TestPostgres.shared().newDatabase();
+    url =
+        switch (vendor) {
+          case "h2" -> h2Url(folder);
+          case "mysql" -> TestMysql.shared(TestMysql.Kind.MYSQL).newDatabase();
+          case "mariadb" -> TestMysql.shared(TestMysql.Kind.MARIADB).newDatabase();
+          default -> TestPostgres.shared().newDatabase();
+        };
     try (HikariDataSource restoring = open()) {
+      if (isMysql()) {
+        restoring.addDataSourceProperty("allowMultiQueries", "true");
+      }
       new JdbcTemplate(restoring)
           .execute(moved(Files.readString(stores.resolve(release + "-" + vendor + ".sql")), age));
     }
@@ -95,6 +107,34 @@ public final class ReleasedStore {
     source.setPassword(password());
     source.setMinimumIdle(1);
     return source;
+  }
+
+  /** Runs today's migrations. */
+  void migrate() {
+    if (isMysql()) {
+      MysqlDatabase.open(url, 0).close();
+      return;
+    }
+    try (HikariDataSource source = open()) {
+      StoreFixture.upgrade(source);
+    }
+  }
+
+  /** Returns the names that the store's tables have in SQL. */
+  List<String> tables(JdbcTemplate jdbc) {
+    return jdbc.queryForList(
+        "select table_name from information_schema.tables where table_schema = "
+            + (isMysql() ? "database()" : "'public'"),
+        String.class);
+  }
+
+  /** Returns the name that one of the store's tables has in SQL. */
+  String table(String name) {
+    return isMysql() ? "warren_" + name : name;
+  }
+
+  private boolean isMysql() {
+    return url.matches("jdbc:(mysql|mariadb):.*");
   }
 
   private String password() {

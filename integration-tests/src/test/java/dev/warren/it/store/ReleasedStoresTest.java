@@ -3,7 +3,6 @@ package dev.warren.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.StoreIds;
 import dev.warren.engine.task.TaskState;
 import dev.warren.it.kit.Ci;
@@ -14,8 +13,10 @@ import dev.warren.it.kit.PlainAmqp;
 import dev.warren.it.kit.ProducerProcess;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.TestBroker;
+import dev.warren.it.kit.Turn;
 import dev.warren.it.kit.WorkerProcess;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ import tools.jackson.databind.util.RawValue;
 /** What a release has stored opens whole in today's producer. */
 class ReleasedStoresTest {
 
+  private static final String LAST_RELEASE = "dde6a643";
   private static final String API = "/api/v1";
 
   /** A migration corrects these where a release did not know them. */
@@ -51,23 +53,39 @@ class ReleasedStoresTest {
 
   @TempDir private Path folder;
 
-  static Stream<Arguments> stores() {
+  static Stream<Arguments> earlierStores() {
     return Stream.of("90ec123", "1699a8be", "b9dd35bb", "6e656701", "fabbe99d")
-        .flatMap(name -> Stream.of(Arguments.of(name, "h2"), Arguments.of(name, "postgresql")));
+        .flatMap(ReleasedStoresTest::storesOf);
+  }
+
+  static Stream<Arguments> lastStores() {
+    return storesOf(LAST_RELEASE);
+  }
+
+  static Stream<Arguments> mysqlStores() {
+    return Turn.alternatives("warren.test.released-vendors", List.of("mariadb", "mysql")).stream()
+        .map(vendor -> Arguments.of("dde6a643", vendor));
+  }
+
+  private static Stream<Arguments> storesOf(String release) {
+    return Stream.of(Arguments.of(release, "h2"), Arguments.of(release, "postgresql"));
   }
 
   @ParameterizedTest
-  @MethodSource("stores")
+  @MethodSource({"earlierStores", "lastStores", "mysqlStores"})
   void migrationsKeepEveryRowAndKnowTheSizes(String release, String vendor) throws IOException {
-    try (HikariDataSource source = new ReleasedStore(release, vendor, folder).open()) {
+    ReleasedStore store = new ReleasedStore(release, vendor, folder);
+    try (HikariDataSource source = store.open()) {
       JdbcTemplate jdbc = new JdbcTemplate(source);
-      Map<String, List<Map<String, Object>>> before = tables(jdbc);
-      assertThat(jdbc.queryForList("select distinct state from task", TaskState.class))
+      Map<String, List<Map<String, Object>>> before = tables(store, jdbc);
+      assertThat(
+              jdbc.queryForList(
+                  "select distinct state from " + store.table("task"), TaskState.class))
           .containsExactlyInAnyOrder(TaskState.values());
 
-      StoreFixture.upgrade(source);
+      store.migrate();
 
-      Map<String, List<Map<String, Object>>> after = tables(jdbc);
+      Map<String, List<Map<String, Object>>> after = tables(store, jdbc);
       before.forEach((table, rows) -> {
         assertThat(after).containsKey(table);
         for (Map<String, Object> row : rows) {
@@ -79,34 +97,39 @@ class ReleasedStoresTest {
       assertThat(
               jdbc.queryForList(
                   """
-                  select id from task t join task_content on task_id = id
+                  select id from %s t join %s on task_id = id
                   where content_bytes <> octet_length(args) + octet_length(kwargs)
-                      + coalesce((select sum(bytes) from task_log l where l.task_id = t.id), 0)
+                      + coalesce((select sum(bytes) from %s l where l.task_id = t.id), 0)
                     or result_bytes <> coalesce(octet_length(result), 0)
                       + coalesce(octet_length(error_trace), 0)
-                  """))
+                  """
+                      .formatted(
+                          store.table("task"),
+                          store.table("task_content"),
+                          store.table("task_log"))))
           .as("tasks with a wrong size")
           .isEmpty();
     }
   }
 
-  private static Map<String, List<Map<String, Object>>> tables(JdbcTemplate jdbc) {
+  private static Map<String, List<Map<String, Object>>> tables(
+      ReleasedStore store, JdbcTemplate jdbc) {
     Map<String, List<Map<String, Object>>> tables = new TreeMap<>();
-    for (String table :
-        jdbc.queryForList(
-            "select table_name from information_schema.tables where table_schema = 'public'",
-            String.class)) {
+    for (String table : store.tables(jdbc)) {
       List<Map<String, Object>> rows = new ArrayList<>();
       for (Map<String, Object> row : jdbc.queryForList("select * from " + table)) {
-        rows.add(new HashMap<>(row));
+        Map<String, Object> comparable = new HashMap<>(row);
+        comparable.replaceAll(
+            (_, value) -> value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value);
+        rows.add(comparable);
       }
-      if (table.equals("task")) {
+      if (table.equals(store.table("task"))) {
         rows.forEach(row -> row.keySet().removeAll(DERIVED));
       }
       // A chunk moves to the errors of its items, which the producer's answers show.
       Predicate<Map<String, Object>> isOfChunk = row -> "ItemsFailed".equals(row.get("error_type"));
       rows.stream().filter(isOfChunk).forEach(row -> row.remove("error_fingerprint"));
-      if (table.equals("error_group")) {
+      if (table.equals(store.table("error_group"))) {
         rows.removeIf(isOfChunk);
       }
       tables.put(table, rows);
@@ -115,7 +138,15 @@ class ReleasedStoresTest {
   }
 
   @ParameterizedTest
-  @MethodSource("stores")
+  @MethodSource("earlierStores")
+  @Tag(Ci.SLOW)
+  void theProducerAlsoAnswersAndFinishesForEarlierReleases(String release, String vendor)
+      throws IOException {
+    theProducerAnswersAsTheReleaseDidAndFinishesItsWork(release, vendor);
+  }
+
+  @ParameterizedTest
+  @MethodSource({"lastStores", "mysqlStores"})
   void theProducerAnswersAsTheReleaseDidAndFinishesItsWork(String release, String vendor)
       throws IOException {
     ReleasedStore store = new ReleasedStore(release, vendor, folder);
@@ -209,7 +240,7 @@ class ReleasedStoresTest {
 
   /** Large arguments make a backlog that is larger than the heap; small ones make a long one. */
   @ParameterizedTest
-  @MethodSource("stores")
+  @MethodSource({"earlierStores", "lastStores"})
   @Tag(Ci.SLOW)
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void aBacklogThatIsLargerThanTheHeapDrains(String release, String vendor) throws IOException {

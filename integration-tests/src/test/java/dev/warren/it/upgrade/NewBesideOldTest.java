@@ -31,9 +31,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts today's producer and worker beside those of the last release, under the {@link
- * SiteApplication#LOAD}, stops the old ones, and then starts today's client. {@code .ci/upgrade}
- * runs this.
+ * Starts today's producer, worker and client beside those of the last release, under the {@link
+ * SiteApplication#LOAD}, and then stops the old ones. {@code .ci/upgrade} runs this.
  */
 @EnabledIfSystemProperty(named = Release.EARLIER, matches = ".+")
 @Tag(Ci.SLOW)
@@ -89,8 +88,11 @@ class NewBesideOldTest {
 
     worker(today, "new");
     Producer newProducer = producer(today, "new");
+    AppProcess newClient = client(today, "new");
     whilePosting("the new producer is ready", () -> isReady(newProducer));
     posting.add(newProducer);
+    whilePosting(
+        "the new client works", () -> runs("new").stream().anyMatch(t -> t.startsWith("new-")));
     int oldGoal = runs("old").size() + SIDE_BY_SIDE;
     int newGoal = runs("new").size() + SIDE_BY_SIDE;
     whilePosting("both work", () -> runs("old").size() >= oldGoal && runs("new").size() >= newGoal);
@@ -108,9 +110,6 @@ class NewBesideOldTest {
     whilePosting("the old worker ends", () -> !oldWorker.isAlive());
     whilePosting(
         "the new engine takes over", () -> newProducer.process().log().contains(TAKES_OVER));
-    AppProcess newClient = client(today, "new"); // old programs would misread its calls
-    whilePosting(
-        "the new client works", () -> runs("new").stream().anyMatch(t -> t.startsWith("new-")));
     int goal = runs("new").size() + 100;
     whilePosting("the new release works alone", () -> runs("new").size() >= goal);
     Files.createFile(folder.resolve("stop-new"));

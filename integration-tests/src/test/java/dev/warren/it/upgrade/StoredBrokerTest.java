@@ -42,7 +42,7 @@ class StoredBrokerTest {
   @AutoClose private final PlainAmqp amqp = PlainAmqp.to(uri);
 
   @ParameterizedTest
-  @ValueSource(strings = {"90ec123", "1699a8be", "b9dd35bb", "6e656701", "fabbe99d"})
+  @ValueSource(strings = {"90ec123", "1699a8be", "b9dd35bb", "6e656701", "fabbe99d", "dde6a643"})
   void eachTaskRunsOnceAndAllElseIsStillThere(String release) throws Exception {
     List<String> filled = BrokerRecording.replay(uri, Files.readAllLines(recording(release)));
     assertThat(filled)

@@ -61,7 +61,9 @@ class StoredSiteTest {
     "6e656701, h2",
     "6e656701, postgresql",
     "fabbe99d, h2",
-    "fabbe99d, postgresql"
+    "fabbe99d, postgresql",
+    "dde6a643, h2",
+    "dde6a643, postgresql"
   })
   void whatSleptOrWaitedRunsOnceAndInItsOrder(String release, String vendor) throws Exception {
     String name = release + "-site";
