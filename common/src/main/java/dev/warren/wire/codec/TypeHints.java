@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,14 @@ public record TypeHints(
   /** The hints of a null that stands where an {@code Optional} is declared. */
   static final TypeHints NULL_OPTIONAL = ofType("null", null);
 
+  /** Stands for hints with a member that only a later release knows. */
+  private static final TypeHints UNKNOWN = ofType("unknown", null);
+
+  private static final Set<String> MEMBERS =
+      Set.of("type", "detail", "keys", "optional", "fields", "items");
+  private static final Set<String> OWN_TYPES =
+      Set.of(SET, ARRAY, CASELESS_MAP, OBJECT, WRAPPED, FOREIGN, "null");
+
   static TypeHints ofType(String type, @Nullable String detail) {
     return new TypeHints(type, detail, null, Map.of(), NO_ITEMS, false);
   }
@@ -101,6 +110,13 @@ public record TypeHints(
         || items.values().stream().anyMatch(TypeHints::hasForeignPart);
   }
 
+  /** Returns whether this release can apply all of these hints. */
+  boolean areKnown() {
+    return (type == null || PlainTypes.named(type) != null || OWN_TYPES.contains(type))
+        && (fields.isEmpty() || fields.values().stream().allMatch(TypeHints::areKnown))
+        && (items.isEmpty() || items.values().stream().allMatch(TypeHints::areKnown));
+  }
+
   /** Returns the form that travels: only the type's name if there is no more to say. */
   public JsonNode json() {
     if (type != null && detail == null && hasOnlyType()) {
@@ -117,10 +133,13 @@ public record TypeHints(
     return json;
   }
 
-  /** Reads {@link #json}, and skips whatever has another form. */
+  /** Reads {@link #json}. Hints of a later release are kept as not {@link #areKnown known}. */
   public static TypeHints of(JsonNode json) {
     if (json.isString()) {
       return ofType(json.stringValue(), null);
+    }
+    if (!MEMBERS.containsAll(json.propertyNames())) {
+      return UNKNOWN;
     }
     Map<String, TypeHints> fields = new LinkedHashMap<>();
     json.path("fields").forEachEntry((name, part) -> fields.put(name, of(part)));

@@ -69,6 +69,10 @@ public final class ValueReader {
   public static @Nullable Object read(ObjectReader reader, JsonNode json) {
     JsonNode plain = HintedJson.plain(json);
     TypeHints hints = Secrets.isIdentical(plain, json) ? TypeHints.NONE : HintedJson.hints(json);
+    if (!hints.areKnown()) {
+      throw new MisfitException(
+          "a later release of Warren has written it, and this process would misread it; upgrade this process");
+    }
     Object value;
     try {
       value =

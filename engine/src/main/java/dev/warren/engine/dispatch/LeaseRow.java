@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaseRow {
 
   /** Raise it in a release whose engines must not run tasks beside those of the last one. */
-  private static final int PROTOCOL = 3;
+  private static final int PROTOCOL = 4;
 
   /** One statement, so that an engine which freezes holds no lock. */
   private static final String HOLD =
