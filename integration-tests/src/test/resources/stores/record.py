@@ -7,7 +7,8 @@ RELEASE         names the files, for instance 90ec123
 CHECKOUT        a checkout of that commit after `mvn package -DskipTests`
 AMQP_URI        an empty virtual host, for instance amqp://guest:guest@127.0.0.1:5672
 DATABASE_URL    an empty database, as postgresql://user@127.0.0.1:5432/name, which needs pg_dump. The
-                schemes mysql and mariadb need MySQL's mysqldump. Without a URL, the store is H2
+                schemes mysql and mariadb need MySQL's mysqldump, and ?sslMode=disable for a server without
+                TLS. Without a URL, the store is H2
 
 Runs the release's producer and demo worker, fills the store over REST and kills both. Writes two
 files beside this script: the database's own dump, and what the producer has answered.
@@ -146,7 +147,7 @@ def main(folder):
         f"{CHECKOUT}/worker/target/warren-worker-app.jar"]
     database = []
     if DATABASE.scheme != "h2":
-        database = [f"--spring.datasource.url=jdbc:{DATABASE.scheme}://{DATABASE.hostname}:{DATABASE.port}{DATABASE.path}",
+        database = [f"--spring.datasource.url=jdbc:{DATABASE.scheme}://{DATABASE.hostname}:{DATABASE.port}{DATABASE.path}?{DATABASE.query}",
                     f"--spring.datasource.username={DATABASE.username}"]
     commands = [["-jar", PRODUCER, "--server.address=127.0.0.1", f"--server.port={PORT}", "--management.server.port=0",
                  f"--warren.producer.data={folder}", "--warren.producer.trust-localhost=true"] + database,
