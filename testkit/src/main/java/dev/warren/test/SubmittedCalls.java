@@ -1,10 +1,8 @@
 package dev.warren.test;
 
-import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.TaskCall;
 import dev.warren.test.rig.Transactions;
-import dev.warren.wire.codec.StyledValue;
-import dev.warren.wire.codec.StyledValue.Style;
+import dev.warren.wire.codec.ValueIdentity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The calls that a test has made, and the assertions about them. Thread-safe. */

@@ -1,12 +1,5 @@
 package dev.warren.test;
 
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.core.env.AbstractEnvironment;
-import java.util.stream.Stream;
-import java.util.function.UnaryOperator;
-import dev.warren.wire.WireFormat;
-import dev.warren.test.rig.Rig;
-import dev.warren.WarrenSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +10,10 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskApi;
 import dev.warren.TaskCall;
 import dev.warren.TaskRef;
+import dev.warren.WarrenSettings;
 import dev.warren.payload.AesGcmCodec;
+import dev.warren.test.rig.Rig;
+import dev.warren.wire.WireFormat;
 import dev.warren.worker.Batch;
 import dev.warren.worker.Task;
 import java.sql.Connection;
@@ -30,14 +26,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 
 /** Two calls are the same only if they would arrive the same, whatever compares them. */
@@ -142,7 +141,8 @@ class EqualCallsTest {
     WireFormat wire = new WireFormat(100_000);
     String key = Base64.getEncoder().encodeToString(new byte[32]);
     wire.payloads().add(new AesGcmCodec("k", Map.of("k", key)));
-    Rig rig = Rig.forApplication(WarrenSettings.defaults(), wire, new AbstractEnvironment() {}, false);
+    Rig rig =
+        Rig.forApplication(WarrenSettings.defaults(), wire, new AbstractEnvironment() {}, false);
     rig.begin();
     SubmittedCalls calls = new SubmittedCalls(wire.mapper());
     return new WarrenProbe(

@@ -1,6 +1,5 @@
 package dev.warren.engine.accept;
 
-import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.search.KnownSecrets;
 import dev.warren.engine.search.QueryStore;
@@ -16,6 +15,7 @@ import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.ValueIdentity;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

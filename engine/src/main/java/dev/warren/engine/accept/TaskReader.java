@@ -1,6 +1,5 @@
 package dev.warren.engine.accept;
 
-import dev.warren.engine.task.Content;
 import dev.warren.Signal;
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskProperties;
@@ -8,6 +7,7 @@ import dev.warren.engine.flow.FlowRules;
 import dev.warren.engine.flow.UniqueKeys;
 import dev.warren.engine.request.FieldErrors;
 import dev.warren.engine.request.RequestBinder;
+import dev.warren.engine.task.Content;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.FollowUp;
 import dev.warren.engine.task.TaskOptions;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

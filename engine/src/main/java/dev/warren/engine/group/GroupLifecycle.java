@@ -200,7 +200,8 @@ public record GroupLifecycle(
         .param(key.key())
         .query((row, index) -> {
           UUID map = TaskRows.uuid(row, "task_id");
-          if (key.hasOtherContext(row.getString("context")) || key.hasOtherArguments(TaskRows.text(row, "fingerprint"))) {
+          if (key.hasOtherContext(row.getString("context"))
+              || key.hasOtherArguments(TaskRows.text(row, "fingerprint"))) {
             throw new NotAcceptedException(
                 NotAcceptedException.Reason.IDEMPOTENCY_MISMATCH,
                 "its idempotency key is that of a map with other arguments, or else "

@@ -80,10 +80,13 @@ record MapRequests(GroupsApi groups, OfferRules rules, RequestAudit audit) {
         .filter(key -> !key.isEmpty())
         .map(key ->
             Idempotency.ofMap(
-                key,
-                request.path("fingerprint").asString(""),
-                request.path("arguments").asString(""),
-                CallerContext.of(request.path("options"))).withIdentities(request.path("itemsIdentity").asString(""), request.path("argumentsIdentity").asString("")));
+                    key,
+                    request.path("fingerprint").asString(""),
+                    request.path("arguments").asString(""),
+                    CallerContext.of(request.path("options")))
+                .withIdentities(
+                    request.path("itemsIdentity").asString(""),
+                    request.path("argumentsIdentity").asString("")));
   }
 
   /** Sums up the parts only at the end, where a group that is gone has no parts either. */

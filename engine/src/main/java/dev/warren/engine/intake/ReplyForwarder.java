@@ -1,6 +1,5 @@
 package dev.warren.engine.intake;
 
-import dev.warren.wire.codec.SubtypeNames;
 import dev.warren.concurrent.BackgroundLoop;
 import dev.warren.engine.db.DatabaseTime;
 import dev.warren.engine.db.StoreUnavailableException;
@@ -14,6 +13,7 @@ import dev.warren.wire.TaskStatus;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Json;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.SubtypeNames;
 import jakarta.annotation.PostConstruct;
 import java.time.Clock;
 import java.time.Duration;

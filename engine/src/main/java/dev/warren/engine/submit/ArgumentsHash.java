@@ -1,9 +1,7 @@
 package dev.warren.engine.submit;
 
-import dev.warren.wire.codec.ValueIdentity;
 import dev.warren.PayloadCodec;
 import dev.warren.engine.flow.UniqueKeys;
-import dev.warren.engine.task.Content;
 import dev.warren.engine.task.ExactJson;
 import dev.warren.engine.task.NewRow;
 import dev.warren.payload.BlobCodec;
@@ -11,6 +9,7 @@ import dev.warren.schedule.Hash;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.ValueIdentity;
 import java.util.Set;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
@@ -38,7 +37,7 @@ final class ArgumentsHash {
     ArgumentsHash hash = new ArgumentsHash();
     String task = call.task().task();
     JsonNode revealed = Secrets.reveal(call.content().compared(task));
- JsonNode compared = HintedJson.compared(hash.withoutEnvelopes(revealed));
+    JsonNode compared = HintedJson.compared(hash.withoutEnvelopes(revealed));
     if (!hash.isComparable) {
       return "";
     }

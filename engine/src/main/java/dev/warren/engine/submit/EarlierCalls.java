@@ -12,7 +12,6 @@ import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.IntakeFormat;
 import dev.warren.wire.TaskIds;
-import dev.warren.wire.codec.Envelope;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -47,8 +46,7 @@ record EarlierCalls(
 
     boolean mayBe(NewRow call) {
       return (task.isEmpty() || task.equals(call.task().task()))
-          && (content == null
-              || content.mayBeSame(call.content(), task));
+          && (content == null || content.mayBeSame(call.content(), task));
     }
   }
 

@@ -88,7 +88,7 @@ public abstract class UniquenessContract extends FlowFixture {
                 .queryForObject(
                     "select task_id from task_key where hash = ?",
                     UUID.class,
-                    UniqueKeys.ofArguments("t", call.content()));
+                    UniqueKeys.ofArguments("t", call.content().identity("t")));
     assertThat(holder.get()).isEqualTo(first);
 
     succeed(List.of(first));

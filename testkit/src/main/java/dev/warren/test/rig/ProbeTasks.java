@@ -1,6 +1,5 @@
 package dev.warren.test.rig;
 
-import java.util.Collection;
 import dev.warren.AsyncResult;
 import dev.warren.Schedules;
 import dev.warren.StoredMap;
@@ -17,6 +16,7 @@ import dev.warren.client.stored.Intake;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
