@@ -39,6 +39,9 @@ public final class ReleasedStore {
   private static final Pattern TIMESTAMP =
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)([ T])(\\d\\d:\\d\\d:\\d\\d)");
 
+  /** A time in a row of MySQL, which is a number of microseconds since 1970. */
+  private static final Pattern MICROSECONDS = Pattern.compile("(?<=[(,])\\d{16}(?=[,)])");
+
   private final String url;
   private final String user;
   private final JsonNode recorded;
@@ -90,8 +93,13 @@ public final class ReleasedStore {
   }
 
   private static String moved(String text, long seconds) {
+    String numbers =
+        MICROSECONDS
+            .matcher(text)
+            .replaceAll(
+                found -> String.valueOf(Long.parseLong(found.group()) + seconds * 1_000_000));
     return TIMESTAMP
-        .matcher(text)
+        .matcher(numbers)
         .replaceAll(found ->
             LocalDateTime.parse(found.group(1) + "T" + found.group(3))
                 .plusSeconds(seconds)
