@@ -211,7 +211,7 @@ class HintedJsonTest {
   void aHintCannotNameAClass() {
     JsonNode hinted = tree("{\"__warren_value__\":\"a\",\"types\":\"java.lang.StringBuilder\"}");
 
-    assertThat(read(hinted, Object.class)).isEqualTo("a");
+    assertThatThrownBy(() -> read(hinted, Object.class)).hasMessageContaining("would misread it");
   }
 
   @Test
