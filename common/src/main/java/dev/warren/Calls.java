@@ -442,7 +442,7 @@ public final class Calls<T> {
         task.typed(all.size() > leftOut ? all.subList(leftOut, all.size()) : all).with(values);
     int key = keys.getOrDefault(declared.method, -1);
     if (key >= leftOut) {
-      call = call.keyedBy(args.get(key));
+      call = call.keyedBy(args.get(key), all.get(key));
     }
     if (bean != null && leftOut == 0) {
       call = bean.withOptions(declared, call, given);

@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
 
 /**
  * One call of a task, ready to be submitted: its arguments and options.
@@ -64,6 +65,7 @@ public final class TaskCall<R> implements Callable<R> {
     private Map<String, Object> stored = Map.of();
     private @Nullable TaskCall<?> afterFailure;
     private @Nullable Object keyArgument; // follows from the arguments, so equality ignores it
+    private @Nullable JavaType keyType;
 
     private List<@Nullable Object> values() {
       return Arrays.asList(
@@ -491,8 +493,16 @@ public final class TaskCall<R> implements Callable<R> {
     return new TaskCall<>(task.referring(method), args, kwargs, options, callbacks);
   }
 
-  TaskCall<R> keyedBy(@Nullable Object argument) {
-    return with(others -> others.keyArgument = argument);
+  TaskCall<R> keyedBy(@Nullable Object argument, JavaType declared) {
+    return with(others -> {
+      others.keyArgument = argument;
+      others.keyType = declared;
+    });
+  }
+
+  /** Returns the declared type of the {@link #keyArgument}, or null. Internal. */
+  public @Nullable JavaType keyType() {
+    return options.keyType;
   }
 
   /** Returns the argument of the parameter with {@link TaskKey}, or null. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.warren.wire.codec.Envelope;
 import dev.warren.wire.codec.HintedJson;
 import dev.warren.wire.codec.Secrets;
+import dev.warren.wire.codec.SubtypeNames;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
  * @param parameter the name of the parameter that is the key; empty if there is none
  * @param position its place among the positional arguments
  * @param secret whether the parameter has a secret, so that the key is a digest of its argument
+ * @param sealed whether the parameter is a sealed type, so that the key names its subtype
  * @param cost the name of the parameter that is the cost; empty if there is none
  */
 public record TurnRule(
@@ -26,6 +28,7 @@ public record TurnRule(
     int position,
     List<String> limits,
     boolean secret,
+    boolean sealed,
     String cost,
     int costPosition) {
 
@@ -43,6 +46,7 @@ public record TurnRule(
             rule.path("position").asInt(-1),
             rule.path("limits").valueStream().map(name -> name.asString("")).toList(),
             rule.path("secret").asBoolean(false),
+            rule.path("sealed").asBoolean(false),
             rule.path("cost").asString(""),
             rule.path("costPosition").asInt(-1))
         : null;
@@ -105,22 +109,24 @@ public record TurnRule(
     JsonNode value = argument(parameter, position, args, kwargs);
     JsonNode amount = costArgument(args, kwargs);
     return new Turn(
-        value == null ? "" : key(open.apply(value), secret),
+        value == null ? "" : key(open.apply(value), secret, sealed),
         limits,
         amount == null ? 0 : cost(open.apply(amount)));
   }
 
-  /** The key that an argument gives; empty if it is null, encoded or secret. */
+  /** The key that a typed call's argument gives; empty if it is null, encoded or secret. */
   public static String key(JsonNode value) {
-    return key(value, false);
+    return key(value, false, true);
   }
 
-  private static String key(JsonNode value, boolean secret) {
-    if (value.isNull() || isHidden(value)) {
+  private static String key(JsonNode value, boolean secret, boolean sealed) {
+    if (HintedJson.plain(value).isNull() || isHidden(value)) {
       return "";
     }
-    JsonNode plain = HintedJson.plain(value);
-    String key = plain.isString() ? plain.asString() : plain.toString();
+    // A call by name hints at a subtype even if the task declares that very class, and REST does
+    // not.
+    JsonNode named = sealed ? SubtypeNames.in(value) : SubtypeNames.inParts(value);
+    String key = named.isString() ? named.asString() : named.toString();
     // An argument is not refused for being a poor key.
     return !secret && PLAIN.matcher(key).matches() ? key : digest(key);
   }

@@ -9,6 +9,7 @@ import dev.warren.Secret;
 import dev.warren.StoredTasks;
 import dev.warren.TaskApi;
 import dev.warren.TaskCall;
+import dev.warren.TaskKey;
 import dev.warren.TaskRef;
 import dev.warren.WarrenSettings;
 import dev.warren.payload.AesGcmCodec;
@@ -38,6 +39,7 @@ import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Two calls are the same only if they would arrive the same, whatever compares them. */
 @NullMarked
@@ -69,6 +71,8 @@ class EqualCallsTest {
     void any(Object value);
 
     void all(Set<Move> moves);
+
+    void typed(@TaskKey Move move);
   }
 
   static final class Work implements Ledger {
@@ -77,6 +81,15 @@ class EqualCallsTest {
 
     @Override
     public void all(Set<Move> moves) {}
+
+    @Override
+    public void typed(Move move) {}
+
+    @Task(value = "sealed", key = "move")
+    public void sealed(Move move) {}
+
+    @Task(value = "exact", key = "credit")
+    public void exact(Credit credit) {}
 
     @Task("book")
     public void book(Object value) {}
@@ -186,6 +199,26 @@ class EqualCallsTest {
                   .hasMessageContaining("other arguments");
             }
           });
+    }
+  }
+
+  @Test
+  void aTaskKeyNamesItsSubtypeExactlyIfARestCallerMustSendIt() {
+    try (WarrenProbe probe = probe(false)) {
+      Stream.of(
+              LEDGER.run(it -> it.typed(CREDIT)),
+              TaskRef.of("sealed", Object.class).with(DEBIT),
+              TaskRef.of("exact", Object.class).with(CREDIT))
+          .forEach(call -> probe.warren().stored().enqueue(later(call)));
+
+      assertThat(
+              new JdbcTemplate(store(probe))
+                  .queryForList("select flow from task", String.class).stream()
+                      .map(flow -> JsonMapper.shared().readTree(flow).path("key").asString()))
+          .containsExactlyInAnyOrder(
+              "{\"@type\":\"Credit\",\"cents\":500}",
+              "{\"@type\":\"Debit\",\"cents\":500}",
+              "{\"cents\":500}");
     }
   }
 

@@ -15,6 +15,7 @@ import dev.warren.wire.TaskMessage;
 import dev.warren.wire.TraceHeaders;
 import dev.warren.wire.TurnRule;
 import dev.warren.wire.WireFormat;
+import dev.warren.wire.codec.CheckedValue;
 import dev.warren.wire.codec.StyledValue;
 import dev.warren.wire.codec.StyledValue.Style;
 import dev.warren.wire.step.PlanFormat;
@@ -162,10 +163,11 @@ public final class EntryWriter {
   private Map<String, Object> storedOptions(TaskCall<?> call) {
     Map<String, Object> options = new LinkedHashMap<>(call.storedOptions());
     Object argument = call.keyArgument();
+    Object hinted = argument == null ? null : CheckedValue.ofResult(argument, call.keyType());
     String key =
-        argument == null
+        hinted == null
             ? ""
-            : TurnRule.key(wire.mapper().valueToTree(StyledValue.of(argument, Style.ZONES)));
+            : TurnRule.key(wire.mapper().valueToTree(StyledValue.of(hinted, Style.ZONES)));
     if (!key.isEmpty()) {
       options.putIfAbsent("key", key);
     }

@@ -25,6 +25,11 @@ public record SubtypeNames(Object value, TypeHints hints) implements JacksonSeri
         : Secrets.inside(value, SubtypeNames::in);
   }
 
+  /** As {@link #in}, without the name of the value's own subtype. */
+  public static JsonNode inParts(JsonNode value) {
+    return add(HintedJson.plain(value), HintedJson.hints(value).as(null, null));
+  }
+
   private static JsonNode add(JsonNode plain, TypeHints hints) {
     if (!hints.hasSubtype() || Secrets.isMark(plain) || Envelope.read(plain) != null) {
       return plain;

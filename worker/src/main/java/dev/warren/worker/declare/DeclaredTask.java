@@ -7,6 +7,7 @@ import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.schedule.DurationText;
 import dev.warren.wire.Turn;
 import dev.warren.wire.TurnRule;
+import dev.warren.wire.codec.SealedSubtypes;
 import dev.warren.worker.Batch;
 import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
@@ -324,9 +325,16 @@ public record DeclaredTask(
             known.indexOf(key),
             limits,
             registry.secrets().of(name()).areIn(key),
+            isSealed(registry.argumentTypes(name()), known.indexOf(key)),
             cost,
             known.indexOf(cost));
     names.forEach(name -> registry.turnRules().put(name, turn));
+  }
+
+  private static boolean isSealed(List<JavaType> types, int place) {
+    return place >= 0
+        && place < types.size()
+        && !SealedSubtypes.namesIn(types.get(place).getRawClass()).isEmpty();
   }
 
   /** The place of the parameter with {@link TaskKey} among the arguments; -1 if there is none. */
