@@ -211,6 +211,7 @@ final class Trial {
     Map<String, @Nullable Object> options = new HashMap<>(task.storedOptions());
     options.put("headers", task.headers().isEmpty() ? null : task.headers());
     options.put("eta", task.eta());
+    options.put("countdown", task.countdown() == null ? null : task.countdown().toMillis() / 1e3);
     options.put("expires", task.expires());
     options.put("timeLimit", task.timeLimit() == null ? null : task.timeLimit().toMillis() / 1e3);
     options.values().removeIf(Objects::isNull);
