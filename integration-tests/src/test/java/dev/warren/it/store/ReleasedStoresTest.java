@@ -180,7 +180,8 @@ class ReleasedStoresTest {
         // The restore moves the tick off its day, and newer time-zone data computes it anew.
         boolean isLeapDay =
             name.startsWith("next") && now.path(name).toString().endsWith("-02-29T01:00:00Z\"");
-        if (!MOVING.contains(name) && !isLeapDay) {
+        boolean isHashOfTick = name.equals("etag") && at.endsWith("/runs");
+        if (!MOVING.contains(name) && !isLeapDay && !isHashOfTick) {
           assertHas(now.path(name), member, at + " " + name);
         }
       });
