@@ -40,7 +40,6 @@ final class HandOffs {
       }
     }
     Arrays.sort(sums);
-    System.out.println("HANDOFFS " + Arrays.toString(sums));
     return Math.round((double) sums[ROUNDS / 2] / TASKS);
   }
 

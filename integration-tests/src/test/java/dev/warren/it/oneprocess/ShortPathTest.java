@@ -81,14 +81,16 @@ class ShortPathTest {
 
   /** Returns the median count of many runs, because background jobs add to some. */
   private static int cost(IntSupplier counter, Callable<Integer> task) throws Exception {
-    int[] costs = new int[61];
+    for (int run = 0; run < 50; run++) { // a cold task takes long, and so meets more of those jobs
+      task.call();
+    }
+    int[] costs = new int[101];
     for (int run = 0; run < costs.length; run++) {
       int before = counter.getAsInt();
       assertThat(task.call()).isEqualTo(3);
       costs[run] = counter.getAsInt() - before;
     }
     Arrays.sort(costs);
-    System.out.println("COSTS " + Arrays.toString(costs));
     return costs[costs.length / 2];
   }
 

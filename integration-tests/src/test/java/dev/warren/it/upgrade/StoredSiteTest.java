@@ -1,5 +1,7 @@
 package dev.warren.it.upgrade;
 
+import org.junit.jupiter.api.Tag;
+import dev.warren.it.kit.Ci;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -61,10 +63,15 @@ class StoredSiteTest {
     "6e656701, h2",
     "6e656701, postgresql",
     "fabbe99d, h2",
-    "fabbe99d, postgresql",
-    "dde6a643, h2",
-    "dde6a643, postgresql"
+    "fabbe99d, postgresql"
   })
+  @Tag(Ci.SLOW)
+  void theWorkOfEarlierReleasesRunsAsWell(String release, String vendor) throws Exception {
+    whatSleptOrWaitedRunsOnceAndInItsOrder(release, vendor);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dde6a643, h2", "dde6a643, postgresql"})
   void whatSleptOrWaitedRunsOnceAndInItsOrder(String release, String vendor) throws Exception {
     String name = release + "-site";
     ReleasedStore store = new ReleasedStore(name, vendor, folder, DOWNTIME);
