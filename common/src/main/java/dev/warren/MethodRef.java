@@ -11,9 +11,9 @@ import java.io.Serializable;
  *       for it, so that object may have no fields but constants and a {@link Warren} that its
  *       constructor takes.
  *   <li>A child initializes static fields anew, as with Python's {@code spawn}. A call is refused,
- *       or fails in the child, if the method reads a static field of its own class that the parent
- *       has changed. The fields of other classes are not checked, nor is the inner state of a
- *       library's object.
+ *       or fails in the child, if the method reads a static field of its own class that has another
+ *       value in the parent. The fields of other classes are not checked, nor is the inner state of
+ *       a library's object.
  *   <li>Any other worker runs the method only if it has registered it as a task, and on the object
  *       that it has registered. So an object with fields is refused, unless it equals the one that
  *       a worker in this JVM has registered, or is the only Spring bean of its class.

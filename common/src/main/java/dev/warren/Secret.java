@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Warren replaces a secret in a task's exception and captured log, on any thread. That covers
  *       the secrets in its arguments, and the latest 1,000 secret texts in the values of its steps,
- *       children and signals. Up to three characters inside a longer word or number are taken for
+ *       children and signals. One or two characters inside a longer word or number are taken for
  *       chance, and stay.
  *   <li>A call may leave a secret unmarked, as a REST caller does. The engine hides it once it has
  *       heard from a worker that has the task. With {@code warren.producer.observe=off}, it hears

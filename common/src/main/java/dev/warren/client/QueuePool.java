@@ -123,6 +123,7 @@ class QueuePool implements WorkerPool {
   }
 
   /** Keeps a {@link ProcessPool} that nobody holds from being closed before its call has begun. */
+  @SuppressWarnings("ReachabilityFenceUsage") // a call that throws has not begun
   private <T> T begun(T handle) {
     Reference.reachabilityFence(this);
     return handle;

@@ -126,7 +126,7 @@ public record TurnRule(
     // A call by name hints at a subtype even if the task declares that very class, and REST does
     // not.
     JsonNode named = sealed ? SubtypeNames.in(value) : SubtypeNames.inParts(value);
-    String key = named.isString() ? named.asString() : named.toString();
+    String key = named.isString() ? named.asString() : SubtypeNames.first(named).toString();
     // An argument is not refused for being a poor key.
     return !secret && PLAIN.matcher(key).matches() ? key : digest(key);
   }

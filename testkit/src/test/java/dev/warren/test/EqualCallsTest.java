@@ -208,6 +208,9 @@ class EqualCallsTest {
       Stream.of(
               LEDGER.run(it -> it.typed(CREDIT)),
               TaskRef.of("sealed", Object.class).with(DEBIT),
+              TaskRef.of("sealed", Object.class)
+                  .with(
+                      JsonMapper.shared().createObjectNode().put("cents", 5).put("@type", "Debit")),
               TaskRef.of("exact", Object.class).with(CREDIT))
           .forEach(call -> probe.warren().stored().enqueue(later(call)));
 
@@ -218,6 +221,7 @@ class EqualCallsTest {
           .containsExactlyInAnyOrder(
               "{\"@type\":\"Credit\",\"cents\":500}",
               "{\"@type\":\"Debit\",\"cents\":500}",
+              "{\"@type\":\"Debit\",\"cents\":5}",
               "{\"cents\":500}");
     }
   }

@@ -35,7 +35,7 @@ final class NumberReading extends ValueDeserializerModifier {
 
   private static final Pattern DECIMAL =
       Pattern.compile("\\s*+[-+]?[0-9.]++([eE][-+]?[0-9]++)?[fFdD]?\\s*+");
-  private static final Pattern WHOLE = Pattern.compile("\\s*+[-+]?[0-9]++\\s*+");
+  private static final Pattern WHOLE = Pattern.compile("\\s*+[-+]?[0-9]++(\\.0++)?\\s*+");
   private static final Pattern ZERO = Pattern.compile("\\s*+[-+]?[0.]++([^1-9].*+)?");
 
   private static final Set<Class<?>> TYPES =

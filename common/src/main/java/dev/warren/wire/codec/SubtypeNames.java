@@ -30,6 +30,13 @@ public record SubtypeNames(Object value, TypeHints hints) implements JacksonSeri
     return add(HintedJson.plain(value), HintedJson.hints(value).as(null, null));
   }
 
+  /** Returns a tree with each name as the first member, wherever a REST caller has put it. */
+  public static JsonNode first(JsonNode named) {
+    JsonNode parts = Json.mapParts(named, (_, part) -> first(part), (_, part) -> first(part));
+    JsonNode name = parts.path(SealedSubtypes.MEMBER);
+    return name.isString() ? named(name.stringValue(), parts) : parts;
+  }
+
   private static JsonNode add(JsonNode plain, TypeHints hints) {
     if (!hints.hasSubtype() || Secrets.isMark(plain) || Envelope.read(plain) != null) {
       return plain;

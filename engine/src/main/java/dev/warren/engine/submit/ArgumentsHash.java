@@ -56,7 +56,7 @@ final class ArgumentsHash {
     if (method == 0 || !other.startsWith(one.substring(0, method))) {
       return false;
     }
-    return one.length() > OLDER_LENGTH && other.length() > OLDER_LENGTH
+    return Math.min(one.length(), other.length()) > OLDER_LENGTH
         ? !one.substring(OLDER_LENGTH).equals(other.substring(OLDER_LENGTH))
         : !one.regionMatches(0, other, 0, OLDER_LENGTH);
   }

@@ -21,7 +21,7 @@ public final class SecretTexts {
    * A shorter secret counts only where it is not a part of a longer word or number. There it occurs
    * by chance, and its gaps in known words would give it away.
    */
-  private static final int MIN_LENGTH_IN_WORDS = 4;
+  private static final int MIN_LENGTH_IN_WORDS = 3;
 
   /** Of arguments, and again of steps. Bounds the time that one line of a log takes. */
   private static final int MOST = 1_000;

@@ -18,12 +18,12 @@ class SecretTextsTest {
   }
 
   @Test
-  void aShortSecretIsHiddenUnlessItIsAChancePartOfAWordOrANumber() {
+  void aSecretIsHiddenUnlessItIsOneOrTwoCharactersWithinAWordOrANumber() {
     SecretTexts secrets = SecretTexts.ofThisThread();
     secrets.set(List.of(Json.forTrees().readTree("[\"51001234\", \"826\", 12, \"e\", \"\"]")));
 
-    assertThat(secrets.hideIn("code=826, cvv826, 51001234826, 12826, e; declined 18265"))
-        .isEqualTo("code=#, cvv#, ##, #, #; declined 18265".replace("#", "[secret]"));
+    assertThat(secrets.hideIn("code=826, cvv826, 51001234826, 12826, e; declined 18265 3124"))
+        .isEqualTo("code=#, cvv#, ##, ##, #; declined 1#5 3124".replace("#", "[secret]"));
     assertThat(secrets.areQuotedIn(StringNode.valueOf("it was 826"))).isTrue();
   }
 }
