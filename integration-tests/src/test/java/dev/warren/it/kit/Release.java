@@ -69,7 +69,7 @@ public final class Release {
   public AppProcess startWithEngine(String name, Class<?> main, Map<String, String> settings)
       throws IOException {
     String libraries =
-        "(.*(validat|health).*|(warren-engine|flyway|classmate|jboss|tomcat-embed-el)-.*|%s)";
+        "(.*(validat|health).*|(warren-engine|flyway|classmate|hibernate|jboss|tomcat-embed-el)-.*|%s)";
     return startWith(libraries.formatted(WorkerProcess.Spec.JDBC_LIBRARIES), name, main, settings);
   }
 

@@ -41,6 +41,8 @@ import tools.jackson.databind.util.RawValue;
 /** What a release has stored opens whole in today's producer. */
 class ReleasedStoresTest {
 
+  private static final List<String> EARLIER_RELEASES =
+      List.of("90ec123", "1699a8be", "b9dd35bb", "6e656701", "fabbe99d");
   private static final String LAST_RELEASE = "dde6a643";
   private static final String API = "/api/v1";
 
@@ -54,7 +56,11 @@ class ReleasedStoresTest {
   @TempDir private Path folder;
 
   static Stream<Arguments> earlierStores() {
-    return Stream.of("90ec123", "1699a8be", "b9dd35bb", "6e656701", "fabbe99d")
+    return EARLIER_RELEASES.stream().flatMap(ReleasedStoresTest::storesOf);
+  }
+
+  static Stream<Arguments> earlierStoresOfThisTurn() {
+    return Turn.alternatives("warren.test.releases", EARLIER_RELEASES).stream()
         .flatMap(ReleasedStoresTest::storesOf);
   }
 
@@ -241,7 +247,7 @@ class ReleasedStoresTest {
 
   /** Large arguments make a backlog that is larger than the heap; small ones make a long one. */
   @ParameterizedTest
-  @MethodSource({"earlierStores", "lastStores"})
+  @MethodSource({"earlierStoresOfThisTurn", "lastStores"})
   @Tag(Ci.SLOW)
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   void aBacklogThatIsLargerThanTheHeapDrains(String release, String vendor) throws IOException {
