@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,10 @@ public final class ContextHeaders {
               + "|x-cloud-trace-context|x-datadog-.*|sentry-trace"
               + "|context-mdc-(trace|span)_?id");
 
+  /** What a message that is sent again, as for a retry, keeps of its earlier delivery. */
+  private static final Set<String> OF_A_COPY =
+      Set.of("was-message-id", "was-x-death", "was-x-delivery-count");
+
   private ContextHeaders() {}
 
   /** Returns the value of {@link #IGNORED}; empty if there is none. */
@@ -56,7 +61,10 @@ public final class ContextHeaders {
     String ignored = Objects.toString(headers.get(IGNORED), "");
     Map<String, Object> counted = new HashMap<>();
     headers.forEach((name, value) -> {
-      if (value != null && CustomHeaders.isFree(name) && counts(name, ignored)) {
+      if (value != null
+          && CustomHeaders.isFree(name)
+          && !OF_A_COPY.contains(name)
+          && counts(name, ignored)) {
         counted.put(name, value);
       }
     });
