@@ -75,7 +75,7 @@ class ShortPathTest {
 
   private static int statements(Callable<Integer> task) throws Exception {
     try (StatementCounter counter = new StatementCounter()) {
-      return cost(counter::get, task);
+      return cost(counter::withoutEmptyPolls, task);
     }
   }
 
