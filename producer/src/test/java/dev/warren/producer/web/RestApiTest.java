@@ -61,9 +61,10 @@ class RestApiTest {
   }
 
   @AfterEach
-  void nothingIsLeft() {
+  void nothingIsLeft() throws InterruptedException {
     callers.shutdownNow();
-    assertThat(inflight.free()).isEqualTo(8 * 1024);
+    // The server may still be closing the uploads that an earlier class has abandoned.
+    Await.until("nothing is left", () -> inflight.free() == 8 * 1024);
   }
 
   // --- posting -------------------------------------------------------------------------------
