@@ -103,11 +103,11 @@ public final class IntakeBarrier implements AutoCloseable {
     Instant now = clock.instant();
     database.write(() -> {
       database
-          .sql("delete from intake_mark where passed_at < ?")
+          .sql("{deleteFrom intake_mark, primary} where passed_at < ?")
           .param(SqlValues.time(now.minus(KEPT)))
           .update();
       database.batch(
-          "insert into intake_mark (id, passed_at) values (?, ?) on conflict do nothing",
+          "insert into intake_mark (id, passed_at) values (?, ?) {ifAbsent id}",
           marks,
           (to, id) -> to.id(id).timestamp(now));
     });

@@ -53,22 +53,23 @@ public final class TaskInserts {
 
   private static final String INSERT_KEY =
       "insert into idempotency (request_key, fingerprint, context, task_id) values (?, ?, ?, ?)"
-          + " on conflict do nothing";
+          + " {ifAbsent request_key}";
 
   private static final String HOLDERS =
-      "select request_key, task_id from idempotency where request_key = any(:keys)";
+      "select request_key, task_id from idempotency where request_key {in :keys}";
 
   private static final String EARLIER =
       "select k.request_key, k.fingerprint, k.context, k.task_id, t.accepted from idempotency k"
-          + " left join task t on t.id = k.task_id where k.request_key = any(:keys)";
+          + " left join task t on t.id = k.task_id where k.request_key {in :keys}";
 
-  private static final String MARK_RETRIED = "update task set retried_as = ? where id = ?";
+  private static final String MARK_RETRIED =
+      "update task {index primary} set retried_as = ? where id = ?";
 
   /** A withdrawn retry does not count, but another retry of the same task does. */
   private static final String UNMARK_RETRIED =
-      "update task set retried_as = (select later.id from (select distinct id, retry_of from task where retry_of = any(:earlier)) later"
+      "update task {index primary} set retried_as = (select later.id from (select distinct id, retry_of from task where retry_of {in :earlier}) later"
           + " where later.retry_of = task.id limit 1)"
-          + " where id = any(:earlier) and retried_as = any(:ids)";
+          + " where id {in :earlier} and retried_as {in :ids}";
 
   private final Database database;
   private final TaskReads reads;
@@ -124,10 +125,13 @@ public final class TaskInserts {
   private void redirectKey(NewRow row, @Nullable UUID holder) {
     Idempotency key = row.idempotency();
     if (key != null && holder == null) {
-      database.sql("delete from idempotency where request_key = ?").param(key.key()).update();
+      database
+          .sql("{deleteFrom idempotency, primary} where request_key = ?")
+          .param(key.key())
+          .update();
     } else if (key != null) {
       database
-          .sql("update idempotency set task_id = ? where request_key = ?")
+          .sql("update idempotency {index primary} set task_id = ? where request_key = ?")
           .param(holder)
           .param(key.key())
           .update();
@@ -354,17 +358,21 @@ public final class TaskInserts {
       List<UUID> sorted = ids.stream().distinct().sorted().toList();
       List<UUID> earlier =
           database
-              .sql("select retry_of from task where id = any(:ids) and retry_of is not null")
+              .sql("select retry_of from task where id {in :ids} and retry_of is not null")
               .param("ids", SqlValues.ids(sorted))
               .query(UUID.class)
               .list();
       List<UUID> removed =
           database.changed(
-              "delete from task where id = ? and accepted = false", sorted, ParameterBinder::id);
+              "{deleteFrom task, primary} where id = ? and accepted = false",
+              sorted,
+              ParameterBinder::id);
       after.added(-removed.size());
-      for (String table : List.of("task_content", "idempotency")) {
+      for (String delete :
+          List.of(
+              "{deleteFrom task_content, primary}", "{deleteFrom idempotency, idempotency_task}")) {
         database
-            .sql("delete from " + table + " where task_id = any(:ids)")
+            .sql(delete + " where task_id {in :ids}")
             .param("ids", SqlValues.ids(removed))
             .update();
       }
@@ -387,7 +395,7 @@ public final class TaskInserts {
     List<UUID> sorted = ids.stream().distinct().sorted().toList();
     database.write(() ->
         database.batch(
-            "update task set accepted = true where id = ? and accepted = false",
+            "update task {index primary} set accepted = true where id = ? and accepted = false",
             sorted,
             ParameterBinder::id));
   }

@@ -174,7 +174,7 @@ final class BulkBatches {
     Instant ended = after.endedAt();
     database
         .sql(
-            "update bulk_operation set state = :state, next_submitted_at = :time, next_id = :next,"
+            "update bulk_operation {index primary} set state = :state, next_submitted_at = :time, next_id = :next,"
                 + " due_at = :due, done = :done, skipped = :skipped, ended_at = :ended"
                 + " where id = :id")
         .param("state", after.state().name())
@@ -264,7 +264,7 @@ final class BulkBatches {
     Ancestors ancestors = new Ancestors(database);
     Set<UUID> withArguments =
         database
-            .sql("select task_id from task_content where task_id = any(:ids)", ids(tasks))
+            .sql("select task_id from task_content where task_id {in :ids}", ids(tasks))
             .query(UUID.class)
             .set();
     List<String> outcomes = new ArrayList<>();

@@ -116,7 +116,7 @@ public final class BulkOperations {
   public boolean add(BulkOperation operation, int most) {
     return database.write(() -> {
       database
-          .sql("delete from bulk_operation where ended_at < :before")
+          .sql("{deleteFrom bulk_operation, primary} where ended_at < :before")
           .param("before", SqlValues.time(operation.startedAt().minus(RETENTION)))
           .update();
       if (runningNow(most, null).size() == most) {
@@ -137,7 +137,7 @@ public final class BulkOperations {
               is_exact, state, next_submitted_at, next_id, due_at, done, skipped, started_at, resume_from)
             values (:id, :action, :filter, :asOf, :rate, :caller, :matches, :isExact, 'RUNNING',
               :time, :next, :due, 0, '', :started, :from)
-            on conflict do nothing
+            {ifAbsent id}
             """)
         .param("id", operation.id())
         .param("action", order.action().name())
@@ -205,7 +205,7 @@ public final class BulkOperations {
   public void end(UUID id, State state, @Nullable String error, Instant now) {
     database
         .standalone(
-            "update bulk_operation set state = :state, error = :error, ended_at = :now"
+            "update bulk_operation {index primary} set state = :state, error = :error, ended_at = :now"
                 + " where id = :id and state = 'RUNNING'")
         .param("state", state.name())
         .param("error", error)
@@ -237,7 +237,7 @@ public final class BulkOperations {
     return database.write(() ->
         database
             .sql(
-                "select * from bulk_operation where id = :id and state = 'RUNNING'"
+                "select * from bulk_operation {index primary} where id = :id and state = 'RUNNING'"
                     + " and due_at <= :now for update skip locked")
             .param("id", id)
             .param("now", SqlValues.time(now))

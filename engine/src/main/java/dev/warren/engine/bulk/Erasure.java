@@ -147,9 +147,13 @@ record Erasure(
     }
     retention.emptyParts(parts);
     database
-        .sql("delete from idempotency where task_id = any(:ids)", Families.groups(tasks))
+        .sql(
+            "{deleteFrom idempotency, idempotency_task} where task_id {in :ids}",
+            Families.groups(tasks))
         .update();
-    database.sql("delete from observed_task where id = any(:ids)", messageIds(tasks)).update();
+    database
+        .sql("{deleteFrom observed_task, primary} where id {in :ids}", messageIds(tasks))
+        .update();
     new ErrorGroups(database).forgetUnused(errors);
   }
 
@@ -186,7 +190,7 @@ record Erasure(
         () -> {
           new ErrorGroups(database).forgetOpenWithoutTasks();
           database
-              .sql("update bulk_operation set task_filter = ? where id = ?")
+              .sql("update bulk_operation {index primary} set task_filter = ? where id = ?")
               .params(mentions.masked(operation.order().filter()), operation.id())
               .update();
         });

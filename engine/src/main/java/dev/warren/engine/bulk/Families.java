@@ -109,7 +109,7 @@ final class Families {
                 .anyMatch(task -> !task.state().isFinished())
             || database
                 .sql(
-                    "select 1 from task where group_id = any(:ids) and finished_at is null limit 1",
+                    "select 1 from task where group_id {in :ids} and {filter finished_at is null} limit 1",
                     groups(members.values()))
                 .query(Integer.class)
                 .optional()
@@ -152,7 +152,7 @@ final class Families {
     Set<UUID> withSteps = Set.copyOf(column("task_id", "task_content", ids));
     Set<UUID> withLaterTries = // a step has only the latest try of its child
         database
-            .sql("select task_id from task_step where task_id = any(:ids) and try_number > 1", ids)
+            .sql("select task_id from task_step where task_id {in :ids} and try_number > 1", ids)
             .query(UUID.class)
             .set();
     for (StoredTask task : tasks) {
@@ -190,7 +190,7 @@ final class Families {
     return ids.isEmpty()
         ? List.of()
         : database
-            .sql("select %s from task where %s = any(:ids)".formatted(TaskRows.BRIEF, column), ids)
+            .sql("select %s from task where %s {in :ids}".formatted(TaskRows.BRIEF, column), ids)
             .query(TaskRows::task)
             .list();
   }
@@ -198,7 +198,7 @@ final class Families {
   private List<UUID> column(String column, String table, List<UUID> tasks) {
     return database
         .sql(
-            "select %1$s from %2$s where task_id = any(:ids) and %1$s is not null"
+            "select %1$s from %2$s where task_id {in :ids} and %1$s is not null"
                 .formatted(column, table),
             tasks)
         .query(UUID.class)

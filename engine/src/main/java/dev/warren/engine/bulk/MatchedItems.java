@@ -73,15 +73,15 @@ record MatchedItems(StoredTask part, BitSet places, Set<BlobName> blobs) {
     // The last item of a chunk may have run as a task of its own.
     TaskRows.removeSteps(database, id);
     OutputWrites.removeContents(database, id);
-    database.sql("delete from task_log where task_id = any(:ids)", id).update();
-    database.sql("delete from task_attempt where task_id = any(:ids)", id).update();
-    database.sql("delete from item_error where task_id = any(:ids)", id).update();
+    database.sql("{deleteFrom task_log, primary} where task_id {in :ids}", id).update();
+    database.sql("{deleteFrom task_attempt, primary} where task_id {in :ids}", id).update();
+    database.sql("{deleteFrom item_error, primary} where task_id {in :ids}", id).update();
     database.batch(
-        "update task_content set args = ? where task_id = ?",
+        "update task_content {index primary} set args = ? where task_id = ?",
         id,
         (to, one) -> to.text(args).id(one));
     database.batch(
-        "update task set result = ?, error_message = null, error_trace = null, error_fingerprint = null where id = ?",
+        "update task {index primary} set result = ?, error_message = null, error_trace = null, error_fingerprint = null where id = ?",
         id,
         (to, one) -> to.text(result).id(one));
   }

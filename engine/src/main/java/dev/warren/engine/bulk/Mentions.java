@@ -82,7 +82,10 @@ record Mentions(Set<String> values) {
         "error_trace");
     maskErrors(database);
     for (String key : values) {
-      database.standalone("delete from gate where gate_key = ?").param("=" + key).update();
+      database
+          .standalone("{deleteFrom gate, primary} where gate_key = ?")
+          .param("=" + key)
+          .update();
     }
   }
 
@@ -125,7 +128,7 @@ record Mentions(Set<String> values) {
       if (areIn(failure.getKey()) && step.thrown() != null && !step.thrown().startsWith("[")) {
         database
             .standalone(
-                "update task_step set step_value = ? where task_id = ? and error_message = ? and step_value = ?")
+                "update task_step {index primary} set step_value = ? where task_id = ? and error_message = ? and step_value = ?")
             .params(
                 new FailedStep(step.tries(), step.marker(), null).text(),
                 task,
@@ -221,7 +224,8 @@ record Mentions(Set<String> values) {
       String wanted,
       UnaryOperator<String> masker) {
     String sql =
-        "update %s set %s = ? where %s = ? and %2$s = ?".formatted(rows.table(), column, rows.id());
+        "update %s {index primary} set %s = ? where %s = ? and %2$s = ?"
+            .formatted(rows.table(), column, rows.id());
     for (String text : rows.texts(database, wanted, id)) {
       String masked = masker.apply(text);
       if (!masked.equals(text)) {

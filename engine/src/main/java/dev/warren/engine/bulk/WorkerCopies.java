@@ -44,16 +44,16 @@ record WorkerCopies(Database database) {
   private static final String TEXTS =
       Stream.of(
               "task_id as id, args || kwargs as content from task_content where task_id",
-              "id, concat(result, on_failure) from task where id",
+              "id, concat_ws('', result, on_failure) from task where id",
               "task_id, step_value from task_step where task_id",
-              "task_id, concat(signal_value, declined_value) from task_signal where task_id",
+              "task_id, concat_ws('', signal_value, declined_value) from task_signal where task_id",
               "task_id, output_value from task_output where task_id",
               "task_id, chunk from task_chunk where task_id")
           .collect(
               Collectors.joining(
-                  " = any(:ids) union all select ",
+                  " {in :ids} union all select ",
                   "select * from (select ",
-                  " = any(:ids)) as texts where content like :blob or content like :wrapped"));
+                  " {in :ids}) as texts where content like :blob or content like :wrapped"));
 
   /** Returns the orders for tasks that still have their rows, and counts the blobs that stay. */
   List<NewRow> orders(
@@ -69,7 +69,7 @@ record WorkerCopies(Database database) {
     owners.addAll(Families.groups(tasks));
     List<UUID> duplicates = // no row tells whether they had blobs
         database
-            .sql("select id from task_alias where task_id = any(:ids)", ids)
+            .sql("select id from task_alias where task_id {in :ids}", ids)
             .query(UUID.class)
             .list();
     owners.addAll(duplicates);
@@ -166,7 +166,7 @@ record WorkerCopies(Database database) {
     database
         .sql(
             "select task_id, name, child_id, case when error_type is not null then step_value end as failure"
-                + " from task_step where task_id = any(:ids) and kind in ('STEP', 'ATTEMPT')",
+                + " from task_step where task_id {in :ids} and kind in ('STEP', 'ATTEMPT')",
             scopes.keySet())
         .query(row -> {
           markers.add(

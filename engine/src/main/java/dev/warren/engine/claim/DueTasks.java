@@ -1,18 +1,23 @@
 package dev.warren.engine.claim;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.Dialect;
+import dev.warren.engine.db.PagedIndex;
+import dev.warren.engine.db.SqlList;
+import dev.warren.engine.db.SqlStatement;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.DurableState;
 import dev.warren.engine.task.StepState;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.TaskState;
+import dev.warren.engine.task.WaitingRows;
 import dev.warren.wire.TaskError;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,8 +25,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
-import org.springframework.jdbc.support.SqlArrayValue;
 
 /**
  * The statement that claims due tasks. Thread-safe; blocks, and throws {@link
@@ -35,6 +38,8 @@ public record DueTasks(Database database) {
   /** A claim ends with the task that reaches this many bytes of arguments. */
   static final int MAX_BYTES = 4_000_000;
 
+  private static final int MAX_WOKEN = 500;
+
   private static final String IS_CLAIMED =
       "owner = :owner, heard_at = publish_at, publish_at = null, accepted = true,"
           + " due_at = case when error_type = '%s' then due_at end"
@@ -47,7 +52,7 @@ public record DueTasks(Database database) {
       "dispatch is null and attempts = 0 and expires is null and error_type is null and not cancel_requested";
 
   private static final String IS_WANTED =
-      "task not in %s and not queue || ' ' || task = any(%%s)".formatted(TaskRows.PLANS);
+      "task not in %s and not queue || ' ' || task {in %%s}".formatted(TaskRows.PLANS);
 
   private static final String CLAIMED =
       TaskRows.COLUMNS
@@ -97,31 +102,23 @@ public record DueTasks(Database database) {
               MAX_BYTES,
               CLAIMED);
 
+  /** It reads in the order of the index, because InnoDB would lock all rows that it has to sort. */
   private static final String PICK =
-      "select id, content_bytes from task use index (%s) where %s and queue = :queue and publish_at between :since and :now and "
+      "select id, content_bytes from %s and publish_at between :since and :now and "
           + IS_WANTED.formatted(":elsewhere")
-          + " order by %s limit :limit for update skip locked";
+          + " {indexOrder publish_at} limit :limit for update skip locked";
 
-  private static final List<String> BY_PRIORITY_ON_H2 =
-      List.of(
-          PICK.formatted("task_due_rank", "due_rank > 0", "due_rank desc, publish_at"),
-          PICK.formatted("task_publish_at", "due_rank is null", "publish_at"));
-
-  /** One index has both. InnoDB would lock all rows that it has to sort. */
-  private static final List<String> BY_PRIORITY_ON_MYSQL =
-      List.of(
-          BY_PRIORITY_ON_H2.getFirst(),
-          PICK.formatted("task_due_rank", "due_rank is null", "due_rank desc, queue, publish_at"));
+  private static final PagedIndex<OffsetDateTime> RETRYING = TaskRows.inState(TaskState.RETRYING);
 
   private static final String START =
       """
-      update task set %s, state = 'STARTED', attempts = 1, worker = :worker, started_at = :now,
-        run_state = :run, dispatch = 0, stepless = (task = any(:plain)),
-        durable_state = case when task = any(:durable) then :durableState
+      update task {index primary} set %s, state = 'STARTED', attempts = 1, worker = :worker, started_at = :now,
+        run_state = :run, dispatch = 0, stepless = (task {in :plain}),
+        durable_state = case when task {in :durable} then :durableState
           when parent_id is not null then :childState end,
-        application = case when task = any(:durable) then :application end,
-        app_version = case when task = any(:durable) then :version end
-      where id = any(:ids) and %s and (task = any(:plain) or task = any(:durable))
+        application = case when task {in :durable} then :application end,
+        app_version = case when task {in :durable} then :version end
+      where id {in :ids} and %s and (task {in :plain} or task {in :durable})
       """
           .formatted(IS_CLAIMED, IS_FIRST);
 
@@ -203,7 +200,7 @@ public record DueTasks(Database database) {
         .list();
   }
 
-  private static StatementSpec withFirstAttempts(StatementSpec statement, Request request) {
+  private static SqlStatement withFirstAttempts(SqlStatement statement, Request request) {
     StepState steps = request.first.run.steps();
     return statement
         .param("owner", request.owner)
@@ -218,29 +215,20 @@ public record DueTasks(Database database) {
         .param("durable", SqlValues.texts(request.first.durable));
   }
 
-  private static SqlArrayValue column(List<Lane> lanes, Function<Lane, Object> value) {
+  private static SqlList column(List<Lane> lanes, Function<Lane, Object> value) {
     return SqlValues.texts(lanes.stream().map(value).map(Object::toString).toList());
   }
 
   /** Where an update cannot return its rows. */
   private List<Row> claimInSteps(Request request) {
     List<Picked> picked = new ArrayList<>();
+    WaitingRows waiting = new WaitingRows(database);
     for (Lane lane : request.lanes) {
       int end = Math.min(request.limit, picked.size() + lane.share);
-      for (String sql :
-          database.dialect() == Dialect.H2 ? BY_PRIORITY_ON_H2 : BY_PRIORITY_ON_MYSQL) {
-        if (picked.size() < end) {
-          picked.addAll(
-              database
-                  .sql(sql)
-                  .param("queue", lane.queue)
-                  .param("since", SqlValues.time(lane.since))
-                  .param("now", SqlValues.time(request.now))
-                  .param("elsewhere", SqlValues.texts(request.elsewhere))
-                  .param("limit", end - picked.size())
-                  .query((row, index) -> new Picked(TaskRows.uuid(row, "id"), row.getLong(2)))
-                  .list());
-        }
+      int priority = WaitingRows.ABOVE_ALL_PRIORITIES;
+      while (priority > 0 && picked.size() < end) {
+        priority = waiting.priorityBelow(lane.queue, priority);
+        picked.addAll(pick(waiting.withPriority(priority), request, lane, end - picked.size()));
       }
     }
     if (picked.isEmpty()) {
@@ -252,15 +240,27 @@ public record DueTasks(Database database) {
     if (started < ids.size()) {
       database
           .sql(
-              "update task set %s, state = %s where id = any(:ids) and publish_at is not null"
+              "update task {index primary} set %s, state = %s where id {in :ids} and publish_at is not null"
                   .formatted(IS_CLAIMED, QUEUED),
               ids)
           .param("owner", request.owner)
           .update();
     }
     return database
-        .sql("select " + CLAIMED + " from task where id = any(:ids) order by id", ids)
+        .sql("select " + CLAIMED + " from task where id {in :ids} order by id", ids)
         .query(DueTasks::row)
+        .list();
+  }
+
+  private List<Picked> pick(String rows, Request request, Lane lane, int limit) {
+    return database
+        .sql(PICK.formatted(rows))
+        .param("queue", lane.queue)
+        .param("since", SqlValues.time(lane.since))
+        .param("now", SqlValues.time(request.now))
+        .param("elsewhere", SqlValues.texts(request.elsewhere))
+        .param("limit", limit)
+        .query((row, index) -> new Picked(TaskRows.uuid(row, "id"), row.getLong(2)))
         .list();
   }
 
@@ -276,29 +276,39 @@ public record DueTasks(Database database) {
 
   /** Ends the pause of the tasks that wait for a worker with one of these names. */
   void wakeUnknown(Set<String> names, Instant now) {
-    database.write(() -> {
-      List<UUID> waiting =
-          database
-              .sql(
-                  "select id from task where state = 'RETRYING' and error_type = :unknown"
-                      + " and publish_at > :now and task = any(:names) for update skip locked")
-              .param("now", SqlValues.time(now))
-              .param("unknown", TaskError.NOT_REGISTERED)
-              .param("names", SqlValues.texts(names))
-              .query(UUID.class)
-              .list();
-      database.batchAtOnce(
-          "update task set publish_at = ? where id = ?",
-          waiting,
-          (to, id) -> to.timestamp(now).id(id));
-    });
+    RETRYING.forEachPage(
+        database,
+        "select id from " + RETRYING.rows() + " and error_type = :unknown and task {in :names}",
+        page -> {
+          List<UUID> ids =
+              page.param("unknown", TaskError.NOT_REGISTERED)
+                  .param("names", SqlValues.texts(names))
+                  .query(UUID.class)
+                  .list();
+          SqlValues.slices(ids, MAX_WOKEN).forEach(some -> database.write(() -> wake(some, now)));
+        });
+  }
+
+  private void wake(List<UUID> ids, Instant now) {
+    List<UUID> waiting =
+        database
+            .sql(
+                "select id from task {index primary} where id {in :ids} and state = 'RETRYING' and error_type = :unknown"
+                    + " and publish_at > :now for update skip locked",
+                ids)
+            .param("now", SqlValues.time(now))
+            .param("unknown", TaskError.NOT_REGISTERED)
+            .query(UUID.class)
+            .list();
+    database.batchAtOnce(
+        "update task {index primary} set publish_at = ? where id = ?",
+        waiting,
+        (to, id) -> to.timestamp(now).id(id));
     database
-        .standalone(
-            "update turn_request set due_at = :now where due_at > :now and kind = 'TURN' and task_id in (select id from task"
-                + " where state = 'RETRYING' and error_type = :unknown and task = any(:names))")
+        .sql(
+            "update turn_request {index turn_request_task} set due_at = :now where task_id {in :ids} and due_at > :now and kind = 'TURN'",
+            ids)
         .param("now", SqlValues.time(now))
-        .param("unknown", TaskError.NOT_REGISTERED)
-        .param("names", SqlValues.texts(names))
         .update();
   }
 }

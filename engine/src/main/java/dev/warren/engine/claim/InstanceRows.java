@@ -17,13 +17,13 @@ final class InstanceRows {
    * A lease lapses so long after its {@code renewed_at}. An instance with another length shifts its
    * own time by the difference, so instances need not agree on the setting.
    */
-  private static final String LAPSES_AFTER = "interval '12' second";
+  private static final String LAPSES_AFTER = "{seconds 12}";
 
-  private static final String IS_LAPSED = "renewed_at < current_timestamp - " + LAPSES_AFTER;
+  private static final String IS_LAPSED = "renewed_at < {now} - " + LAPSES_AFTER;
 
   /** It is no change of the store, so the store stays idle. */
   private static final String RENEW =
-      "update instance_lease set renewed_at = %s, changes = :changes, heartbeats = :heartbeats where id = :id";
+      "update instance_lease {index primary} set renewed_at = %s, changes = :changes, heartbeats = :heartbeats where id = :id";
 
   private static final String READ =
       "select id, %s as lapsed, changes, serves, heartbeats, %%s as renewed, %%s as idle from instance_lease";
@@ -49,8 +49,7 @@ final class InstanceRows {
 
   InstanceRows(Database database, Duration lease) {
     this.database = database;
-    this.renewedAt =
-        "current_timestamp + interval '%d' second - %s".formatted(lease.toSeconds(), LAPSES_AFTER);
+    this.renewedAt = "{now} + {seconds %d} - %s".formatted(lease.toSeconds(), LAPSES_AFTER);
     this.renew = RENEW.formatted(renewedAt);
   }
 
@@ -65,7 +64,7 @@ final class InstanceRows {
 
   void setServes(long id, String serves) {
     database
-        .standalone("update instance_lease set serves = ? where id = ?")
+        .standalone("update instance_lease {index primary} set serves = ? where id = ?")
         .params(serves, id)
         .update();
   }
@@ -112,13 +111,13 @@ final class InstanceRows {
   /** Ends another's lease, unless it has just been renewed. Returns whether it has. */
   boolean removeLapsed(long id) {
     return database
-            .standalone("delete from instance_lease where id = ? and " + IS_LAPSED)
+            .standalone("{deleteFrom instance_lease, primary} where id = ? and " + IS_LAPSED)
             .param(id)
             .update()
         > 0;
   }
 
   void remove(long id) {
-    database.standalone("delete from instance_lease where id = ?").param(id).update();
+    database.standalone("{deleteFrom instance_lease, primary} where id = ?").param(id).update();
   }
 }

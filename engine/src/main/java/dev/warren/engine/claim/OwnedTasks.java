@@ -64,7 +64,7 @@ public final class OwnedTasks implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(OwnedTasks.class);
 
   private static final String CHECK =
-      "select id, owner, dispatch, cancel_requested from task where id = any(:ids) and "
+      "select id, owner, dispatch, cancel_requested from task where id {in :ids} and "
           + HandedOutTasks.IS_HANDED_OUT;
 
   private final Database database;

@@ -51,14 +51,18 @@ public record ConsoleSessions(Database database) implements OldRows {
   }
 
   public void delete(String id) {
-    database.standalone("delete from console_session where id = :id").param("id", id).update();
+    database
+        .standalone("{deleteFrom console_session, primary} where id = :id")
+        .param("id", id)
+        .update();
   }
 
   /** Deletes all sessions that have expired. People sign in, so there are few. */
   @Override
   public boolean prune(Instant now) {
     database
-        .standalone("delete from console_session where expires_at <= :now")
+        .standalone(
+            "{deleteFrom console_session, console_session_expires} where expires_at <= :now")
         .param("now", SqlValues.time(now))
         .update();
     return false;

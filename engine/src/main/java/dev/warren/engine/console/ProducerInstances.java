@@ -21,7 +21,7 @@ public final class ProducerInstances {
   /** A query, so that it does not count as a change that ends the store's idle state. */
   private static final String RENEW =
       """
-      with renewed as (update producer_instance set seen_at = :now where id = :id returning id)
+      with renewed as (update producer_instance {index primary} set seen_at = :now where id = :id returning id)
       select * from producer_instance where (seen_at >= :before or id = :id)
         and exists (select 1 from renewed) order by started_at, id
       """;
@@ -58,12 +58,12 @@ public final class ProducerInstances {
     latest =
         database.write(() -> {
           database
-              .sql("delete from producer_instance where seen_at < :before")
+              .sql("{deleteFrom producer_instance, primary} where seen_at < :before")
               .param("before", SqlValues.time(now.minus(KEPT)))
               .update();
           int known =
               database
-                  .sql("update producer_instance set seen_at = :now where id = :id")
+                  .sql("update producer_instance {index primary} set seen_at = :now where id = :id")
                   .param("now", SqlValues.time(now))
                   .param("id", producer.id())
                   .update();

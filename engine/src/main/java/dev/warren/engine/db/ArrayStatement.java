@@ -118,7 +118,7 @@ final class ArrayStatement {
   /** The types are those that a binding gives its first item. */
   <T> ArrayStatement(String ofOneRow, Database.ItemBinding<T> binding, T first) {
     List<SqlType> found = new ArrayList<>();
-    bind(binding, first, (index, type, value) -> found.add(type));
+    ParameterBinder.bind(binding, first, (index, type, value) -> found.add(type));
     types = List.copyOf(found);
     table = ofOneRow.replaceFirst("(?s)(?:insert into|update) (\\w+).*", "$1");
     boolean isInsert = ofOneRow.startsWith("insert");
@@ -130,19 +130,12 @@ final class ArrayStatement {
     ids = isInsert ? -1 : (int) parts.group(1).chars().filter(letter -> letter == '?').count();
   }
 
-  private static <T> void bind(Database.ItemBinding<T> binding, T item, ParameterBinder.Target to) {
-    try {
-      binding.bind(new ParameterBinder(to), item);
-    } catch (SQLException e) {
-      throw new IllegalStateException(e); // no statement is involved
-    }
-  }
-
   <T> Bound with(List<T> items, Database.ItemBinding<T> binding) {
     @Nullable Object[][] columns = new Object[types.size()][items.size()];
     for (int i = 0; i < items.size(); i++) {
       int row = i;
-      bind(binding, items.get(i), (index, type, value) -> columns[index - 1][row] = value);
+      ParameterBinder.bind(
+          binding, items.get(i), (index, type, value) -> columns[index - 1][row] = value);
     }
     return new Bound(columns);
   }

@@ -36,11 +36,13 @@ final class CommitGate {
   private static final int JOIN_MILLIS = 250;
 
   private final DataSource source;
+  private final SqlRenderer renderer;
   private final Lock probing = new ReentrantLock();
   private volatile boolean isClosed; // set by any writer, cleared under probing
 
-  CommitGate(DataSource source) {
+  CommitGate(DataSource source, SqlRenderer renderer) {
     this.source = source;
+    this.renderer = renderer;
   }
 
   /** Notes the failure of a statement that commits. */
@@ -88,7 +90,7 @@ final class CommitGate {
           return false;
         }
       }
-      statement.execute(PROBE);
+      statement.execute(renderer.render(PROBE));
       return true;
     }
   }

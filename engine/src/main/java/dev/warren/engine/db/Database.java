@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ public final class Database {
   private static final Pattern WRITES = Pattern.compile("update|insert|delete");
   private static final String NO_CONNECTION = "there is no connection to the database";
   private static final String NO_ANSWER = "the database does not answer, or refuses";
+  private static final String IF_ABSENT = "{ifAbsent ";
   private static final int MOST_RETRIES = 3;
   private static final int LONGEST_PAUSE_MILLIS = 50;
   private static final int FEW_ROWS = 3;
@@ -87,7 +89,10 @@ public final class Database {
 
   private final RowCache rowCache = new RowCache();
   private final @Nullable PostgresConnections postgres;
+  private final @Nullable MySqlTransactions mySql;
   private final Dialect dialect;
+  private final SqlRenderer renderer;
+  private final Map<String, MultiRowStatement> multiRowStatements = new ConcurrentHashMap<>();
   private final boolean isOfThisProcess;
   private final WriteTurns turns;
   private final CommitGate gate;
@@ -100,25 +105,43 @@ public final class Database {
 
   public Database(DataSource source) {
     HikariDataSource pool = poolOf(source);
-    this.postgres =
-        pool != null && pool.getDataSource() instanceof PostgresConnections its ? its : null;
-    this.dialect =
-        switch (pool == null ? null : pool.getDataSource()) {
-          case PostgresConnections _ -> Dialect.POSTGRESQL;
-          case MySqlConnections _ -> Dialect.MYSQL;
-          case null, default -> Dialect.H2;
-        };
+    DataSource connections = pool == null ? null : pool.getDataSource();
+    this.postgres = connections instanceof PostgresConnections its ? its : null;
+    this.mySql =
+        pool != null && connections instanceof MySqlConnections its
+            ? new MySqlTransactions(source, pool, its)
+            : null;
+    this.dialect = dialectOf(source);
+    this.jdbc = new StoreTemplate(source);
+    this.renderer =
+        new SqlRenderer(
+            dialect,
+            switch (connections) {
+              case PostgresConnections its ->
+                  sql -> TableNames.inSchema(sql, () -> read(() -> its.schema(jdbc)));
+              case MySqlConnections its -> sql -> TableNames.withPrefix(sql, its.schema());
+              case null, default -> UnaryOperator.identity();
+            });
     this.isOfThisProcess =
         pool != null
             && String.valueOf(pool.getJdbcUrl())
                 .matches("(?i)jdbc:h2:(?!tcp:|ssl:|.*AUTO_SERVER).*");
     this.turns = new WriteTurns(pool);
-    this.gate = new CommitGate(source);
-    this.jdbc = new StoreTemplate(source);
+    this.gate = new CommitGate(source, renderer);
     this.client = JdbcClient.create(jdbc);
     this.standalone = JdbcClient.create(new StandaloneTemplate(source));
     this.idle = new IdleState(postgres);
-    this.transactions = new TransactionTemplate(new JdbcTransactionManager(source));
+    this.transactions =
+        new TransactionTemplate(mySql != null ? mySql : new JdbcTransactionManager(source));
+  }
+
+  static Dialect dialectOf(DataSource source) {
+    HikariDataSource pool = poolOf(source);
+    return switch (pool == null ? null : pool.getDataSource()) {
+      case PostgresConnections _ -> Dialect.POSTGRESQL;
+      case MySqlConnections _ -> Dialect.MYSQL;
+      case null, default -> Dialect.H2;
+    };
   }
 
   private static @Nullable HikariDataSource poolOf(DataSource source) {
@@ -200,7 +223,7 @@ public final class Database {
     if (!canWriteOptimistically()) {
       return Optional.empty();
     }
-    OptimisticWrite write = new OptimisticWrite(rowCache);
+    OptimisticWrite write = new OptimisticWrite(rowCache, renderer);
     List<Runnable> actions = new ArrayList<>();
     AFTER_COMMIT.set(actions);
     OPTIMISTIC.set(write);
@@ -406,7 +429,7 @@ public final class Database {
   private static boolean isMySqlDeadlock(RuntimeException e) {
     return Causes.of(e).stream()
         .anyMatch(cause ->
-            cause instanceof SQLException sql && sql.getErrorCode() == MySqlSession.DEADLOCK);
+            cause instanceof SQLException sql && sql.getErrorCode() == MySqlErrors.DEADLOCK);
   }
 
   private static void pause(LostRaceException why) {
@@ -432,19 +455,20 @@ public final class Database {
   // --- statements ------------------------------------------------------------------------------
 
   /**
-   * A statement with named parameters. Statements for many rows are batches with positional ones.
+   * Begins a statement, which is written as {@link Dialect} describes. Statements for many rows are
+   * batches.
    */
-  public JdbcClient.StatementSpec sql(String sql) {
+  public SqlStatement sql(String sql) {
     abortOptimisticWrite();
-    return client.sql(sql);
+    return new SqlStatement(client.sql(renderer.render(sql)), dialect);
   }
 
   /**
-   * A frequent statement with {@code any(:ids)}. PostgreSQL would plan it anew each time that it
-   * sees a short array, which takes longer than to run it.
+   * A frequent statement with <code>{in :ids}</code>. PostgreSQL would plan it anew each time that
+   * it sees a short array, which takes longer than to run it.
    */
-  public JdbcClient.StatementSpec sql(String sql, Collection<UUID> ids) {
-    return sql(isPostgres() ? sql.replace("any(:ids)", "any((select :ids)::uuid[])") : sql)
+  public SqlStatement sql(String sql, Collection<UUID> ids) {
+    return sql(isPostgres() ? sql.replace("{in :ids}", "{in (select :ids)::uuid[]}") : sql)
         .param("ids", SqlValues.ids(ids));
   }
 
@@ -457,9 +481,23 @@ public final class Database {
    * Begins a statement that is a whole {@link #read} if it queries, or a {@link #write} if it
    * updates.
    */
-  public JdbcClient.StatementSpec standalone(String sql) {
+  public SqlStatement standalone(String sql) {
     abortOptimisticWrite();
-    return standalone.sql(sql);
+    return new SqlStatement(standalone.sql(renderer.render(sql)), dialect);
+  }
+
+  /** Runs a write that changes nothing, and waits for no other writer. */
+  void requireWritable() {
+    jdbc.execute(
+        renderer.render("update task_group {index primary} set items = items where 1 = 0"));
+  }
+
+  /** Returns the number of rows that the database's statistics expect of a query; 0 on H2. */
+  public long estimateRows(String query) {
+    return sql("{explain} " + query)
+        .query((plan, _) -> dialect.plannedRows(plan))
+        .list()
+        .getFirst();
   }
 
   /** Limits the time of statements, and notes their changes. */
@@ -478,6 +516,12 @@ public final class Database {
       if (statement.getQueryTimeout() != getQueryTimeout()) {
         super.applyStatementSettings(statement);
       }
+    }
+
+    @Override
+    protected DataAccessException translateException(
+        String task, @Nullable String sql, SQLException e) {
+      return super.translateException(task, sql, mySql == null ? e : mySql.failed(e));
     }
 
     /** Outside a transaction, a statement is one of its own. */
@@ -558,18 +602,32 @@ public final class Database {
    * left.
    */
   public boolean deleteSome(String table, Collection<UUID> tasks, int limit) {
-    String rows =
-        "from %s where task_id = any(:ids) fetch first %d rows only".formatted(table, limit);
-    String delete =
-        isPostgres()
-            ? "delete from %s where ctid = any(array(select ctid %s))".formatted(table, rows)
-            : "delete " + rows;
-    return sql(delete, tasks).update() == limit;
+    return sql(dialect.deleteSome(table, "task_id {in :ids}", "task_id"), tasks)
+            .param("limit", limit)
+            .update()
+        == limit;
   }
 
   /** Runs a statement for each item, in their order. */
   public <T> void batch(String sql, List<T> items, ItemBinding<T> binding) {
-    counts(sql, items, binding);
+    if (mySql != null && sql.startsWith("insert") && multiRow(sql).isInsert()) {
+      runMerged(sql, items, binding);
+    } else {
+      counts(sql, items, binding);
+    }
+  }
+
+  private MultiRowStatement multiRow(String sql) {
+    return multiRowStatements.computeIfAbsent(
+        sql, _ -> new MultiRowStatement(renderer.render(sql).strip()));
+  }
+
+  private <T> void runMerged(String sql, List<T> items, ItemBinding<T> binding) {
+    List<List<?>> rows =
+        items.stream().<List<?>>map(item -> ParameterBinder.values(binding, item)).toList();
+    for (MultiRowStatement.Bound some : multiRow(sql).merge(rows)) {
+      jdbc.update(some.sql.toString(), some.values.toArray());
+    }
   }
 
   /**
@@ -578,8 +636,8 @@ public final class Database {
    */
   public <T> void batchAtOnce(String sql, List<T> items, ItemBinding<T> binding) {
     OptimisticWrite write = OPTIMISTIC.get();
-    if (dialect == Dialect.MYSQL) {
-      batch(sql.startsWith("update") ? sql + MySqlTemplate.AT_ONCE : sql, items, binding);
+    if (mySql != null) {
+      runMerged(sql, items, binding);
       return;
     }
     if (!isPostgres() || items.size() < (write == null ? FEW_ROWS : 1)) {
@@ -588,10 +646,11 @@ public final class Database {
     }
     ArrayStatement.Bound all =
         ARRAY_STATEMENTS
-            .computeIfAbsent(sql, first -> new ArrayStatement(sql, binding, items.get(0)))
+            .computeIfAbsent(
+                sql, _ -> new ArrayStatement(renderer.expand(sql), binding, items.get(0)))
             .with(items, binding);
     if (write == null) {
-      jdbc.update(all.shape().sql(), statement -> all.bind(statement, 0));
+      jdbc.update(renderer.render(all.shape().sql()), statement -> all.bind(statement, 0));
     } else {
       write.add(all);
     }
@@ -603,8 +662,8 @@ public final class Database {
    * values}, and then has no count for each.
    */
   public <T> List<T> changed(String sql, List<T> items, ItemBinding<T> binding) {
-    if (dialect == Dialect.MYSQL && sql.startsWith("insert")) {
-      String insert = sql.replace("on conflict do nothing", "");
+    if (mySql != null && sql.contains(IF_ABSENT)) {
+      String insert = sql.substring(0, sql.indexOf(IF_ABSENT));
       return items.stream().filter(item -> tryInsert(insert, item, binding)).toList();
     }
     int[] counts = counts(sql, items, binding);
@@ -633,11 +692,11 @@ public final class Database {
     }
     abortOptimisticWrite();
     return jdbc.batchUpdate(
-        sql,
+        renderer.render(sql),
         new BatchPreparedStatementSetter() {
           @Override
           public void setValues(PreparedStatement statement, int i) throws SQLException {
-            binding.bind(new ParameterBinder(statement), items.get(i));
+            binding.bind(new ParameterBinder(dialect.parametersOf(statement)), items.get(i));
           }
 
           @Override

@@ -5,10 +5,13 @@ import dev.warren.time.ReferenceClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * The clock of the database, which all its producers share. Leases, due times and retention
@@ -23,6 +26,7 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
   private static final Duration ASK_EVERY = Duration.ofSeconds(10);
 
   private static final int QUESTIONS = 5;
+  private static final int QUERY_SECONDS = 1;
   private static final Duration TOLERANCE = Duration.ofMillis(1);
 
   /** A slower answer is too imprecise, and ignored. */
@@ -44,6 +48,16 @@ public final class DatabaseClock extends ReferenceClock implements AutoCloseable
   public DatabaseClock(Supplier<Instant> database, Clock machine, LongSupplier nanos) {
     super("database", machine, nanos);
     this.database = database;
+  }
+
+  /** Returns the clock of a store's database. It needs no tables. */
+  public static DatabaseClock of(DataSource source) {
+    JdbcTemplate jdbc = new JdbcTemplate(source);
+    jdbc.setQueryTimeout(QUERY_SECONDS);
+    String sql = "select " + Database.dialectOf(source).now();
+    return new DatabaseClock(() ->
+        jdbc.queryForObject(sql, (row, _) -> Objects.requireNonNull(SqlValues.time(row, 1)))
+            .toInstant());
   }
 
   /** Queries now and then periodically. If the database is unavailable, a later query succeeds. */

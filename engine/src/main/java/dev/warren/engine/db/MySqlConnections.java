@@ -5,10 +5,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
-/** Connections to MySQL or MariaDB, with either's driver, that take the store's SQL. */
+/** Connections to MySQL or MariaDB, with either's driver, whose sessions suit the store. */
 final class MySqlConnections extends LocalLoginTimeout {
   /** Options of the two drivers that the store depends on. Each ignores those of the other. */
   static final Map<String, String> OPTIONS =
@@ -19,7 +18,7 @@ final class MySqlConnections extends LocalLoginTimeout {
           // An update counts the rows that it has found, also in a batch.
           Map.entry("useAffectedRows", "false"),
           Map.entry("useBulkStmts", "false"),
-          // Most texts are sent once; see MySqlTemplate.
+          // Most texts are sent once; see MultiRowStatement.
           Map.entry("useServerPrepStmts", "false"),
           Map.entry("useCursorFetch", "false"),
           Map.entry("rewriteBatchedStatements", "true"),
@@ -35,7 +34,7 @@ final class MySqlConnections extends LocalLoginTimeout {
   private static final int MAX_PREFIX = 40;
 
   private final String schema;
-  private final Map<String, MySqlTranslator> translators = new ConcurrentHashMap<>();
+  private volatile long idleSeconds; // written by each thread that connects
 
   /**
    * @param schema the prefix of the tables' names
@@ -50,7 +49,7 @@ final class MySqlConnections extends LocalLoginTimeout {
     try {
       return prepared(super.getConnection());
     } catch (SQLException e) {
-      throw MySqlSession.withStandardState(e);
+      throw MySqlErrors.withStandardState(e);
     }
   }
 
@@ -59,8 +58,17 @@ final class MySqlConnections extends LocalLoginTimeout {
     try {
       return prepared(super.getConnection(user, password));
     } catch (SQLException e) {
-      throw MySqlSession.withStandardState(e);
+      throw MySqlErrors.withStandardState(e);
     }
+  }
+
+  String schema() {
+    return schema;
+  }
+
+  /** Returns the {@code wait_timeout} that the latest session has begun with. */
+  long idleSeconds() {
+    return idleSeconds;
   }
 
   private Connection prepared(Connection connection) throws SQLException {
@@ -70,10 +78,8 @@ final class MySqlConnections extends LocalLoginTimeout {
       statement.execute(server.sessionSettings());
       // The default, REPEATABLE READ, also locks gaps, and hides what a lock has waited for.
       statement.execute("set session transaction isolation level read committed");
-      MySqlTranslator translator =
-          translators.computeIfAbsent(server.collation(), its -> new MySqlTranslator(schema, its));
-      return JdbcProxies.of(
-          Connection.class, new MySqlSession(connection, translator, server.idleSeconds()));
+      idleSeconds = server.idleSeconds();
+      return connection;
     } catch (SQLException | RuntimeException e) {
       connection.close();
       throw e;

@@ -81,7 +81,7 @@ record MySqlServer(Map<String, String> variables) {
             escapes,
             collation(),
             LOCK_SECONDS,
-            MySqlSession.STANDSTILL_SECONDS,
+            MySqlTransactions.STANDSTILL_SECONDS,
             // MariaDB would join a long list of ids as a table, and may then lock by a scan.
             isMariaDb() ? ", in_predicate_conversion_threshold = 0" : "");
   }

@@ -64,13 +64,15 @@ public final class OptimisticWrite {
   }
 
   private final RowCache cache;
+  private final SqlRenderer renderer;
   private final Map<UUID, String> versions = new LinkedHashMap<>();
   private final Map<String, ArrayStatement.Bound> parts = new LinkedHashMap<>(); // by table
   private final Map<UUID, Object> written = new HashMap<>();
   private boolean isAborted;
 
-  OptimisticWrite(RowCache cache) {
+  OptimisticWrite(RowCache cache, SqlRenderer renderer) {
     this.cache = cache;
+    this.renderer = renderer;
   }
 
   /** Returns cached rows in place of a locking read. Aborts unless all are there with this type. */
@@ -122,7 +124,8 @@ public final class OptimisticWrite {
             GUARDS.get(Math.min(versions.size(), GUARDS.size() - 1)),
             parts.values().stream().map(ArrayStatement.Bound::shape).toList());
     try (PreparedStatement statement =
-        connection.prepareStatement(SQL.computeIfAbsent(form, OptimisticWrite::sql))) {
+        connection.prepareStatement(
+            renderer.render(SQL.computeIfAbsent(form, OptimisticWrite::sql)))) {
       CommitGate.limitWithoutCancel(statement);
       int offset = bindGuard(statement);
       for (ArrayStatement.Bound part : parts.values()) {

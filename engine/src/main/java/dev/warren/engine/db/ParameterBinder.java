@@ -1,10 +1,11 @@
 package dev.warren.engine.db;
 
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +42,20 @@ public final class ParameterBinder {
     this.target = target;
   }
 
-  public ParameterBinder(PreparedStatement statement) {
-    this((index, type, value) -> statement.setObject(index, value, type.jdbc));
+  /** Returns the values that a binding gives an item. */
+  static <T> List<@Nullable Object> values(Database.ItemBinding<T> binding, T item) {
+    List<@Nullable Object> values = new ArrayList<>();
+    bind(binding, item, (index, type, value) -> values.add(value));
+    return values;
+  }
+
+  /** Hands the values of an item to a target that involves no statement. */
+  static <T> void bind(Database.ItemBinding<T> binding, T item, Target to) {
+    try {
+      binding.bind(new ParameterBinder(to), item);
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private ParameterBinder next(SqlType type, @Nullable Object value) throws SQLException {

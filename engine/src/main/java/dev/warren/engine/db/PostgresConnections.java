@@ -1,5 +1,8 @@
 package dev.warren.engine.db;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.ClassUtils;
 
 /**
  * Connections to PostgreSQL that keep state in their session only if the session is their own.
  * Behind a pooler such as PgBouncer, each transaction may get a session that others use, too. So
- * each statement gets the full names of its tables here; see {@link TableNames}.
+ * each statement gets the full names of its tables; see {@link TableNames}.
  */
 final class PostgresConnections extends LocalLoginTimeout {
 
@@ -65,12 +68,10 @@ final class PostgresConnections extends LocalLoginTimeout {
   private static final String PATH_OF_SESSION = "SELECT set_config('search_path', ?, false)";
   private static final String PATH_OF_TRANSACTION = "SELECT set_config('search_path', ?, true)";
 
-  private static final int MAX_CACHED = 2000;
   private static final Logger log = LoggerFactory.getLogger(PostgresConnections.class);
 
   private final List<String> sessionSettings;
   private final boolean isForFlyway;
-  private final Map<String, String> qualified = new ConcurrentHashMap<>();
   private final Map<Connection, Integer> processes = new WeakHashMap<>(); // guarded by itself
   private final AtomicBoolean isPooled = new AtomicBoolean();
   private volatile @Nullable String schema; // if the URL names none, set by the first statements
@@ -150,10 +151,7 @@ final class PostgresConnections extends LocalLoginTimeout {
               "The store is behind a pooler or proxy, so the server plans each statement anew, and the engine polls also while idle. The server's own address is faster");
         }
       }
-      if (isForFlyway) {
-        return isOwn ? connection : withLocalSettings(connection);
-      }
-      return withFullNames(Connection.class, connection, connection);
+      return isForFlyway && !isOwn ? withLocalSettings(connection) : connection;
     } catch (SQLException | RuntimeException e) {
       connection.close();
       throw e;
@@ -168,55 +166,40 @@ final class PostgresConnections extends LocalLoginTimeout {
     return PropertyAccessorFactory.forBeanPropertyAccess(connection.unwrap(type));
   }
 
-  /** Wraps a connection, or a plain statement of it. */
-  private <T> T withFullNames(Class<T> type, T target, Connection connection) {
-    return JdbcProxies.of(
-        type,
-        (proxy, method, arguments) -> {
-          String name = method.getName();
-          if (arguments != null
-              && arguments[0] instanceof String sql
-              && (name.equals("prepareStatement") || name.startsWith("execute"))) {
-            arguments[0] = qualify(sql, connection);
-          }
-          Object result = JdbcProxies.forward(target, method, arguments);
-          return name.equals("createStatement") && result instanceof Statement statement
-              ? withFullNames(Statement.class, statement, connection)
-              : result;
-        });
-  }
-
-  private String qualify(String sql, Connection connection) throws SQLException {
-    String full = qualified.get(sql);
-    if (full == null) {
-      full = TableNames.areIn(sql) ? TableNames.inSchema(sql, schema(connection)) : sql;
-      if (qualified.size() > MAX_CACHED) {
-        qualified.clear();
-      }
-      qualified.put(sql, full);
-    }
-    return full;
-  }
-
-  private String schema(Connection connection) throws SQLException {
-    String known = schema == null ? connection.getSchema() : schema;
+  /** Returns the store's schema. If the URL names none, the first call asks the server. */
+  String schema(JdbcTemplate jdbc) {
+    String known = schema;
     if (known == null) {
+      known = Objects.requireNonNull(jdbc.execute(PostgresConnections::defaultSchema));
+      schema = known;
+    }
+    return known;
+  }
+
+  private static String defaultSchema(Connection connection) throws SQLException {
+    String first = connection.getSchema();
+    if (first == null) {
       throw new SQLException("no schema of the search path exists", "3F000");
     }
-    schema = known;
-    return known;
+    return first;
   }
 
   /** Flyway sets the search path of the session, and has no option against it. */
   private static Connection withLocalSettings(Connection connection) {
-    return JdbcProxies.of(
-        Connection.class,
-        (proxy, method, arguments) -> {
+    InvocationHandler handler =
+        (_, method, arguments) -> {
           if (method.getName().equals("prepareStatement") && PATH_OF_SESSION.equals(arguments[0])) {
             arguments[0] = PATH_OF_TRANSACTION;
           }
-          return JdbcProxies.forward(connection, method, arguments);
-        });
+          try {
+            return method.invoke(connection, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+          }
+        };
+    return (Connection)
+        Proxy.newProxyInstance(
+            PostgresConnections.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
   }
 
   private static int serverProcess(Statement statement) throws SQLException {

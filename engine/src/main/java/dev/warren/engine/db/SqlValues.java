@@ -1,5 +1,8 @@
 package dev.warren.engine.db;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -9,16 +12,15 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.support.SqlArrayValue;
 
-/** Values of named parameters, in the types that H2 and PostgreSQL both accept. */
+/** Makes the values of parameters, and reads the columns whose types differ between databases. */
 public final class SqlValues {
 
   /**
    * Follows a column of timestamps, in place of {@code is not null}. Only with a lower bound does
    * H2 skip the nulls in an index, and each finished task has left one there.
    */
-  public static final String IS_SET = ">= timestamp with time zone '1970-01-01 00:00:00+00'";
+  public static final String IS_SET = ">= {epoch}";
 
   private SqlValues() {}
 
@@ -26,19 +28,51 @@ public final class SqlValues {
     return DatabaseTime.micros(timestamp).atOffset(ZoneOffset.UTC);
   }
 
+  /** Reads a timestamp, which MySQL keeps as a number. */
+  public static @Nullable OffsetDateTime time(ResultSet row, String column) throws SQLException {
+    return time(row, row.findColumn(column));
+  }
+
+  public static @Nullable OffsetDateTime time(ResultSet row, int column) throws SQLException {
+    int type = row.getMetaData().getColumnType(column);
+    if (type == Types.TIMESTAMP || type == Types.TIMESTAMP_WITH_TIMEZONE) {
+      return row.getObject(column, OffsetDateTime.class);
+    }
+    long micros = row.getLong(column);
+    return row.wasNull() ? null : DatabaseTime.ofEpochMicros(micros);
+  }
+
   /** PostgreSQL has no NUL in texts. */
   public static @Nullable String text(@Nullable String text) {
     return text == null ? null : text.replace('\0', '\uFFFD');
   }
 
-  /** For {@code = any(:ids)}: one statement for any number of ids. */
-  public static SqlArrayValue ids(Collection<UUID> ids) {
-    return new SqlArrayValue("uuid", ids.toArray());
+  /** For <code>{in :ids}</code>: one statement for any number of ids. */
+  public static SqlList ids(Collection<UUID> ids) {
+    return new SqlList("uuid", new ArrayList<>(ids));
   }
 
-  /** For {@code = any(:texts)}. */
-  public static SqlArrayValue texts(Collection<String> texts) {
-    return new SqlArrayValue("varchar", texts.toArray());
+  /** For <code>{in :texts}</code>. */
+  public static SqlList texts(Collection<String> texts) {
+    return new SqlList("varchar", new ArrayList<>(texts));
+  }
+
+  /** For <code>{in :numbers}</code>. */
+  public static SqlList numbers(Collection<Long> numbers) {
+    return new SqlList("bigint", new ArrayList<>(numbers));
+  }
+
+  /** Reads an id, which MySQL keeps as a text. */
+  public static @Nullable UUID id(ResultSet row, String column) throws SQLException {
+    return id(row, row.findColumn(column));
+  }
+
+  public static @Nullable UUID id(ResultSet row, int column) throws SQLException {
+    return switch (row.getObject(column)) {
+      case null -> null;
+      case UUID id -> id;
+      default -> UUID.fromString(row.getString(column));
+    };
   }
 
   /** Splits a list into views of at most {@code size} values, such as one for each statement. */

@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Checks that the database accepts a write to the store's tables within 2 s, and logs why it does
@@ -34,7 +33,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   private static final Duration CHECK = Duration.ofSeconds(5);
   private static final long ANSWER_MILLIS = 2000;
 
-  private final JdbcTemplate jdbc;
+  private final Database database;
   private final AtomicReference<@Nullable FutureTask<Boolean>> asking = new AtomicReference<>();
 
   private final HikariDataSource pool;
@@ -49,7 +48,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
     this.idle = database.idle();
     this.gate = database.gate();
     this.pool = pool;
-    this.jdbc = new JdbcTemplate(pool);
+    this.database = database;
   }
 
   /**
@@ -110,7 +109,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   private boolean ask() {
     due = Deadline.in(Duration.ofMillis(ANSWER_MILLIS));
     try {
-      jdbc.update("update task_group set items = items where 1 = 0");
+      database.requireWritable();
       gate.requireOpen();
     } catch (StoreUnavailableException e) {
       refused(e);

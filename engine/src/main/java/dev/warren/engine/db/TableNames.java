@@ -1,6 +1,7 @@
 package dev.warren.engine.db;
 
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
  * Gives the tables in a statement their full names. The statement then needs no search path, and
  * cannot reach a table of the application, whichever session a pooler sends it to.
  */
-final class TableNames {
+public final class TableNames {
   /** A migration that creates a table adds it here. */
   static final List<String> ALL =
       List.of(
@@ -39,18 +40,17 @@ final class TableNames {
 
   private TableNames() {}
 
-  /** Returns whether a statement names a table of the store. */
-  static boolean areIn(String sql) {
-    return !inSchema(sql, "").equals(sql);
-  }
-
-  /** Turns {@code from task} into {@code from "warren".task}. */
-  static String inSchema(String sql, String schema) {
-    return replace(TABLE, sql, table -> '"' + schema.replace("\"", "\"\"") + "\"." + table);
+  /**
+   * Turns {@code from task} into {@code from "warren".task}.
+   *
+   * @param schema is asked only if the statement names a table
+   */
+  static String inSchema(String sql, Supplier<String> schema) {
+    return replace(TABLE, sql, table -> '"' + schema.get().replace("\"", "\"\"") + "\"." + table);
   }
 
   /** Turns {@code from task} into {@code from `warren_task`}, and likewise {@code task.id}. */
-  static String withPrefix(String sql, String schema) {
+  public static String withPrefix(String sql, String schema) {
     UnaryOperator<String> prefixed = table -> '`' + schema + '_' + table + '`';
     return replace(QUALIFIER, replace(TABLE, sql, prefixed), prefixed);
   }

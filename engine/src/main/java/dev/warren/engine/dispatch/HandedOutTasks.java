@@ -41,11 +41,11 @@ public record HandedOutTasks(
 
   /** H2's index has all tasks. Only within one queue can it skip those that are not handed out. */
   private static final String BY_QUEUE =
-      "(select distinct queue as name from task) queues join task use index (task_heard_at) on queue = name";
+      "(select distinct queue as name from task) queues join task {onlyIndex task_heard_at} on queue = name";
 
   private static final String TAKE_BACK =
       """
-      update task set publish_at = ?, heard_at = ?, due_at = ?, state = ?, attempts = ?,
+      update task {index primary} set publish_at = ?, heard_at = ?, due_at = ?, state = ?, attempts = ?,
         started_at = ?, dispatch = ?, run_state = ?, stepless = ?, error_type = ?,
         error_message = ?, progress_current = ?, progress_total = ?
       where id = ?
@@ -61,7 +61,10 @@ public record HandedOutTasks(
   /** Returns the query for columns of all of them. It ends with its conditions. */
   public static String select(String columns, Dialect dialect) {
     return "select %s from %s where %s"
-        .formatted(columns, dialect == Dialect.H2 ? BY_QUEUE : "task", IS_HANDED_OUT);
+        .formatted(
+            columns,
+            dialect == Dialect.H2 ? BY_QUEUE : "task {index task_heard_at}",
+            IS_HANDED_OUT);
   }
 
   /**
@@ -84,7 +87,7 @@ public record HandedOutTasks(
       Map<UUID, GiveBack> found = new HashMap<>();
       database
           .sql(
-              "select id, owner, dispatch from task where id = any(:ids) and case when %s then true end order by id for update"
+              "select id, owner, dispatch from task {index primary} where id {in :ids} and {filter %s} order by id for update"
                   .formatted(IS_HANDED_OUT),
               byId.keySet())
           .query(row -> {

@@ -20,16 +20,16 @@ final class LeaseRow {
   /** One statement, so that an engine which freezes holds no lock. */
   private static final String HOLD =
       """
-      update engine_lease set
+      update engine_lease {index primary} set
         left_behind = case when holder = :me or holder like :peers then left_behind
                            when held_until is null then coalesce(left_behind, 'stopped')
                            else 'lost' end,
-        holder = :me, host = :host, held_until = current_timestamp + interval '%d' second
-      where holder = :me or held_until is null or held_until < current_timestamp or %s
+        holder = :me, host = :host, held_until = {now} + {seconds %d}
+      where holder = :me or held_until is null or held_until < {now} or %s
       """;
 
   private static final String RENEW =
-      "update engine_lease set held_until = current_timestamp + interval '%d' second where holder = :me and left_behind is null and cancels = :cancels returning ";
+      "update engine_lease {index primary} set held_until = {now} + {seconds %d} where holder = :me and left_behind is null and cancels = :cancels returning ";
 
   private final Database database;
   private final String me;
@@ -88,7 +88,7 @@ final class LeaseRow {
 
   private Holder holder(String lock) {
     return database
-        .sql("select holder, host, left_behind, cancels from engine_lease" + lock)
+        .sql("select holder, host, left_behind, cancels from engine_lease {index primary}" + lock)
         .query((row, index) ->
             new Holder(row.getString(1), row.getString(2), row.getString(3), row.getLong(4)))
         .single();
@@ -107,21 +107,22 @@ final class LeaseRow {
       }
       int found = batch.apply(now.leftBehind.equals("lost"));
       if (found == 0) {
-        database.sql("update engine_lease set left_behind = null").update();
+        database.sql("update engine_lease {index primary} set left_behind = null").update();
       }
       return found;
     });
   }
 
   void noteCancel() {
-    database.read(() -> database.sql("update engine_lease set cancels = cancels + 1").update());
+    database.read(() ->
+        database.sql("update engine_lease {index primary} set cancels = cancels + 1").update());
   }
 
   void release() {
     database.read(() ->
         database
             .sql(
-                "update engine_lease set held_until = null where holder = :me and not exists (select 1 from instance_lease)")
+                "update engine_lease {index primary} set held_until = null where holder = :me and not exists (select 1 from instance_lease)")
             .param("me", me)
             .update());
   }

@@ -2,6 +2,7 @@ package dev.warren.engine.dispatch;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.DatabaseTime;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.dispatch.OutboxClaims.Silent;
 import dev.warren.engine.task.AfterCommit;
@@ -16,9 +17,11 @@ import dev.warren.engine.task.TaskOutcome;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskStateMachine;
+import dev.warren.engine.task.WaitingRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -50,18 +53,25 @@ public final class OutboxClaims {
   private static final String DUE =
       "select id, publish_at, case when content_bytes <> 4 then content_bytes else"
           + " (select octet_length(args) + octet_length(kwargs) from task_content"
-          + " where task_id = task.id) end as bytes from task"
-          + " where publish_at > :from and publish_at <= :now%s"
-          + " order by publish_at limit :limit for update skip locked";
+          + " where task_id = task.id) end as bytes from task {onlyIndex %s}"
+          + " where %s%s"
+          + " {indexOrder publish_at} limit :limit for update skip locked";
 
-  public static final String SILENT =
+  private static final String UNTIL_NOW = "publish_at > :from and publish_at <= :to";
+  private static final String IN_PAGE = PagedIndex.range("publish_at", ":from", ":to");
+
+  /** The most tasks of other queues that one statement passes over. */
+  private static final int PAGE_ROWS = 2000;
+
+  private static final String SILENT =
       """
-      select id, heard_at, generation, state from task
+      select id, heard_at, generation, state from task {onlyIndex task_heard_at}
       where queue = :queue and heard_at %s and heard_at < :before and publish_at is null
       order by queue, heard_at limit :limit
       """
           .formatted(SqlValues.IS_SET);
 
+  private static final String BY_TIME = "task_publish_at";
   private static final int MOST_SCANS = 1000;
 
   private final Database database;
@@ -92,9 +102,9 @@ public final class OutboxClaims {
    */
   public List<Claim> claimDue(Instant now, Instant leaseUntil, int limit, Set<String> except) {
     return except.isEmpty()
-        ? claim("", null, new DueScan(), now, leaseUntil, limit)
-        : claim(
-            " and not queue = any(:queue)",
+        ? claimAll(DUE.formatted(BY_TIME, UNTIL_NOW, ""), null, now, leaseUntil, limit)
+        : claimInPages(
+            " and not queue {in :queue}",
             SqlValues.texts(except),
             scan(Set.copyOf(except)),
             now,
@@ -104,23 +114,14 @@ public final class OutboxClaims {
 
   /** As {@link #claimDue}, for the tasks that the engine runs itself. */
   List<Claim> claimDuePlans(Instant now, Instant leaseUntil, int limit, Set<String> except) {
-    return claim(
-        switch (database.dialect()) {
-              case POSTGRESQL -> " and task in " + TaskRows.PLANS;
-              case MYSQL -> " and due_rank = -1";
-              case H2 -> " and id in (select id from task where due_rank = -1)";
-            }
-            + " and not queue = any(:queue)",
-        SqlValues.texts(except),
-        new DueScan(),
-        now,
-        leaseUntil,
-        limit);
+    String isPlan = database.isPostgres() ? " and task in " + TaskRows.PLANS : " and due_rank = -1";
+    String sql = DUE.formatted("task_due_rank", UNTIL_NOW, isPlan + " and not queue {in :queue}");
+    return claimAll(sql, SqlValues.texts(except), now, leaseUntil, limit);
   }
 
   /** As {@link #claimDue}, for one queue. */
   public List<Claim> claimDueOf(String queue, Instant now, Instant leaseUntil, int limit) {
-    return claim(" and queue = :queue", queue, scan(queue), now, leaseUntil, limit);
+    return claimInPages(" and queue = :queue", queue, scan(queue), now, leaseUntil, limit);
   }
 
   private DueScan scan(Object queues) {
@@ -130,36 +131,53 @@ public final class OutboxClaims {
     return scans.computeIfAbsent(queues, first -> new DueScan());
   }
 
-  private List<Claim> claim(
-      String condition,
-      @Nullable Object queue,
-      DueScan scan,
-      Instant now,
-      Instant leaseUntil,
-      int limit) {
+  private List<Claim> claimAll(
+      String sql, @Nullable Object queue, Instant now, Instant leaseUntil, int limit) {
+    return database.idle().isIdle()
+        ? List.of()
+        : claim(sql, queue, Instant.EPOCH, now, leaseUntil, limit).claims();
+  }
+
+  /** Claims from the first page that has tasks of the wanted queues. */
+  private List<Claim> claimInPages(
+      String condition, Object queue, DueScan scan, Instant now, Instant leaseUntil, int limit) {
     if (database.idle().isIdle()) {
       return List.of();
     }
+    String sql = DUE.formatted(BY_TIME, IN_PAGE, condition);
+    OffsetDateTime last = SqlValues.time(now);
+    OffsetDateTime from = SqlValues.time(scan.from(now));
+    while (true) {
+      OffsetDateTime to = WaitingRows.BY_TIME.endOfPage(database, from, last, PAGE_ROWS);
+      Claimed claimed = claim(sql, queue, from.toInstant(), to.toInstant(), leaseUntil, limit);
+      scan.reached(claimed.reached()); // not before the commit
+      if (!claimed.claims().isEmpty()
+          || !claimed.reached().equals(to.toInstant())
+          || !to.isBefore(last)) {
+        return claimed.claims();
+      }
+      from = to;
+    }
+  }
+
+  private Claimed claim(
+      String sql, @Nullable Object queue, Instant from, Instant to, Instant leaseUntil, int limit) {
     Instant until = DatabaseTime.micros(leaseUntil);
-    Instant from = scan.from(now);
-    Claimed claimed =
-        database.write(() -> {
-          List<Due> due =
-              database
-                  .sql(DUE.formatted(condition))
-                  .param("from", SqlValues.time(from))
-                  .param("now", SqlValues.time(now))
-                  .param("queue", queue)
-                  .param("limit", limit)
-                  .query(OutboxClaims::due)
-                  .list();
-          List<Due> fitting = SqlValues.fitting(due, Due::bytes, MOST_CLAIMED_BYTES);
-          boolean isAll = due.size() < limit && fitting.size() == due.size();
-          return new Claimed(
-              leased(fitting, until), isAll ? now : fitting.get(fitting.size() - 1).publishAt());
-        });
-    scan.reached(claimed.reached()); // not before the commit
-    return claimed.claims();
+    return database.write(() -> {
+      List<Due> due =
+          database
+              .sql(sql)
+              .param("from", SqlValues.time(from))
+              .param("to", SqlValues.time(to))
+              .param("queue", queue)
+              .param("limit", limit)
+              .query(OutboxClaims::due)
+              .list();
+      List<Due> fitting = SqlValues.fitting(due, Due::bytes, MOST_CLAIMED_BYTES);
+      boolean isAll = due.size() < limit && fitting.size() == due.size();
+      return new Claimed(
+          leased(fitting, until), isAll ? to : fitting.get(fitting.size() - 1).publishAt());
+    });
   }
 
   private List<Claim> leased(List<Due> due, Instant until) {
@@ -190,7 +208,10 @@ public final class OutboxClaims {
   }
 
   private List<Lease> move(Collection<Lease> leases, Instant until) {
-    return change("update task set publish_at = ? where id = ? and publish_at = ?", leases, until);
+    return change(
+        "update task {index primary} set publish_at = ? where id = ? and publish_at = ?",
+        leases,
+        until);
   }
 
   /**
@@ -220,7 +241,7 @@ public final class OutboxClaims {
                 .map(TaskReads.Locked::task)
                 .toList();
     database.batchAtOnce(
-        "update task set publish_at = null, heard_at = ?, accepted = true where id = ? and publish_at is not distinct from ?",
+        "update task {index primary} set publish_at = null, heard_at = ?, accepted = true where id = ? and publish_at is not distinct from ?",
         List.copyOf(leases),
         (to, lease) -> to.timestamp(now).id(lease.id()).timestamp(lease.until()));
     new TaskCache(database).wrote(tasks);
@@ -232,7 +253,7 @@ public final class OutboxClaims {
     List<UUID> held =
         database
             .sql(
-                "select id, publish_at from task where id = any(:ids) and case when publish_at is not null then true end order by id for update"
+                "select id, publish_at from task {index primary} where id {in :ids} and {filter publish_at is not null} order by id for update"
                     + how,
                 leases.stream().map(Lease::id).toList())
             .query((row, index) ->
@@ -247,10 +268,10 @@ public final class OutboxClaims {
       database
           .sql(
               """
-              update task set publish_at = null, heard_at = :now, accepted = true,
+              update task {index primary} set publish_at = null, heard_at = :now, accepted = true,
                 due_at = case when state = 'RETRYING' and error_type = 'NotRegistered' then due_at end,
                 state = case when state = 'SCHEDULED' then 'QUEUED' else state end
-              where id = any(:ids)
+              where id {in :ids}
               """,
               held)
           .param("now", SqlValues.time(now))
@@ -271,7 +292,7 @@ public final class OutboxClaims {
   private List<Lease> lockFree(List<Lease> leases) {
     Set<UUID> free =
         database
-            .sql("select id from task where id = any(:ids) for update skip locked")
+            .sql("select id from task {index primary} where id {in :ids} for update skip locked")
             .param("ids", SqlValues.ids(leases.stream().map(Lease::id).toList()))
             .query(UUID.class)
             .set();
@@ -316,10 +337,10 @@ public final class OutboxClaims {
       Set<UUID> again = new HashSet<>();
       database
           .changed(
-              "update task set publish_at = ?, stepless = (dispatch is null or stepless),"
+              "update task {index primary} set publish_at = ?, stepless = (dispatch is null or stepless),"
                   + " dispatch = coalesce(dispatch, 0) + 1, run_state = null, wait_reason = null"
                   + " where id = ? and heard_at = ?"
-                  + " and publish_at is null",
+                  + " and {filter publish_at is null}",
               sorted,
               (to, task) -> to.timestamp(now).id(task.id()).timestamp(task.since()))
           .forEach(task -> again.add(task.id()));
@@ -345,7 +366,7 @@ public final class OutboxClaims {
     List<UUID> revoked =
         database.changed(
             """
-            update task set state = 'REVOKED', finished_at = ?, heard_at = null, due_at = null,
+            update task {index primary} set state = 'REVOKED', finished_at = ?, heard_at = null, due_at = null,
               publish_at = null, error_type = ?, error_message = ?, error_trace = null,
               progress_current = null, progress_total = null,
               content_bytes = content_bytes + %s, repair_since = null

@@ -108,7 +108,7 @@ public final class SilentWorkers {
   private void unmark(List<Marked> tasks) {
     change(
         tasks,
-        "state = 'STARTED', error_type = null, error_message = null where state = 'QUEUED' and publish_at is null");
+        "state = 'STARTED', error_type = null, error_message = null where state = 'QUEUED' and {filter publish_at is null}");
   }
 
   /** Returns the tasks that it has changed. */
@@ -120,7 +120,7 @@ public final class SilentWorkers {
     return database.write(() -> {
       List<Marked> changed =
           database.changed(
-              "update task set " + how + " and id = ? and heard_at = ?",
+              "update task {index primary} set " + how + " and id = ? and heard_at = ?",
               sorted,
               (to, task) -> to.id(task.id).timestamp(task.heardAt));
       List<UUID> ids = changed.stream().map(Marked::id).toList();

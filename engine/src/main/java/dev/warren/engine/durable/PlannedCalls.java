@@ -17,10 +17,10 @@ public final class PlannedCalls {
       """
       select id, queue, submitted_at, c.args as stages,
         case when task = '%2$s' then 0 else (select count(*) from task_step s where s.task_id = t.id) end as begun
-      from task t join task_content c on c.task_id = t.id where id = any(:ids) and task in ('%1$s', '%2$s')
+      from task t join task_content c on c.task_id = t.id where id {in :ids} and task in ('%1$s', '%2$s')
       union all
       select id, queue, submitted_at, '[{"call":' || step_value || '}]', 0
-      from task t join task_step s on s.task_id = t.id where id = any(:ids) and s.kind = 'UNDO'
+      from task t join task_step s on s.task_id = t.id where id {in :ids} and s.kind = 'UNDO'
       """
           .formatted(PlanFormat.WORKFLOW, PlanFormat.UNDO);
 

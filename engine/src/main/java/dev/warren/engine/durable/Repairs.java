@@ -62,7 +62,7 @@ public record Repairs(
   private static final String STATE = "case when " + TaskRows.HELD + " then 'HELD' else state end";
 
   private static final String END_WAIT =
-      "update task set due_at = :now, publish_at = case when publish_at is not null then cast(:now as timestamp(6) with time zone) end"
+      "update task {index primary} set due_at = :now, publish_at = case when publish_at is not null then {typed :now, timestamp(6) with time zone} end"
           + " where id = :id and state in ('SCHEDULED', 'RETRYING') and (publish_at is not null or heard_at is null)";
 
   private static final String RETRYING =
@@ -415,7 +415,7 @@ public record Repairs(
         .standalone(
             "select "
                 + TaskRows.BRIEF
-                + ", repair_since from task where repair_since >= :since and (repair_since > :since or id > :id) and "
+                + ", repair_since from task {onlyIndex task_repair} where repair_since >= :since and (repair_since > :since or id > :id) and "
                 + TaskRows.HELD
                 + " order by repair_since, id limit "
                 + limit)

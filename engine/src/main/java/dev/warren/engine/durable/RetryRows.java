@@ -126,7 +126,8 @@ public record RetryRows(
    */
   private Set<UUID> lock(List<StoredTask> tasks) {
     return database
-        .sql("select id, retried_as from task where id = any(:ids) order by id for update")
+        .sql(
+            "select id, retried_as from task {index primary} where id {in :ids} order by id for update")
         .param("ids", SqlValues.ids(tasks.stream().map(StoredTask::id).toList()))
         .query((row, index) ->
             Map.entry(TaskRows.uuid(row, "id"), row.getObject("retried_as") == null))

@@ -110,7 +110,7 @@ public record StepStore(Database database, AfterCommit after) implements Relativ
   @Override
   public void added(List<NewRow> added) {
     database.batch(
-        "update task set dispatch = ?, run_state = ?, parent_id = ?, parent_step = ?, stepless = ? where id = ?",
+        "update task {index primary} set dispatch = ?, run_state = ?, parent_id = ?, parent_step = ?, stepless = ? where id = ?",
         added.stream()
             .map(NewRow::task)
             .filter(task -> !task.steps().equals(StepState.NONE))
@@ -179,7 +179,10 @@ public record StepStore(Database database, AfterCommit after) implements Relativ
   void keepStepsBefore(StoredTask earlier, NewRow retry, String from) {
     Instant now = retry.task().submittedAt();
     TaskRows.removeSteps(database, List.of(retry.task().id()));
-    database.sql("delete from task_output where task_id = ?").param(retry.task().id()).update();
+    database
+        .sql("{deleteFrom task_output, primary} where task_id = ?")
+        .param(retry.task().id())
+        .update();
     StepTables rows = rows(now);
     try {
       new StepEnds(rows, now).inheritBefore(earlier, retry, from);

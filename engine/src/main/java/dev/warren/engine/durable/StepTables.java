@@ -2,6 +2,7 @@ package dev.warren.engine.durable;
 
 import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.ParameterBinder;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRequests;
@@ -31,6 +32,7 @@ import dev.warren.wire.step.Writing;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -71,15 +74,15 @@ public final class StepTables {
   private static final String INSERT =
       "insert into task_step (task_id, "
           + WITHOUT_VALUE
-          + ", step_value) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
+          + ", step_value) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) {ifAbsent task_id}";
 
   private static final String END =
-      "update task_step set step_value = ?, bytes = ?, error_type = ?, error_message = ?, ended_at = ?,"
+      "update task_step {index primary} set step_value = ?, bytes = ?, error_type = ?, error_message = ?, ended_at = ?,"
           + " from_java = ? where task_id = ? and name = ? and ended_at is null";
 
   private static final String MOVE =
       """
-      update task set state = ?, attempts = ?, due_at = ?, publish_at = ?, heard_at = ?, worker = ?,
+      update task {index primary} set state = ?, attempts = ?, due_at = ?, publish_at = ?, heard_at = ?, worker = ?,
         started_at = ?, dispatch = ?, run_state = ?, wait_reason = ?, stepless = ?, life = ?,
         expires = ?, durable_state = ?, application = ?, app_version = ?, repair_since = null,
         error_fingerprint = null, error_trace = null, progress_current = ?,
@@ -141,7 +144,7 @@ public final class StepTables {
     flushSteps();
     List<StoredTask> tasks = List.copyOf(moved.values());
     database.batch( // the deadline of a wait that a signal ends must not end a later one
-        "delete from turn_request where task_id = ? and due_at = (select due_at from task where id = ?)",
+        "{deleteFrom turn_request, turn_request_task} where task_id = ? and due_at = (select due_at from task where id = ?)",
         tasks.stream()
             .filter(task -> task.takesTurns() && task.state() == TaskState.QUEUED)
             .toList(),
@@ -150,7 +153,7 @@ public final class StepTables {
     new TaskCache(database).wrote(tasks);
     askForTurns(tasks);
     database.batch(
-        "update task set dispatch = ?, run_state = ?, wait_reason = ?, stepless = ?, durable_state = ?, progress_current = ?, progress_total = ? where id = ?",
+        "update task {index primary} set dispatch = ?, run_state = ?, wait_reason = ?, stepless = ?, durable_state = ?, progress_current = ?, progress_total = ? where id = ?",
         List.copyOf(noted.values()),
         (to, task) -> {
           bindRun(to, task.steps()).flag(task.steps().isStepless());
@@ -158,7 +161,7 @@ public final class StepTables {
           TaskRows.bindProgress(to, task.progress()).id(task.id());
         });
     database.batch(
-        "update task set repair_since = ? where id = ?",
+        "update task {index primary} set repair_since = ? where id = ?",
         List.copyOf(repairs.entrySet()),
         (to, one) -> to.timestamp(one.getValue()).id(one.getKey()));
     repairs.clear();
@@ -239,7 +242,8 @@ public final class StepTables {
         });
     loosened.forEach((task, names) ->
         database
-            .sql("update task_step set loose = true where task_id = :task and name = any(:names)")
+            .sql(
+                "update task_step {index primary} set loose = true where task_id = :task and name {in :names}")
             .param("task", task)
             .param("names", SqlValues.texts(names))
             .update());
@@ -285,7 +289,7 @@ public final class StepTables {
   void keepDeadline(UUID task) {
     database
         .sql(
-            "update task set publish_at = due_at where id = ? and publish_at is not null and due_at is not null")
+            "update task {index primary} set publish_at = due_at where id = ? and publish_at is not null and due_at is not null")
         .param(task)
         .update();
   }
@@ -364,19 +368,19 @@ public final class StepTables {
   /** Removes all steps of a task, and gives it the name and the arguments of another call. */
   void restart(UUID task, NewRow call) {
     flushSteps();
-    database.sql("delete from task_step where task_id = ?").param(task).update();
+    database.sql("{deleteFrom task_step, primary} where task_id = ?").param(task).update();
     database
         .sql(
-            "delete from task_signal where task_id = :task and signal_value is null and arrival < (select arrival from (select max(arrival) as arrival from task_signal where task_id = :task) newest) - "
+            "{deleteFrom task_signal, primary} where task_id = :task and signal_value is null and arrival < (select arrival from (select max(arrival) as arrival from task_signal where task_id = :task) newest) - "
                 + SIGNALS_KEPT)
         .param("task", task)
         .update();
     database
-        .sql("update task set task = ?, content_bytes = ? where id = ?")
+        .sql("update task {index primary} set task = ?, content_bytes = ? where id = ?")
         .params(call.task().task(), TaskRows.bytes(call.args(), call.kwargs()), task)
         .update();
     database
-        .sql("update task_content set args = ?, kwargs = ? where task_id = ?")
+        .sql("update task_content {index primary} set args = ?, kwargs = ? where task_id = ?")
         .params(call.args(), call.kwargs(), task)
         .update();
     OutputWrites.countBytes(database, task);
@@ -410,7 +414,7 @@ public final class StepTables {
   /** Returns the tasks or groups that hold idempotency keys. */
   List<UUID> holders(List<String> keys) {
     return database
-        .sql("select task_id from idempotency where request_key = any(:keys) order by task_id")
+        .sql("select task_id from idempotency where request_key {in :keys} order by task_id")
         .param("keys", SqlValues.texts(keys))
         .query((row, index) -> TaskRows.uuid(row, "task_id"))
         .list();
@@ -418,19 +422,27 @@ public final class StepTables {
 
   /** Returns the task names of the groups that were accepted since a time. */
   List<String> groupTasksSince(Instant since) {
-    return database
-        .sql(
-            "select distinct task from task_group where stage in ('SEALED', 'RELEASED') and submitted_at >= ?")
-        .param(SqlValues.time(since))
-        .query((row, index) -> TaskRows.text(row, "task"))
-        .list();
+    Set<String> names = new TreeSet<>();
+    for (String stage : List.of("SEALED", "RELEASED")) {
+      PagedIndex<OffsetDateTime> groups =
+          PagedIndex.ofTimes(
+              "task_group {onlyIndex task_group_age}",
+              "stage = '" + stage + "'",
+              "stage, submitted_at");
+      groups.forEachPage(
+          database,
+          SqlValues.time(since.minusNanos(1000)),
+          "select distinct task from " + groups.rows(),
+          page -> names.addAll(page.query((row, index) -> TaskRows.text(row, "task")).list()));
+    }
+    return List.copyOf(names);
   }
 
   /** Returns unfinished parts of a group that nobody has cancelled. */
   List<UUID> uncancelledParts(UUID group, int limit) {
     return database
         .sql(
-            "select id from task where group_id = ? and finished_at is null"
+            "select id from task where group_id = ? and {filter finished_at is null}"
                 + " and cancel_requested = false limit ?")
         .params(group, limit)
         .query((row, index) -> TaskRows.uuid(row, "id"))
@@ -457,7 +469,7 @@ public final class StepTables {
   List<StepRecord> steps(UUID task, Collection<String> names) {
     flushSteps();
     return database
-        .sql(WHOLE + " and name = any(:names)")
+        .sql(WHOLE + " and name {in :names}")
         .param("task", task)
         .param("names", SqlValues.texts(names))
         .query(StepTables::step)
@@ -514,7 +526,7 @@ public final class StepTables {
     return database
         .sql(
             "select coalesce(sum(bytes), 0) from task_step where task_id = :task"
-                + (names == null ? "" : " and name = any(:names)"))
+                + (names == null ? "" : " and name {in :names}"))
         .param("task", task)
         .param("names", names == null ? null : SqlValues.texts(names))
         .query((row, index) -> row.getLong(1))
@@ -532,7 +544,7 @@ public final class StepTables {
   void remove(UUID task, String name) {
     flushSteps();
     database
-        .sql("delete from task_step where task_id = ? and name = ?")
+        .sql("{deleteFrom task_step, primary} where task_id = ? and name = ?")
         .params(task, name)
         .update();
   }
@@ -549,7 +561,7 @@ public final class StepTables {
         // See StepRecord.withMarker.
         kind == StepRecord.Kind.STEP || kind == StepRecord.Kind.UNDO
             ? null
-            : row.getObject("child_id", UUID.class),
+            : SqlValues.id(row, "child_id"),
         TaskRows.instant(row, "started_at"),
         TaskRows.timestamp(row, "ended_at"),
         row.getObject("try_number", Integer.class),
@@ -565,7 +577,7 @@ public final class StepTables {
   /** Notes that another task runs the call of a finished one again. */
   void retried(UUID earlier, UUID later) {
     database
-        .sql("update task set retried_as = ? where id = ? and retried_as is null")
+        .sql("update task {index primary} set retried_as = ? where id = ? and retried_as is null")
         .params(later, earlier)
         .update();
   }
@@ -587,7 +599,7 @@ public final class StepTables {
     String outcomes = ItemOutcomes.withValues(null, List.of(value));
     database
         .sql(
-            "update task set state = 'SUCCEEDED', done = 1, failed = 0, result = :result, result_bytes = :bytes, error_type = null,"
+            "update task {index primary} set state = 'SUCCEEDED', done = 1, failed = 0, result = :result, result_bytes = :bytes, error_type = null,"
                 + " error_message = null, error_trace = null, error_fingerprint = null where id = :id and state = 'FAILED'")
         .param("result", outcomes)
         .param("bytes", TaskRows.bytes(outcomes))
@@ -598,7 +610,7 @@ public final class StepTables {
   /** Makes a locked task the child of a step. */
   void setParent(UUID task, StepState.ParentStep parent) {
     database
-        .sql("update task set parent_id = ?, parent_step = ? where id = ?")
+        .sql("update task {index primary} set parent_id = ?, parent_step = ? where id = ?")
         .params(parent.task(), parent.step(), task)
         .update();
   }
@@ -608,7 +620,7 @@ public final class StepTables {
     flushSteps();
     database
         .sql(
-            "delete from task_step where task_id = :task and name = :name and (kind = 'UNDO' or (error_type is not null and kind in ('STEP', 'ATTEMPT')))")
+            "{deleteFrom task_step, primary} where task_id = :task and name = :name and (kind = 'UNDO' or (error_type is not null and kind in ('STEP', 'ATTEMPT')))")
         .param("task", task)
         .param("name", name)
         .update();
@@ -620,7 +632,7 @@ public final class StepTables {
       flushSteps();
       database
           .sql(
-              "update task_step set kind = 'ATTEMPT', step_value = null where task_id = :task and name = any(:names)"
+              "update task_step {index primary} set kind = 'ATTEMPT', step_value = null where task_id = :task and name {in :names}"
                   + " and kind = 'CHILD' and error_type is not null")
           .param("task", task)
           .param("names", SqlValues.texts(names))
@@ -631,7 +643,7 @@ public final class StepTables {
   /** Stores the markers that steps have in a scope, so that an erasure finds them in the next. */
   void keepMarkers(UUID task, UUID scope, List<StepRecord> steps) {
     database.batch(
-        "update task_step set child_id = ? where task_id = ? and name = ? and kind = 'STEP' and child_id is null",
+        "update task_step {index primary} set child_id = ? where task_id = ? and name = ? and kind = 'STEP' and child_id is null",
         steps,
         (to, step) ->
             to.id(StepRecord.idempotencyKey(scope, step.name())).id(task).text(step.name()));
@@ -643,9 +655,9 @@ public final class StepTables {
         .sql(
             "insert into task_step (task_id, "
                 + WITHOUT_VALUE
-                + ", step_value, loose) select cast(:to as uuid), "
+                + ", step_value, loose) select {typed :to, uuid}, "
                 + WITHOUT_VALUE
-                + ", step_value, loose from task_step where task_id = :from and name = any(:names)")
+                + ", step_value, loose from task_step where task_id = :from and name {in :names}")
         .param("to", to)
         .param("from", from)
         .param("names", SqlValues.texts(names))
@@ -680,7 +692,7 @@ public final class StepTables {
     Optional<Map.Entry<UUID, Received>> oldest =
         database
             .sql(
-                "select signal_key, name, signal_value, from_java from task_signal where task_id = :task and name = any(:names)"
+                "select signal_key, name, signal_value, from_java from task_signal where task_id = :task and name {in :names}"
                     + " and signal_value is not null order by arrival limit 1")
             .param("task", task)
             .param("names", SqlValues.texts(names))
@@ -696,7 +708,7 @@ public final class StepTables {
     oldest.ifPresent(signal ->
         database
             .sql(
-                "update task_signal set signal_value = null where task_id = :task and signal_key = :key")
+                "update task_signal {index primary} set signal_value = null where task_id = :task and signal_key = :key")
             .param("task", task)
             .param("key", signal.getKey())
             .update());
@@ -716,7 +728,8 @@ public final class StepTables {
   /** Keeps a signal, and frees its key for another one. */
   void forgetSignalKey(UUID task, UUID key) {
     database
-        .sql("update task_signal set signal_key = ? where task_id = ? and signal_key = ?")
+        .sql(
+            "update task_signal {index primary} set signal_key = ? where task_id = ? and signal_key = ?")
         .params(UUID.randomUUID(), task, key)
         .update();
   }
@@ -741,7 +754,7 @@ public final class StepTables {
   void copySignals(UUID from, UUID to) {
     database
         .sql(
-            "insert into task_signal (task_id, signal_key, arrival, name, signal_value, from_java) select cast(:to as uuid), signal_key, arrival, name, signal_value, from_java"
+            "insert into task_signal (task_id, signal_key, arrival, name, signal_value, from_java) select {typed :to, uuid}, signal_key, arrival, name, signal_value, from_java"
                 + " from task_signal where task_id = :from and signal_value is not null")
         .param("to", to)
         .param("from", from)

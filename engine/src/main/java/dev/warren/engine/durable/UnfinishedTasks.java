@@ -240,7 +240,7 @@ public record UnfinishedTasks(Database database, StepStore store, Clock clock) {
   private Map<UUID, Content> arguments(List<UUID> ids) {
     return database
         .sql(
-            "select task_id, args, kwargs from task_content where task_id = any(:ids) and octet_length(args) + octet_length(kwargs) <= "
+            "select task_id, args, kwargs from task_content where task_id {in :ids} and octet_length(args) + octet_length(kwargs) <= "
                 + LONGEST_ARGUMENTS,
             ids)
         .query(TaskRows.mapBy("task_id", UUID.class, TaskRows::content));
@@ -264,7 +264,7 @@ public record UnfinishedTasks(Database database, StepStore store, Clock clock) {
     Map<UUID, Set<String>> steps = new HashMap<>();
     database
         .sql(
-            "select task_id, name, kind, error_type, ended_at is null as is_open, bytes = 0 as is_empty from task_step where task_id = any(:ids)",
+            "select task_id, name, kind, error_type, ended_at is null as is_open, bytes = 0 as is_empty from task_step where task_id {in :ids}",
             ids)
         .query(row -> {
           steps

@@ -7,6 +7,7 @@ import dev.warren.autoconfigure.EarlyEngine;
 import dev.warren.autoconfigure.EmbeddedSettings;
 import dev.warren.autoconfigure.IdleWorker;
 import dev.warren.autoconfigure.MemoryDatabase;
+import dev.warren.engine.db.Database;
 import dev.warren.engine.db.StoreHealth;
 import dev.warren.engine.dispatch.EngineLease;
 import dev.warren.engine.schema.OwnDatabase;
@@ -28,7 +29,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * The engine inside an application, in a {@link PrivateContext}. It shares the application's
@@ -200,7 +200,7 @@ public final class EmbeddedEngine implements SmartLifecycle, EarlyEngine {
   private static void reportWaiting(DataSource store) {
     try {
       long waiting =
-          JdbcClient.create(store)
+          new Database(store)
               .sql(
                   "select count(*) from (select 1 from task where state in ('QUEUED', 'STARTED', 'RETRYING') and not exists (select 1 from instance_lease) limit ?) due")
               .param(MAX_COUNTED)

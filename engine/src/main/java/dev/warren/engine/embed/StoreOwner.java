@@ -1,6 +1,7 @@
 package dev.warren.engine.embed;
 
 import dev.warren.WarrenException.ConfigurationException;
+import dev.warren.engine.db.Database;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -10,7 +11,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * The application that a store on a server belongs to. Two applications on one database find the
@@ -53,16 +53,19 @@ record StoreOwner(String name, String basePackage, String schema) {
    * @throws ConfigurationException if it is another's, and this one has not named its schema
    */
   void claim(DataSource store, ApplicationContext application, EngineSettings settings) {
-    JdbcClient jdbc = JdbcClient.create(store);
-    jdbc.sql("insert into store_identity (one, id) values (1, ?) on conflict do nothing")
+    Database database = new Database(store);
+    database
+        .sql("insert into store_identity (one, id) values (1, ?) {ifAbsent one}")
         .param(UUID.randomUUID())
         .update();
-    jdbc.sql(
-            "update store_identity set application_name = ?, application_package = ?, application_schema = ? where application_name is null")
+    database
+        .sql(
+            "update store_identity {index primary} set application_name = ?, application_package = ?, application_schema = ? where application_name is null")
         .params(name, basePackage, schema)
         .update();
     StoreOwner owner =
-        jdbc.sql(
+        database
+            .sql(
                 "select application_name, application_package, application_schema from store_identity")
             .query((row, index) ->
                 new StoreOwner(row.getString(1), row.getString(2), row.getString(3)))

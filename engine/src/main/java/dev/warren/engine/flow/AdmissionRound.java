@@ -13,7 +13,6 @@ import dev.warren.engine.task.TaskRows;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -145,7 +144,7 @@ public final class AdmissionRound {
   }
 
   private static boolean lock(Database database, String settings, String mode) {
-    String sql = "select %s from admission_lock where one = 1 for update%s";
+    String sql = "select %s from admission_lock {index primary} where one = 1 for update%s";
     return database.exists(
         sql.formatted(
             database.isPostgres() ? settings : "one",
@@ -169,9 +168,7 @@ public final class AdmissionRound {
         .sql(NEXT)
         .param("never", SqlValues.time(now.plus(NEVER)))
         .query((row, index) ->
-            new Timers(
-                row.getObject(1, OffsetDateTime.class).toInstant(),
-                row.getObject(2, OffsetDateTime.class).toInstant()))
+            new Timers(SqlValues.time(row, 1).toInstant(), SqlValues.time(row, 2).toInstant()))
         .single();
   }
 
@@ -265,7 +262,7 @@ public final class AdmissionRound {
     if (!ids.isEmpty()) {
       database
           .sql(
-              "select id, queue, content_bytes, finished_at is null and %s as parked from task where id = any(:ids) order by id for update"
+              "select id, queue, content_bytes, finished_at is null and %s as parked from task {index primary} where id {in :ids} order by id for update"
                   .formatted(TaskRows.PARKED))
           .param("ids", SqlValues.ids(ids))
           .query(row -> {
@@ -289,7 +286,9 @@ public final class AdmissionRound {
       until = lease == null ? until : lease;
     }
     database.batchAtOnce(
-        "update task set publish_at = ? where id = ?", due, (to, id) -> to.timestamp(now).id(id));
+        "update task {index primary} set publish_at = ? where id = ?",
+        due,
+        (to, id) -> to.timestamp(now).id(id));
     return new TaskReads(database).leased(leased, DatabaseTime.micros(until));
   }
 

@@ -1,14 +1,18 @@
 package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Flow;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.Turn;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +46,8 @@ public final class FlowReads {
       """;
 
   private static final String IS_STOPPED = "holder is not null and " + STOPPED_AT + " is not null";
+
+  private static final PagedIndex<UUID> LANES = PagedIndex.ofIds("lane");
 
   private final Database database;
   private final TurnRows turns;
@@ -148,13 +155,15 @@ public final class FlowReads {
         return uses;
       }
       Map<String, Long> waiting = new HashMap<>();
-      database
-          .sql("select limits, sum(waiting) as tasks from lane group by limits")
-          .query(row -> {
-            long tasks = row.getLong("tasks");
-            Turn.names(TaskRows.text(row, "limits"))
-                .forEach(name -> waiting.merge(name, tasks, Long::sum));
-          });
+      LANES.forEachPage(
+          database,
+          "select limits, sum(waiting) as tasks from " + LANES.rows() + " group by limits",
+          page ->
+              page.query(row -> {
+                long tasks = row.getLong("tasks");
+                Turn.names(TaskRows.text(row, "limits"))
+                    .forEach(name -> waiting.merge(name, tasks, Long::sum));
+              }));
       for (Gate gate : gates(now).of(List.copyOf(all.keySet()), null)) {
         String name = gate.id().limit();
         uses.put(
@@ -200,24 +209,28 @@ public final class FlowReads {
   private Map<Gate.Id, Long> waitingAt(Set<Gate.Id> gates) {
     Map<Gate.Id, Long> waiting = new HashMap<>();
     List<String> keys = gates.stream().map(id -> Objects.toString(id.key(), "")).toList();
-    database
-        .sql(
-            """
-            select limits, named, sum(waiting) as tasks from (
-              select limits, waiting, case when lane_key in (:keys) then lane_key end as named
-              from lane where waiting > 0) l
-            group by limits, named
-            """)
-        .param("keys", keys)
-        .query(row -> {
-          String key = row.getString("named");
-          for (String limit : Turn.names(TaskRows.text(row, "limits"))) {
-            waiting.merge(new Gate.Id(limit, null), row.getLong("tasks"), Long::sum);
-            if (key != null) {
-              waiting.merge(new Gate.Id(limit, key), row.getLong("tasks"), Long::sum);
-            }
-          }
-        });
+    String sql =
+        """
+        select limits, named, sum(waiting) as tasks from (
+          select limits, waiting, case when lane_key in (:keys) then lane_key end as named
+          from %s and waiting > 0) l
+        group by limits, named
+        """
+            .formatted(LANES.rows());
+    LANES.forEachPage(
+        database,
+        sql,
+        page ->
+            page.param("keys", keys)
+                .query(row -> {
+                  String key = row.getString("named");
+                  for (String limit : Turn.names(TaskRows.text(row, "limits"))) {
+                    waiting.merge(new Gate.Id(limit, null), row.getLong("tasks"), Long::sum);
+                    if (key != null) {
+                      waiting.merge(new Gate.Id(limit, key), row.getLong("tasks"), Long::sum);
+                    }
+                  }
+                }));
     return waiting;
   }
 
@@ -235,29 +248,40 @@ public final class FlowReads {
     String condition =
         (limit == null ? "true" : "position(:name in ',' || limits || ',') > 0")
             + (onlyStopped ? " and " + IS_STOPPED : "");
-    return database
-        .standalone(
-            """
-            select l.*, %s as stopped_at
-            from (select * from lane where %s order by waiting desc, id limit :most) l
-            order by waiting desc, id
-            """
-                .formatted(STOPPED_AT, condition))
-        .param("name", "," + limit + ",")
-        .param("most", most)
-        .query((row, index) -> {
-          Lane lane = LaneRows.lane(row, index);
-          Instant stoppedAt = TaskRows.timestamp(row, "stopped_at");
-          return new KeyBacklog(
-              lane.queue,
-              lane.key,
-              lane.limits,
-              lane.isOrdered,
-              lane.waiting,
-              stoppedAt == null ? null : lane.holder,
-              stoppedAt);
-        })
-        .list();
+    String sql =
+        """
+        select l.*, %s as stopped_at
+        from (select * from %s and %s order by waiting desc, id limit :most) l
+        order by waiting desc, id
+        """
+            .formatted(STOPPED_AT, LANES.rows(), condition);
+    List<KeyBacklog> ofPages = new ArrayList<>();
+    LANES.forEachPage(
+        database,
+        sql,
+        page ->
+            ofPages.addAll(
+                page.param("name", "," + limit + ",")
+                    .param("most", most)
+                    .query(FlowReads::keyBacklog)
+                    .list()));
+    return ofPages.stream()
+        .sorted(Comparator.comparingLong(KeyBacklog::waiting).reversed())
+        .limit(most)
+        .toList();
+  }
+
+  private static KeyBacklog keyBacklog(ResultSet row, int index) throws SQLException {
+    Lane lane = LaneRows.lane(row, index);
+    Instant stoppedAt = TaskRows.timestamp(row, "stopped_at");
+    return new KeyBacklog(
+        lane.queue,
+        lane.key,
+        lane.limits,
+        lane.isOrdered,
+        lane.waiting,
+        stoppedAt == null ? null : lane.holder,
+        stoppedAt);
   }
 
   /** The limits of 0 that tasks wait behind, and up to so many such keys. */
@@ -300,20 +324,28 @@ public final class FlowReads {
     if (pauses.isEmpty()) {
       return List.of();
     }
-    return database
-        .sql(
-            "select * from lane where waiting > 0 and lane_key in (select limit_key from key_limit where definition in (:pauses)) limit :most")
-        .param("pauses", pauses)
-        .param("most", most)
-        .query(LaneRows::lane)
-        .list();
+    List<Lane> lanes = new ArrayList<>();
+    LANES.forEachPage(
+        database,
+        "select * from "
+            + LANES.rows()
+            + " and waiting > 0 and lane_key in (select limit_key from key_limit where definition in (:pauses)) limit :most",
+        page ->
+            lanes.addAll(
+                page.param("pauses", pauses)
+                    .param("most", most - lanes.size())
+                    .query(LaneRows::lane)
+                    .list()));
+    return lanes;
   }
 
   /** How many keys a failed task has stopped. Reads all lanes. */
   public long stoppedKeys() {
-    return database
-        .standalone("select count(*) from lane where " + IS_STOPPED)
-        .query(Long.class)
-        .single();
+    LongAdder stopped = new LongAdder();
+    LANES.forEachPage(
+        database,
+        "select count(*) from " + LANES.rows() + " and " + IS_STOPPED,
+        page -> stopped.add(page.query(Long.class).single()));
+    return stopped.sum();
   }
 }

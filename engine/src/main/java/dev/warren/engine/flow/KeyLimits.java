@@ -59,7 +59,7 @@ public record KeyLimits(Database database, AfterCommit after) {
    */
   private void remove(String name, String key, boolean hasNewRate) {
     database
-        .sql("delete from key_limit where limit_name = ? and limit_key = ?")
+        .sql("{deleteFrom key_limit, primary} where limit_name = ? and limit_key = ?")
         .params(name, key)
         .update();
     if (hasNewRate) {
@@ -70,11 +70,7 @@ public record KeyLimits(Database database, AfterCommit after) {
           .param("key", LimitRows.key(new Gate.Id(name, key)))
           .update();
     }
-    database
-        .sql("update lane set not_before = :never where not_before > :never and lane_key = :key")
-        .param("never", SqlValues.time(Instant.EPOCH))
-        .param("key", key)
-        .update();
+    LimitRows.wakeLanes(database, "lane_key = :value", key);
     after.wakeAdmission(false);
   }
 
@@ -106,7 +102,7 @@ public record KeyLimits(Database database, AfterCommit after) {
         .collect(Collectors.groupingBy(Gate.Id::limit))
         .forEach((name, its) ->
             database
-                .sql("select * from key_limit where limit_name = :name and limit_key = any(:keys)")
+                .sql("select * from key_limit where limit_name = :name and limit_key {in :keys}")
                 .param("name", name)
                 .param(
                     "keys",

@@ -2,6 +2,7 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.ParameterBinder;
+import dev.warren.engine.db.SqlStatement;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRows.TurnOf;
 import dev.warren.engine.task.Flow;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * The lanes and their sets as one transaction sees them: it reads each row once, and writes those
@@ -96,7 +96,7 @@ final class LaneRows {
     if (!missing.isEmpty()) {
       known(
           database
-              .sql("select * from lane where id = any(:ids)")
+              .sql("select * from lane where id {in :ids}")
               .param("ids", SqlValues.ids(missing)));
     }
   }
@@ -135,7 +135,7 @@ final class LaneRows {
     return ready;
   }
 
-  private List<Lane> known(JdbcClient.StatementSpec query) {
+  private List<Lane> known(SqlStatement query) {
     return query.query(LaneRows::lane).list().stream()
         .map(read ->
             lanes.computeIfAbsent(
@@ -157,7 +157,7 @@ final class LaneRows {
     lane.limits = Turn.names(TaskRows.text(row, "limits"));
     lane.weight = row.getInt("weight");
     lane.waiting = row.getLong("waiting");
-    lane.holder = row.getObject("holder", UUID.class);
+    lane.holder = SqlValues.id(row, "holder");
     lane.notBefore = TaskRows.timestamp(row, "not_before");
     lane.pass = row.getDouble("pass");
     return lane;
@@ -193,9 +193,9 @@ final class LaneRows {
         idle.add(lane);
       }
     }
-    database.batch("delete from lane where id = ?", idle, (to, lane) -> to.id(lane.id));
+    database.batch("{deleteFrom lane, primary} where id = ?", idle, (to, lane) -> to.id(lane.id));
     database.batchAtOnce(
-        "update lane set limits = ?, weight = ?, waiting = ?, holder = ?, not_before = ?, ready_in = ?, pass = ? where id = ?",
+        "update lane {index primary} set limits = ?, weight = ?, waiting = ?, holder = ?, not_before = ?, ready_in = ?, pass = ? where id = ?",
         changed,
         LaneRows::bind);
     database.batch(
@@ -212,13 +212,13 @@ final class LaneRows {
   /** Writes the sets, once and after the lanes. */
   void writeSets() {
     database.batch(
-        "delete from lane_set where name = ?",
+        "{deleteFrom lane_set, primary} where name = ?",
         servedOfRows.keySet().stream().filter(name -> !sets.containsKey(name)).toList(),
         ParameterBinder::text);
     Database.ItemBinding<LaneSet> binding =
         (to, set) -> to.real(set.pass).number(set.served).text(set.name);
     database.batch(
-        "update lane_set set pass = ?, served = ? where name = ?",
+        "update lane_set {index primary} set pass = ?, served = ? where name = ?",
         sets().stream()
             .filter(set -> servedOfRows.getOrDefault(set.name, set.served) != set.served)
             .toList(),

@@ -24,7 +24,7 @@ public record LimitHistory(Database database) {
       if (gate.id().key() == null && gate.hasNewValue(STEP_SECONDS)) {
         Gate.Value value = gate.value();
         database
-            .sql("delete from limit_value where limit_name = ? and bucket = ?")
+            .sql("{deleteFrom limit_value, primary} where limit_name = ? and bucket = ?")
             .params(gate.id().limit(), bucket)
             .update();
         database
@@ -54,7 +54,7 @@ public record LimitHistory(Database database) {
 
   void prune(Instant now) {
     database
-        .standalone("delete from limit_value where bucket < ?")
+        .standalone("{deleteFrom limit_value, primary} where bucket < ?")
         .param(now.minus(KEPT).getEpochSecond())
         .update();
   }

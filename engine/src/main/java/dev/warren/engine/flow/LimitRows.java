@@ -2,6 +2,7 @@ package dev.warren.engine.flow;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.OldRows;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskRows;
@@ -9,7 +10,9 @@ import dev.warren.wire.Precondition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,9 +34,15 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
   /** With the length of a name, this bounds what each round of the admission reads. */
   public static final int MOST = 1000;
 
+  private static final int PRUNE_AT_ONCE = 1000;
+  private static final PagedIndex<OffsetDateTime> GATES =
+      PagedIndex.ofTimes("gate {onlyIndex gate_full_at}", "true", "full_at");
+  private static final PagedIndex<OffsetDateTime> RESTING_LANES =
+      PagedIndex.ofTimes("lane {onlyIndex lane_not_before}", "true", "not_before");
+
   /** Resets token buckets and what they have learned. Past starts count under a new rate, too. */
   static final String RESET_GATES =
-      "update gate set open_at = :never, adaptive = null where limit_name = :name";
+      "update gate {index primary} set open_at = :never, adaptive = null where limit_name = :name";
 
   private static final String TOTAL = "";
 
@@ -78,7 +87,7 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
           .sql(
               before == null
                   ? "insert into flow_limit (definition, name) values (?, ?)"
-                  : "update flow_limit set definition = ? where name = ?")
+                  : "update flow_limit {index primary} set definition = ? where name = ?")
           .params(limit.text(), name)
           .update();
       changed(name, before == null || !before.hasRatesOf(limit));
@@ -92,20 +101,25 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
    */
   private void changed(String name, boolean hasNewRate) {
     if (hasNewRate) {
-      database
-          .sql(RESET_GATES)
-          .param("never", SqlValues.time(Instant.EPOCH))
-          .param("name", name)
-          .update();
-      database.sql("delete from limit_value where limit_name = ?").param(name).update();
+      GATES.forEachPage(
+          database,
+          "update gate {index gate_full_at} set open_at = {epoch}, adaptive = null where limit_name = :name and "
+              + GATES.condition(),
+          page -> page.param("name", name).update());
+      database.sql("{deleteFrom limit_value, primary} where limit_name = ?").param(name).update();
     }
-    database
-        .sql(
-            "update lane set not_before = :now where not_before > :now and position(:name in ',' || limits || ',') > 0")
-        .param("now", SqlValues.time(Instant.EPOCH))
-        .param("name", "," + name + ",")
-        .update();
+    wakeLanes(database, "position(:value in ',' || limits || ',') > 0", "," + name + ",");
     after.wakeAdmission(false);
+  }
+
+  /** Ends the rest of the lanes that meet a condition with the parameter {@code :value}. */
+  static void wakeLanes(Database database, String condition, String value) {
+    RESTING_LANES.forEachPage(
+        database,
+        SqlValues.time(Instant.EPOCH),
+        "update lane {index lane_not_before} set not_before = {epoch} where %s and %s"
+            .formatted(RESTING_LANES.condition(), condition),
+        page -> page.param("value", value).update());
   }
 
   /** Stores the limits of the settings that differ from what the settings said before. */
@@ -127,7 +141,7 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
     if (!isKnown) {
       putNow(name, limit);
       database
-          .sql("update flow_limit set declared = ? where name = ?")
+          .sql("update flow_limit {index primary} set declared = ? where name = ?")
           .params(limit.text(), name)
           .update();
     }
@@ -137,9 +151,13 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
   public boolean delete(String name, Precondition expected) {
     return database.write(() -> {
       lockAsExpected(name, expected);
-      database.sql("delete from gate where limit_name = ?").param(name).update();
+      GATES.forEachPage(
+          database,
+          "{deleteFrom gate, gate_full_at} where limit_name = :name and " + GATES.condition(),
+          page -> page.param("name", name).update());
       changed(name, true);
-      return database.sql("delete from flow_limit where name = ?").param(name).update() > 0;
+      return database.sql("{deleteFrom flow_limit, primary} where name = ?").param(name).update()
+          > 0;
     });
   }
 
@@ -168,7 +186,7 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
   private Map<Gate.Id, Gate.Bucket> buckets(Set<Gate.Id> ids) {
     Map<Gate.Id, Gate.Bucket> buckets = new HashMap<>();
     database
-        .sql("select * from gate where gate_key = any(:keys)")
+        .sql("select * from gate where gate_key {in :keys}")
         .param("keys", SqlValues.texts(ids.stream().map(LimitRows::key).distinct().toList()))
         .query(row -> {
           buckets.put(
@@ -192,12 +210,26 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
 
   /** Returns gates that are below their ceilings: the totals, and the keys that open last. */
   List<Gate.Id> lowered(int most) {
-    return database
-        .sql(
-            "select limit_name, gate_key from gate where adaptive is not null order by case when gate_key = '' then 0 else 1 end, open_at desc limit :most")
-        .param("most", most)
-        .query((row, index) -> id(row))
-        .list();
+    record Lowered(Gate.Id id, Instant openAt) {}
+    List<Lowered> ofPages = new ArrayList<>();
+    GATES.forEachPage(
+        database,
+        "select limit_name, gate_key, open_at from "
+            + GATES.rows()
+            + " and adaptive is not null order by case when gate_key = '' then 0 else 1 end, open_at desc limit :most",
+        page ->
+            ofPages.addAll(
+                page.param("most", most)
+                    .query((row, index) -> new Lowered(id(row), TaskRows.instant(row, "open_at")))
+                    .list()));
+    return ofPages.stream()
+        .sorted(
+            Comparator.comparing((Lowered one) -> one.id.key() != null)
+                .thenComparing(Lowered::openAt, Comparator.reverseOrder()))
+        .map(Lowered::id)
+        .distinct()
+        .limit(most)
+        .toList();
   }
 
   private static Gate.Id id(ResultSet row) throws SQLException {
@@ -223,7 +255,7 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
         new ArrayList<>(gates.all().stream().filter(gate -> gate.changed() != null).toList());
     changed.removeAll(
         database.changed(
-            "update gate set open_at = ?, unstarted = ?, full_at = ?, adaptive = ?, starts = ? where gate_key = ? and limit_name = ?",
+            "update gate {index primary} set open_at = ?, unstarted = ?, full_at = ?, adaptive = ?, starts = ? where gate_key = ? and limit_name = ?",
             changed,
             binding));
     database.batch(
@@ -235,11 +267,14 @@ public record LimitRows(Database database, AfterCommit after) implements OldRows
   /** Deletes full buckets. A round that has read one of them writes it anew. */
   @Override
   public boolean prune(Instant now) {
-    database
-        .standalone("delete from gate where full_at < :now and unstarted = 0")
-        .param("now", SqlValues.time(now))
-        .update();
+    String full = "full_at < :now and unstarted = 0";
+    int deleted =
+        database
+            .standalone(database.dialect().deleteSome("gate", full, "full_at"))
+            .param("limit", PRUNE_AT_ONCE)
+            .param("now", SqlValues.time(now))
+            .update();
     new LimitHistory(database).prune(now);
-    return false;
+    return deleted == PRUNE_AT_ONCE;
   }
 }

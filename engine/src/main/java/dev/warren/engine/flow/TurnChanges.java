@@ -211,7 +211,7 @@ final class TurnChanges {
   private void park(List<Request> givenBack, Map<UUID, Whereabouts> tasks) {
     for (Request one :
         database.changed(
-            "update task set publish_at = null, heard_at = null where id = ? and publish_at = ? and finished_at is null",
+            "update task {index primary} set publish_at = null, heard_at = null where id = ? and publish_at = ? and {filter finished_at is null}",
             givenBack,
             (to, request) -> to.id(request.task()).timestamp(request.dueAt()))) {
       database.rowCache().evict(List.of(one.task()));
@@ -229,7 +229,7 @@ final class TurnChanges {
     List<UUID> locked =
         database
             .changed(
-                "update task set heard_at = null where id = ? and heard_at = ? and publish_at is null and finished_at is null and state <> 'STARTED'",
+                "update task {index primary} set heard_at = null where id = ? and heard_at = ? and {filter publish_at is null and finished_at is null} and state <> 'STARTED'",
                 stranded.stream()
                     .filter(one -> canRecall.test(one.queue))
                     .sorted(Comparator.comparing(Stranded::task))
@@ -339,7 +339,7 @@ final class TurnChanges {
     Map<UUID, Whereabouts> places = new HashMap<>();
     database
         .sql(
-            "select %s, heard_at, %s as parked from task where id = any(:ids)"
+            "select %s, heard_at, %s as parked from task where id {in :ids}"
                 .formatted(TaskRows.BRIEF, TaskRows.PARKED))
         .param("ids", SqlValues.ids(ids))
         .query(row -> {
@@ -596,7 +596,7 @@ final class TurnChanges {
     lanes.write();
     TurnRequests.insert(database, later);
     database.batch(
-        "update task set publish_at = ? where id = ? and finished_at is null",
+        "update task {index primary} set publish_at = ? where id = ? and {filter finished_at is null}",
         expired,
         (to, id) -> to.timestamp(now).id(id));
     return !expired.isEmpty();

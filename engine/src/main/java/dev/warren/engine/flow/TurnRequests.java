@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.support.SqlArrayValue;
 
 /**
  * Lets any transaction ask something of the admission, without a lock.
@@ -86,7 +85,7 @@ public final class TurnRequests {
   public static void bringForward(Database database, UUID task, Instant from, Instant to) {
     database
         .sql(
-            "update turn_request set due_at = :to where due_at > :to and due_at <= :from and task_id = :task and kind = 'TURN'")
+            "update turn_request {index turn_request_task} set due_at = :to where due_at > :to and due_at <= :from and task_id = :task and kind = 'TURN'")
         .param("to", SqlValues.time(to))
         .param("from", SqlValues.time(from))
         .param("task", task)
@@ -119,8 +118,8 @@ public final class TurnRequests {
   public static void delete(Database database, List<Request> requests) {
     if (!requests.isEmpty()) {
       database
-          .sql("delete from turn_request where seq = any(:seqs)")
-          .param("seqs", new SqlArrayValue("bigint", requests.stream().map(Request::seq).toArray()))
+          .sql("{deleteFrom turn_request, primary} where seq {in :seqs}")
+          .param("seqs", SqlValues.numbers(requests.stream().map(Request::seq).toList()))
           .update();
     }
   }

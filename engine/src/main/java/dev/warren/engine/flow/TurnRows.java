@@ -63,7 +63,7 @@ public record TurnRows(Database database) {
     return tasks.isEmpty()
         ? List.of()
         : database
-            .sql("select * from turn where task_id = any(:ids)")
+            .sql("select * from turn where task_id {in :ids}")
             .param("ids", SqlValues.ids(tasks))
             .query(TurnRows::turn)
             .list();
@@ -110,7 +110,7 @@ public record TurnRows(Database database) {
     if (!lanes.isEmpty()) {
       database
           .sql(
-              "select id, (%s) as head from lane where id = any(:ids)"
+              "select id, (%s) as head from lane where id {in :ids}"
                   .formatted(HEAD.formatted(column, "lane.id", 1)))
           .param("ids", SqlValues.ids(lanes))
           .query(row -> {
@@ -134,7 +134,7 @@ public record TurnRows(Database database) {
             + ") = 0 order by waits_in, turn_rank, seq";
     return database
         .sql(
-            "select id from lane where id = any(:ids) and (%s limit 1) is not null"
+            "select id from lane where id {in :ids} and (%s limit 1) is not null"
                 .formatted(ahead.formatted("lane.id")))
         .param("ids", SqlValues.ids(lanes))
         .query(UUID.class)
@@ -167,7 +167,7 @@ public record TurnRows(Database database) {
     if (!tasks.isEmpty()) {
       database
           .sql(
-              "update turn set waits_in = null, admitted = true, admitted_at = :now where task_id = any(:ids)")
+              "update turn {index primary} set waits_in = null, admitted = true, admitted_at = :now where task_id {in :ids}")
           .param("now", SqlValues.time(now))
           .param("ids", SqlValues.ids(tasks))
           .update();
@@ -177,7 +177,7 @@ public record TurnRows(Database database) {
   void delete(Collection<UUID> tasks) {
     if (!tasks.isEmpty()) {
       database
-          .sql("delete from turn where task_id = any(:ids)")
+          .sql("{deleteFrom turn, primary} where task_id {in :ids}")
           .param("ids", SqlValues.ids(tasks))
           .update();
     }

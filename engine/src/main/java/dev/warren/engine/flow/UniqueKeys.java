@@ -324,7 +324,7 @@ public record UniqueKeys(Database database, TaskReads reads) {
   /** A new row names no task: its own hash stands in. */
   private void insert(List<UUID> hashes) {
     database.batch(
-        "insert into task_key (hash, task_id) values (?, ?) on conflict do nothing",
+        "insert into task_key (hash, task_id) values (?, ?) {ifAbsent hash}",
         hashes,
         (to, hash) -> to.id(hash).id(hash));
   }
@@ -343,7 +343,7 @@ public record UniqueKeys(Database database, TaskReads reads) {
       return Map.of();
     }
     return database
-        .sql("select * from task_key where hash = any(:keys)" + locking)
+        .sql("select * from task_key {index primary} where hash {in :keys}" + locking)
         .param("keys", SqlValues.ids(hashes))
         .query(
             TaskRows.mapBy(
@@ -356,7 +356,7 @@ public record UniqueKeys(Database database, TaskReads reads) {
 
   private void take(Map<UUID, Holder> taken) {
     database.batch(
-        "update task_key set task_id = ?, held_until = ? where hash = ?",
+        "update task_key {index primary} set task_id = ?, held_until = ? where hash = ?",
         List.copyOf(taken.entrySet()),
         (to, one) -> to.id(one.getValue().id).timestamp(one.getValue().until).id(one.getKey()));
   }
@@ -413,7 +413,10 @@ public record UniqueKeys(Database database, TaskReads reads) {
   /** The lock keeps the admission behind this call. */
   private boolean lockUnadmitted(StoredTask task) {
     return database.exists(
-        "select id from task where id = ? and " + UNADMITTED + " for update", task.id());
+        "select id from task {index primary} where id = ? and {filter "
+            + UNADMITTED
+            + "} for update",
+        task.id());
   }
 
   /**
@@ -433,7 +436,7 @@ public record UniqueKeys(Database database, TaskReads reads) {
         holder.until != null
             ? holder.until.isAfter(part.submittedAt())
             : database.exists(
-                "select id from task where group_id = ? and finished_at is null and cancel_requested = false limit 1",
+                "select id from task where group_id = ? and {filter finished_at is null} and cancel_requested = false limit 1",
                 holder.id);
     if (!isHeld) {
       take(Map.of(key, holder(group, part)));

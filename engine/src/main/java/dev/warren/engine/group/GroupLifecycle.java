@@ -60,15 +60,15 @@ public record GroupLifecycle(
 
   /** A part with flow control may stay parked, so it is accepted only by its release. */
   private static final String UNRELEASED =
-      "group_id = :group and publish_at is null and heard_at is null"
-          + " and state in ('SCHEDULED', 'QUEUED') and (flow is null or accepted = false)";
+      "group_id = :group and {filter publish_at is null and heard_at is null"
+          + " and state in ('SCHEDULED', 'QUEUED') and (flow is null or accepted = false)}";
 
   /** Opens a group. Its parts are added with {@link #add}, and wait until the group is sealed. */
   public void open(UUID id, String task, String queue, int chunkSize, Instant now) {
     database
         .standalone(
             "insert into task_group (id, task, queue, stage, items, chunk_size, submitted_at)"
-                + " values (:id, :task, :queue, 'OPEN', 0, :chunkSize, :now) on conflict do nothing")
+                + " values (:id, :task, :queue, 'OPEN', 0, :chunkSize, :now) {ifAbsent id}")
         .param("id", id)
         .param("task", task)
         .param("queue", queue)
@@ -95,7 +95,7 @@ public record GroupLifecycle(
             int sealed =
                 database
                     .sql(
-                        "update task_group set stage = 'SEALED', items = :items,"
+                        "update task_group {index primary} set stage = 'SEALED', items = :items,"
                             + " submitted_at = :now where id = :id and stage = 'OPEN'")
                     .param("items", items)
                     .param("now", SqlValues.time(now))
@@ -144,7 +144,7 @@ public record GroupLifecycle(
       }
       if (stored == first) {
         database
-            .sql("update task_group set items = ?, submitted_at = ? where id = ?")
+            .sql("update task_group {index primary} set items = ?, submitted_at = ? where id = ?")
             .params(Math.addExact(first, count), SqlValues.time(now), id)
             .update();
         adding.run();
@@ -157,7 +157,8 @@ public record GroupLifecycle(
    */
   private @Nullable Integer openItems(UUID id) {
     return database
-        .sql("select items from task_group where id = ? and stage = 'OPEN' for update")
+        .sql(
+            "select items from task_group {index primary} where id = ? and stage = 'OPEN' for update")
         .param(id)
         .query((row, index) -> row.getInt(1))
         .optional()
@@ -245,7 +246,7 @@ public record GroupLifecycle(
     }
     database
         .standalone(
-            "update task_group set stage = 'RELEASED' where id = :group"
+            "update task_group {index primary} set stage = 'RELEASED' where id = :group"
                 + " and stage = 'SEALED' and not exists (select 1 from task where "
                 + UNRELEASED
                 + ")")
@@ -259,9 +260,9 @@ public record GroupLifecycle(
     List<UUID> parts =
         database
             .sql(
-                "select id, flow from task where "
+                "select id, flow from task {onlyIndex task_part} where "
                     + UNRELEASED
-                    + " and first_item >= :from order by first_item limit :limit for update")
+                    + " and first_item >= :from {indexOrder first_item} limit :limit for update")
             .param("group", group)
             .param("from", from)
             .param("limit", RELEASED_AT_ONCE)
@@ -284,14 +285,14 @@ public record GroupLifecycle(
       TurnRequests.add(
           database, after, inTurn.stream().map(part -> Request.of(part, Kind.TURN, null)).toList());
       database
-          .sql("update task set accepted = true where id = any(:ids)")
+          .sql("update task {index primary} set accepted = true where id {in :ids}")
           .param("ids", SqlValues.ids(inTurn))
           .update();
     }
     database
         .sql(
-            "update task set publish_at = greatest(coalesce(due_at, :now), :now), accepted = true"
-                + " where id = any(:ids)")
+            "update task {index primary} set publish_at = greatest(coalesce(due_at, :now), :now), accepted = true"
+                + " where id {in :ids}")
         .param("now", SqlValues.time(now))
         .param("ids", SqlValues.ids(parts.stream().filter(part -> !inTurn.contains(part)).toList()))
         .update();
@@ -305,7 +306,7 @@ public record GroupLifecycle(
     database
         .standalone(
 """
-update task set retried_as = (select id from
+update task {index task_part} set retried_as = (select id from
                 (select id from task where group_id = :retry and first_item = 0 limit 1) first_part)
 where group_id = :source and state <> 'SUCCEEDED' and retried_as is null
 """)
@@ -319,7 +320,8 @@ where group_id = :source and state <> 'SUCCEEDED' and retried_as is null
     int dropped =
         database
             .standalone(
-                "update task_group set stage = 'DROPPED'" + " where id = :id and stage = 'OPEN'")
+                "update task_group {index primary} set stage = 'DROPPED'"
+                    + " where id = :id and stage = 'OPEN'")
             .param("id", group)
             .update();
     if (dropped > 0) {

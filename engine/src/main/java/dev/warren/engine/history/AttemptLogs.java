@@ -22,21 +22,21 @@ public record AttemptLogs(Database database) {
 
   private static final String INSERT =
       """
-      insert into task_log (task_id, generation, attempt, lines, bytes)
-      select cast(? as uuid), cast(? as int), cast(? as int), cast(? as text), cast(? as bigint)
-      on conflict do nothing
+      insert into task_log (task_id, generation, attempt, {quoted lines}, bytes)
+      select {typed ?, uuid}, {typed ?, int}, {typed ?, int}, {typed ?, text}, {typed ?, bigint}
+      {ifAbsent task_id}
       """;
 
   private static final String COUNT =
-      "update task set content_bytes = content_bytes + ? where id = ?";
+      "update task {index primary} set content_bytes = content_bytes + ? where id = ?";
 
   private static final String OLD = "task_id = ? and (generation <> ? or attempt <= ?)";
 
   private static final String UNCOUNT_OLD =
-      "update task set content_bytes = content_bytes"
+      "update task {index primary} set content_bytes = content_bytes"
           + (" - coalesce((select sum(bytes) from task_log where " + OLD + "), 0) where id = ?");
 
-  private static final String DELETE_OLD = "delete from task_log where " + OLD;
+  private static final String DELETE_OLD = "{deleteFrom task_log, primary} where " + OLD;
 
   /**
    * The log of one attempt.
@@ -84,7 +84,7 @@ public record AttemptLogs(Database database) {
   public Optional<String> find(StoredTask task, int attempt) {
     return database
         .sql(
-            "select lines from task_log where task_id = :id and attempt = :attempt"
+            "select {quoted lines} from task_log where task_id = :id and attempt = :attempt"
                 + " order by generation desc limit 1")
         .param("id", task.id())
         .param("attempt", attempt)

@@ -30,7 +30,7 @@ public record AuditTrail(Database database) implements OldRows {
   private static final String INSERT =
       """
       insert into audit (id, changed_at, caller, action, subject, parameters, changed, status)
-      values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
+      values (?, ?, ?, ?, ?, ?, ?, ?) {ifAbsent id}
       """;
 
   /** Adds entries. A repetition has no effect. */
@@ -85,9 +85,7 @@ public record AuditTrail(Database database) implements OldRows {
   @Override
   public boolean prune(Instant now) {
     return database
-            .standalone(
-                "delete from audit where id in"
-                    + " (select id from audit where id < :before order by id limit :limit)")
+            .standalone(database.dialect().deleteSome("audit", "id < :before", "id"))
             .param("before", firstAt(now.minus(KEPT)))
             .param("limit", PRUNE_AT_ONCE)
             .update()

@@ -1,6 +1,7 @@
 package dev.warren.engine.history;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlStatement;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.history.ErrorGroup.Failures;
 import dev.warren.engine.history.ErrorGroup.Status;
@@ -52,7 +53,7 @@ public record ErrorGroups(Database database) {
 
   private static final String SEEN =
       """
-      update error_group set last_seen = ?,
+      update error_group {index primary} set last_seen = ?,
         status = case when status = 'RESOLVED' then 'REGRESSED' else status end
       where fingerprint = ?
       """;
@@ -60,8 +61,8 @@ public record ErrorGroups(Database database) {
   /** No reply waits for a group that another transaction changes. */
   private static final String OUTDATED =
       """
-      select fingerprint from error_group
-      where fingerprint = any(:ids) and (last_seen < :before or status = 'RESOLVED')
+      select fingerprint from error_group {index primary}
+      where fingerprint {in :ids} and (last_seen < :before or status = 'RESOLVED')
       for update skip locked
       """;
 
@@ -69,18 +70,18 @@ public record ErrorGroups(Database database) {
       """
       insert into error_group (fingerprint, error_type, error_message, frames, status, first_seen,
         last_seen)
-      values (?, ?, ?, ?, 'OPEN', ?, ?) on conflict do nothing
+      values (?, ?, ?, ?, 'OPEN', ?, ?) {ifAbsent fingerprint}
       """;
 
   private static final String INSERT_ITEMS =
       """
       insert into item_error (task_id, fingerprint, items, error_message, finished_at)
-      values (?, ?, ?, ?, ?) on conflict do nothing
+      values (?, ?, ?, ?, ?) {ifAbsent task_id}
       """;
 
   private static final String DELETE_UNUSED =
       """
-      delete from error_group
+      {deleteFrom error_group, primary}
       where not exists (select 1 from task t where t.error_fingerprint = error_group.fingerprint)
         and not exists (select 1 from item_error i where i.fingerprint = error_group.fingerprint) and
       """;
@@ -89,7 +90,7 @@ public record ErrorGroups(Database database) {
 
   private static final String FORGET_MANY =
       """
-      delete from error_group where last_seen < (
+      {deleteFrom error_group, error_group_last_seen} where last_seen < (
         select last_seen from (
           select last_seen from error_group order by last_seen desc limit 1 offset :most) last_kept)
       """;
@@ -128,7 +129,7 @@ public record ErrorGroups(Database database) {
     List<ErrorFingerprint> all = List.copyOf(distinct.values());
     Set<String> known =
         database
-            .sql("select fingerprint from error_group where fingerprint = any(:ids)")
+            .sql("select fingerprint from error_group where fingerprint {in :ids}")
             .param("ids", SqlValues.texts(distinct.keySet()))
             .query(String.class)
             .set();
@@ -165,15 +166,15 @@ public record ErrorGroups(Database database) {
         new ArrayList<>(
             database
                 .sql(
-                    "select error_fingerprint from task where id = any(:ids) and error_fingerprint is not null"
-                        + " union select fingerprint from item_error where task_id = any(:ids)",
+                    "select error_fingerprint from task where id {in :ids} and error_fingerprint is not null"
+                        + " union select fingerprint from item_error where task_id {in :ids}",
                     tasks)
                 .query(String.class)
                 .list());
     Set<ErrorFingerprint> earlier =
         database
             .sql(
-                "select distinct error_type, error_message, cast(null as varchar) as error_trace from task_attempt where task_id = any(:ids) and error_type is not null",
+                "select distinct error_type, error_message, {asText null} as error_trace from task_attempt where task_id {in :ids} and error_type is not null",
                 tasks)
             .query((row, index) -> ErrorFingerprint.of(TaskRows.present(TaskRows.error(row))))
             .set();
@@ -191,7 +192,7 @@ public record ErrorGroups(Database database) {
   /** Deletes those of the groups that no task has any more. Within a transaction. */
   public void forgetUnused(List<String> groups) {
     database
-        .sql(DELETE_UNUSED + "fingerprint = any(:ids)")
+        .sql(DELETE_UNUSED + "fingerprint {in :ids}")
         .param("ids", SqlValues.texts(groups))
         .update();
   }
@@ -249,7 +250,7 @@ public record ErrorGroups(Database database) {
         .single();
   }
 
-  private JdbcClient.StatementSpec matching(
+  private SqlStatement matching(
       String sql,
       Set<Status> statuses,
       @Nullable String task,
@@ -261,7 +262,7 @@ public record ErrorGroups(Database database) {
             + " where i.fingerprint = g.fingerprint and %1$s))";
     String condition =
         STATUS
-            + " = any(:statuses)"
+            + " {in :statuses}"
             + (task == null ? "" : failed.formatted("t.task = :task"))
             + (queue == null ? "" : failed.formatted("t.queue = :queue"));
     return database
@@ -335,7 +336,7 @@ public record ErrorGroups(Database database) {
   public boolean decide(String fingerprint, Status status, @Nullable Instant until) {
     return database
             .standalone(
-                "update error_group set status = :status, ignored_until = :until"
+                "update error_group {index primary} set status = :status, ignored_until = :until"
                     + " where fingerprint = :fingerprint")
             .param("status", status.name())
             .param("until", until == null ? null : SqlValues.time(until))
@@ -352,7 +353,9 @@ public record ErrorGroups(Database database) {
       Precondition expected,
       Instant now) {
     return database.write(() -> {
-      database.exists("select 1 from error_group where fingerprint = ? for update", fingerprint);
+      database.exists(
+          "select 1 from error_group {index primary} where fingerprint = ? for update",
+          fingerprint);
       find(fingerprint, now).ifPresent(group -> expected.require("error", group.entityTag()));
       return decide(fingerprint, status, until);
     });

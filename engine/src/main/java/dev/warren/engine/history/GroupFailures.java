@@ -1,6 +1,7 @@
 package dev.warren.engine.history;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlStatement;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.history.ErrorGroup.ExampleView;
 import dev.warren.engine.history.ErrorGroup.Failures;
@@ -16,11 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Collects the failed tasks and items of one group of equal failures. For one thread. */
 final class GroupFailures {
@@ -34,7 +33,7 @@ final class GroupFailures {
   private static final int BATCH = 10;
 
   private static final String HOURS_AGO =
-      "floor(extract(epoch from (cast(:now as timestamp(6) with time zone) - %s)) / 3600) as hours";
+      "floor({secondsBetween %s, {typed :now, timestamp(6) with time zone}} / 3600) as hours";
 
   /** The newest failed tasks of a group, in the order of the index. */
   private static final String TASKS =
@@ -121,9 +120,9 @@ final class GroupFailures {
   }
 
   /** One statement that reads the same of each group. */
-  private static JdbcClient.StatementSpec ofEach(
+  private static SqlStatement ofEach(
       Database database, String sql, List<String> fingerprints, int most, Instant now) {
-    JdbcClient.StatementSpec statement =
+    SqlStatement statement =
         database
             .sql(
                 IntStream.range(0, fingerprints.size())
@@ -153,13 +152,12 @@ final class GroupFailures {
     }
     // A held task has not finished: it fails now.
     OffsetDateTime finished =
-        Objects.requireNonNullElse(
-            row.getObject("finished_at", OffsetDateTime.class), OffsetDateTime.MAX);
+        Objects.requireNonNullElse(SqlValues.time(row, "finished_at"), OffsetDateTime.MAX);
     if (finished.isAfter(exampleAt)) {
       exampleAt = finished;
       example =
           new ExampleView(
-              row.getObject("id", UUID.class),
+              SqlValues.id(row, "id"),
               TaskRows.text(row, "task"),
               Objects.toString(row.getString("message"), ""));
     }

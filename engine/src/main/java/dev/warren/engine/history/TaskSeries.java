@@ -67,15 +67,15 @@ public record TaskSeries(Database database) implements OldRows {
 
   private static final String POINTS =
       """
-      select floor((bucket - %s) / %s) as point, %s as name, sum(tasks) as tasks, string_agg(%s, ' ') as times
-      from task_series %s and outcome = any(:outcomes) %s group by point, name
+      select floor((bucket - %s) / %s) as point, %s as name, sum(tasks) as tasks, {joined %s} as times
+      from task_series %s and outcome {in :outcomes} %s group by point, name
       """;
 
   /** Only the keys with the most tasks stay apart, so that the number of rows is bounded. */
   private static final String MERGED =
       """
       select queue, task, worker, outcome, kept, sum(tasks) as tasks, count(*) as merged,
-        string_agg(run_times, ' ') as run_times, string_agg(wait_times, ' ') as wait_times
+        {joined run_times} as run_times, {joined wait_times} as wait_times
       from (
         select s.*, case when dense_rank() over (order by of_key desc, flow) <= %d then flow end as kept
         from (select task_series.*, sum(tasks) over (partition by flow) as of_key from task_series %s) s) ranked
@@ -173,7 +173,7 @@ public record TaskSeries(Database database) implements OldRows {
 
   private static String times(Metric metric) {
     return switch (metric) {
-      case THROUGHPUT -> "cast(null as text)";
+      case THROUGHPUT -> "{asText null}";
       case RUN -> "nullif(run_times, '')";
       case WAIT -> "nullif(wait_times, '')";
     };
@@ -270,7 +270,7 @@ public record TaskSeries(Database database) implements OldRows {
     if (from != null) {
       String rows =
           buckets(step, isSummed, from, Math.min(before, from + step * BUCKETS_FORGOTTEN_AT_ONCE));
-      database.standalone("delete from task_series" + rows).update();
+      database.standalone("{deleteFrom task_series, task_series_bucket}" + rows).update();
     }
     return from != null;
   }
@@ -299,7 +299,10 @@ public record TaskSeries(Database database) implements OldRows {
           merged[0] += row.getLong("merged");
           counts.add(merged(row));
         });
-    if (database.sql("update task_series set summed = true" + rows).update() != merged[0]) {
+    if (database
+            .sql("update task_series {index task_series_bucket} set summed = true" + rows)
+            .update()
+        != merged[0]) {
       throw Database.lostRace("another producer has summed up these rows");
     }
     return counts;

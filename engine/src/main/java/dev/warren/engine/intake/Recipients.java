@@ -25,10 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
 public record Recipients(Database database) {
 
   private static final String DUE =
-      "select id, content_bytes + result_bytes as bytes from task where reply_at %s and reply_at <= :now and finished_at is not null limit :limit for update skip locked"
+      "select id, content_bytes + result_bytes as bytes from task {index task_reply_at} where reply_at %s and reply_at <= :now and finished_at is not null limit :limit for update skip locked"
           .formatted(SqlValues.IS_SET);
 
-  private static final String MOVE = "update task set reply_at = ? where id = ?";
+  private static final String MOVE = "update task {index primary} set reply_at = ? where id = ?";
   private static final long MOST_BYTES = 8_000_000;
 
   /** A finished task whose reply is due. */
@@ -57,7 +57,7 @@ public record Recipients(Database database) {
           ? List.of()
           : database
               .sql(
-                  "select %s, reply_to, correlation_id, python_error from task join task_recipient on task_id = id where id = any(:ids)"
+                  "select %s, reply_to, correlation_id, python_error from task join task_recipient on task_id = id where id {in :ids}"
                       .formatted(TaskRows.COLUMNS))
               .param("ids", SqlValues.ids(ids))
               .query(Recipients::due)
@@ -80,7 +80,7 @@ public record Recipients(Database database) {
   public void sent(Collection<UUID> ids, Instant leaseUntil) {
     database.write(() ->
         database.batch(
-            "update task set reply_at = null where id = ? and reply_at = ?",
+            "update task {index primary} set reply_at = null where id = ? and reply_at = ?",
             ids.stream().sorted().toList(),
             (to, id) -> to.id(id).timestamp(leaseUntil)));
   }

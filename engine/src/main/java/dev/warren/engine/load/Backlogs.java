@@ -1,14 +1,18 @@
 package dev.warren.engine.load;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
+import dev.warren.engine.db.SqlStatement;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.FlowReads;
 import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.WaitingRows;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,24 +43,27 @@ public record Backlogs(Database database) {
    */
   private static final Duration WAITED = Duration.ofSeconds(1);
 
-  public static final String COUNTS =
+  private static final String COUNTS =
       """
       select queue,
         count(case when %s or coalesce(due_at, submitted_at) <= :waited then 1 end) as due,
         count(case when due_at > :now and due_at <= :soon then 1 end) as soon,
         count(case when due_at > :now then 1 end) as later,
         min(case when %s then coalesce(due_at, submitted_at) end) as oldest
-      from task where publish_at %s group by queue
+      from %s group by queue
       """
-          .formatted(IS_DUE, IS_DUE, SqlValues.IS_SET);
+          .formatted(IS_DUE, IS_DUE, WaitingRows.BY_TIME.rows());
 
-  public static final String OLDEST =
+  private static final String OLDEST =
       """
-      select case when eta > submitted_at then eta else submitted_at end as due from task
+      select case when eta > submitted_at then eta else submitted_at end as due from task {onlyIndex task_heard_at}
       where queue = :queue and publish_at is null and heard_at %s and state = 'QUEUED'
       order by queue, heard_at limit 1
       """
           .formatted(SqlValues.IS_SET);
+
+  private static final PagedIndex<OffsetDateTime> REQUESTS =
+      PagedIndex.ofTimes("turn_request {onlyIndex turn_request_due}", "true", "due_at");
 
   /**
    * The request of a task that was cancelled stays until it is due. Such tasks have no queue here.
@@ -64,17 +71,14 @@ public record Backlogs(Database database) {
   private static final String DELAYED_TURNS =
       """
       select queue, count(case when due_at <= :soon then 1 end) as soon, count(*) as later
-      from (select (select queue from task where task.id = r.task_id and finished_at is null) as queue, due_at
-        from turn_request r where due_at > :now and kind = 'TURN') delayed
+      from (select (select queue from task where task.id = task_id and finished_at is null) as queue, due_at
+        from %s and kind = 'TURN') requests
       group by queue
-      """;
-
-  private static final String EARLIER =
-      "select count(*) from (select 1 from task where queue = :queue and publish_at < :than"
-          + " limit :most) earlier";
+      """
+          .formatted(REQUESTS.rows());
 
   private static final String LATER =
-      "select count(*) from (select 1 from task where queue = :queue and heard_at > :than"
+      "select count(*) from (select 1 from task {onlyIndex task_heard_at} where queue = :queue and heard_at > :than"
           + " and publish_at is null and state = 'QUEUED' limit :most) later";
 
   private static final int MOST_COUNTED = 10_000;
@@ -86,14 +90,17 @@ public record Backlogs(Database database) {
     return database.readCached(
         "backlogs",
         () -> {
-          Map<String, Backlog> backlogs =
-              database
-                  .sql(COUNTS)
-                  .param("now", SqlValues.time(now))
-                  .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
-                  .param("waited", SqlValues.time(now.minus(WAITED)))
-                  .param("soon", SqlValues.time(now.plus(SOON)))
-                  .query(TaskRows.mapBy("queue", String.class, Backlogs::backlog));
+          Map<String, Backlog> backlogs = new HashMap<>();
+          WaitingRows.BY_TIME.forEachPage(
+              database,
+              COUNTS,
+              page ->
+                  addTo(
+                      backlogs,
+                      page.param("now", SqlValues.time(now))
+                          .param("attempt", SqlValues.time(now.plus(NEXT_ATTEMPT)))
+                          .param("waited", SqlValues.time(now.minus(WAITED)))
+                          .param("soon", SqlValues.time(now.plus(SOON)))));
           addTurns(backlogs, now);
           return Map.copyOf(backlogs);
         });
@@ -115,26 +122,35 @@ public record Backlogs(Database database) {
    * no lag of the outbox, and those before them have it in {@link #oldestPublished}.
    */
   private void addTurns(Map<String, Backlog> backlogs, Instant now) {
-    database
-        .sql(DELAYED_TURNS)
-        .param("now", SqlValues.time(now))
-        .param("soon", SqlValues.time(now.plus(SOON)))
-        .query(row -> {
-          String queue = row.getString("queue");
-          if (queue != null) {
-            backlogs.merge(
-                queue,
-                new Backlog(0, row.getLong("soon"), row.getLong("later"), null),
-                Backlog::plus);
-          }
-        });
+    REQUESTS.forEachPage(
+        database,
+        SqlValues.time(now),
+        DELAYED_TURNS,
+        page ->
+            page.param("soon", SqlValues.time(now.plus(SOON)))
+                .query(row -> {
+                  String queue = row.getString("queue");
+                  if (queue != null) {
+                    backlogs.merge(
+                        queue,
+                        new Backlog(0, row.getLong("soon"), row.getLong("later"), null),
+                        Backlog::plus);
+                  }
+                }));
     new FlowReads(database)
         .admissible(now)
         .forEach(
             (queue, tasks) -> backlogs.merge(queue, new Backlog(tasks, 0, 0, null), Backlog::plus));
   }
 
-  static Backlog backlog(ResultSet row, int index) throws SQLException {
+  /** Runs a query of counts by queue, and adds them to those of earlier pages. */
+  static void addTo(Map<String, Backlog> all, SqlStatement counts) {
+    counts
+        .query(TaskRows.mapBy("queue", String.class, Backlogs::backlog))
+        .forEach((queue, more) -> all.merge(queue, more, Backlog::plus));
+  }
+
+  private static Backlog backlog(ResultSet row, int index) throws SQLException {
     return new Backlog(
         row.getLong("due"),
         row.getLong("soon"),
@@ -173,15 +189,19 @@ public record Backlogs(Database database) {
   private TaskPlace place(ResultSet row, String queue) throws SQLException {
     Instant next = TaskRows.timestamp(row, "publish_at");
     if (next != null) {
-      return new TaskPlace(false, next, count(EARLIER, queue, next), 0);
+      return new TaskPlace(
+          false,
+          next,
+          new WaitingRows(database).count(queue, _ -> next.minusNanos(1000), MOST_COUNTED),
+          0);
     }
     Instant heard = TaskRows.instant(row, "heard_at");
-    return new TaskPlace(true, heard, 0, count(LATER, queue, heard));
+    return new TaskPlace(true, heard, 0, countLater(queue, heard));
   }
 
-  private long count(String sql, String queue, Instant than) {
+  private long countLater(String queue, Instant than) {
     return database
-        .sql(sql)
+        .sql(LATER)
         .param("queue", queue)
         .param("than", SqlValues.time(than))
         .param("most", MOST_COUNTED)

@@ -4,7 +4,7 @@ import dev.warren.QueueStatus;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.StoredTask;
-import dev.warren.engine.task.TaskRows;
+import dev.warren.engine.task.WaitingRows;
 import dev.warren.engine.worker.KnownWorker;
 import dev.warren.engine.worker.WorkerRegistry;
 import dev.warren.time.Deadline;
@@ -13,7 +13,9 @@ import dev.warren.wire.step.Claimers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,23 +29,15 @@ import java.util.function.BiConsumer;
  */
 public final class StoredQueues implements StoredBacklog, AutoCloseable {
 
-  /** It needs no column that PostgreSQL's index of due tasks lacks. */
   private static final String COUNTS =
       """
       select queue, count(case when publish_at <= :now then 1 end) as due,
         count(case when publish_at > :now and publish_at <= :soon then 1 end) as soon,
         count(case when publish_at > :now then 1 end) as later,
         min(case when publish_at <= :now then publish_at end) as oldest
-      from task where publish_at %s group by queue
+      from %s group by queue
       """
-          .formatted(SqlValues.IS_SET);
-
-  private static final String AHEAD =
-      """
-      select count(*) from (select 1 from task where queue = :queue and publish_at <= :now
-        and (coalesce(priority, 0) > :priority or (coalesce(priority, 0) = :priority and publish_at < :since))
-        limit :most) ahead
-      """;
+          .formatted(WaitingRows.BY_TIME.rows());
 
   private static final int MAX_AHEAD = 100_000;
 
@@ -93,11 +87,16 @@ public final class StoredQueues implements StoredBacklog, AutoCloseable {
   }
 
   private Map<String, Backlog> read(Instant now) {
-    return database
-        .sql(COUNTS)
-        .param("now", SqlValues.time(now))
-        .param("soon", SqlValues.time(now.plus(Backlogs.SOON)))
-        .query(TaskRows.mapBy("queue", String.class, Backlogs::backlog));
+    Map<String, Backlog> all = new HashMap<>();
+    WaitingRows.BY_TIME.forEachPage(
+        database,
+        COUNTS,
+        page ->
+            Backlogs.addTo(
+                all,
+                page.param("now", SqlValues.time(now))
+                    .param("soon", SqlValues.time(now.plus(Backlogs.SOON)))));
+    return all;
   }
 
   private QueueStatus withStored(QueueStatus direct) {
@@ -146,20 +145,17 @@ public final class StoredQueues implements StoredBacklog, AutoCloseable {
   /** Far back, a task counts as the last. */
   @Override
   public TaskPlace place(StoredTask task, TaskPlace row, QueueStatus queue) {
-    long ahead =
-        row.isPublished() // an instance has claimed it
-            ? 0
-            : database
-                .standalone(AHEAD)
-                .param("queue", task.queue())
-                .param("now", SqlValues.time(clock.instant()))
-                .param("priority", Objects.requireNonNullElse(task.options().priority(), 0))
-                .param("since", SqlValues.time(row.since()))
-                .param("most", MAX_AHEAD)
-                .query(Long.class)
-                .single();
+    long ahead = row.isPublished() ? 0 : ahead(task, row); // published means claimed here
     long behind = ahead == MAX_AHEAD ? 0 : Math.max(0, queue.size() + queue.due() - 1 - ahead);
     return new TaskPlace(true, row.since(), 0, behind);
+  }
+
+  private long ahead(StoredTask task, TaskPlace row) {
+    int own = Objects.requireNonNullElse(task.options().priority(), 0);
+    Instant now = clock.instant();
+    Instant earlier = Collections.min(List.of(now, row.since().minusNanos(1000)));
+    return new WaitingRows(database)
+        .count(task.queue(), other -> other > own ? now : other == own ? earlier : null, MAX_AHEAD);
   }
 
   @Override

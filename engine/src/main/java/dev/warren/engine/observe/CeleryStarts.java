@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  */
 record CeleryStarts(Database database, Predicate<String> isCelerys) {
   private static final String NOTE =
-      "update task set worker = ?, started_at = ? where id = ? and group_id is null"
+      "update task {index primary} set worker = ?, started_at = ? where id = ? and group_id is null"
           + " and (started_at is null or started_at < ?)";
 
   void add(List<ObservedTask> events) {

@@ -1,6 +1,7 @@
 package dev.warren.engine.observe;
 
 import dev.warren.engine.db.ParameterBinder;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.ErrorFingerprint;
 import dev.warren.engine.task.ObservedTask;
 import dev.warren.engine.task.ObservedTask.Call;
@@ -15,7 +16,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,8 +27,8 @@ final class ObservedRows {
   /** The columns that {@link #asStored} reads, without those that may be long. */
   static final String BRIEF =
       "id, task, queue, state, attempts, retries, due_at, worker, submitted_at, started_at,"
-          + " finished_at, error_type, error_message, cast(null as varchar) as error_trace,"
-          + " cast(null as varchar) as result";
+          + " finished_at, error_type, error_message, {asText null} as error_trace,"
+          + " {asText null} as result";
 
   static final String INSERT =
       """
@@ -40,7 +40,7 @@ final class ObservedRows {
 
   static final String UPDATE =
       """
-      update observed_task set task = ?, queue = ?, args = ?, kwargs = ?, root_id = ?,
+      update observed_task {index primary} set task = ?, queue = ?, args = ?, kwargs = ?, root_id = ?,
         parent_id = ?, due_at = ?, state = ?, state_at = ?, state_clock = ?, worker = ?, result = ?,
         error_type = ?, error_message = ?, error_trace = ?, error_fingerprint = ?, attempts = ?,
         retries = ?, submitted_at = ?, started_at = ?, finished_at = ?, message_id = ?
@@ -74,8 +74,8 @@ final class ObservedRows {
             row.getString("queue"),
             row.getString("args"),
             row.getString("kwargs"),
-            row.getObject("root_id", UUID.class),
-            row.getObject("parent_id", UUID.class),
+            SqlValues.id(row, "root_id"),
+            SqlValues.id(row, "parent_id"),
             TaskRows.timestamp(row, "due_at"),
             row.getString("message_id")),
         new Step(

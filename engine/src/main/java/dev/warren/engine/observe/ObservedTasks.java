@@ -71,10 +71,6 @@ public final class ObservedTasks implements OldRows {
 
   private static final int PRUNE_AT_ONCE = 5_000;
 
-  private static final String FORGET =
-      "delete from observed_task where id in (select id from observed_task"
-          + " where submitted_at < :before order by submitted_at limit :limit)";
-
   private final Database database;
   private final AfterCommit after;
   private final TaskListing listing;
@@ -165,7 +161,8 @@ public final class ObservedTasks implements OldRows {
 
   private Map<UUID, ObservedTask> known(List<UUID> ids) {
     return database
-        .sql("select * from observed_task where id = any(:ids) order by id for update")
+        .sql(
+            "select * from observed_task {index primary} where id {in :ids} order by id for update")
         .param("ids", SqlValues.ids(ids))
         .query(TaskRows.mapBy("id", UUID.class, ObservedRows::task));
   }
@@ -188,7 +185,7 @@ public final class ObservedTasks implements OldRows {
     }
     return database
         .standalone(
-            "select id, message_id from observed_task where id = any(:ids) and message_id is not null")
+            "select id, message_id from observed_task where id {in :ids} and message_id is not null")
         .param("ids", SqlValues.ids(ids))
         .query(TaskRows.mapBy("id", UUID.class, (row, index) -> TaskRows.text(row, "message_id")));
   }
@@ -272,7 +269,10 @@ public final class ObservedTasks implements OldRows {
     do {
       deleted =
           database
-              .standalone(FORGET)
+              .standalone(
+                  database
+                      .dialect()
+                      .deleteSome("observed_task", "submitted_at < :before", "submitted_at"))
               .param("before", SqlValues.time(before))
               .param("limit", PRUNE_AT_ONCE)
               .update();

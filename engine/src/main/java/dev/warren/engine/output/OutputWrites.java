@@ -1,6 +1,8 @@
 package dev.warren.engine.output;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlStatement;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.wire.step.StepRecord;
@@ -16,7 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * Stores one request of the run that owns a task, while the task's row is locked. Not thread-safe.
@@ -39,7 +40,7 @@ public final class OutputWrites {
   private static final int SLICE = 2_000;
 
   private static final String OF_ORIGIN =
-      " from task_chunk where task_id = :task and stream = :stream and origin = :origin and place >= :from";
+      " where task_id = :task and stream = :stream and origin = :origin and place >= :from";
   private static final String INSERT =
       "insert into task_chunk (task_id, stream, chunk_offset, origin, place, chunk, bytes, retracts_from, retracts_to) values (?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
@@ -94,7 +95,7 @@ public final class OutputWrites {
           head.bytes = row.getLong("bytes");
           head.isStored = true;
           head.isAhead =
-              run.equals(row.getObject("run_id", UUID.class))
+              run.equals(SqlValues.id(row, "run_id"))
                   && row.getInt("run_request") > writing.number();
           heads.put(new Key(row.getBoolean("is_stream"), TaskRows.text(row, "name")), head);
         });
@@ -104,7 +105,7 @@ public final class OutputWrites {
     long more = bytes(true) + bytes(false) - before;
     if (more != 0) {
       database
-          .sql("update task set content_bytes = content_bytes + ? where id = ?")
+          .sql("update task {index primary} set content_bytes = content_bytes + ? where id = ?")
           .params(more, task)
           .update();
     }
@@ -175,7 +176,10 @@ public final class OutputWrites {
     List<String> earlier =
         head.lastOffset == 0 || chunks.isEmpty()
             ? List.of()
-            : ofOrigin("select chunk" + OF_ORIGIN + " and place < :to order by place", piece, 0)
+            : ofOrigin(
+                    "select chunk from task_chunk" + OF_ORIGIN + " and place < :to order by place",
+                    piece,
+                    0)
                 .param("to", piece.from() + chunks.size())
                 .query((row, number) -> TaskRows.text(row, "chunk"))
                 .list();
@@ -189,7 +193,7 @@ public final class OutputWrites {
     }
     if (same < earlier.size() || (piece.isLast() && head.lastOffset > 0)) {
       int end =
-          ofOrigin("select coalesce(max(place) + 1, 0)" + OF_ORIGIN, piece, same)
+          ofOrigin("select coalesce(max(place) + 1, 0) from task_chunk" + OF_ORIGIN, piece, same)
               .query((row, number) -> row.getInt(1))
               .single();
       int kept = Math.max(same, end - SLICE - piece.from());
@@ -224,7 +228,10 @@ public final class OutputWrites {
    */
   private void retract(Head head, Piece piece, int kept) {
     List<Row> retractions = new ArrayList<>();
-    ofOrigin("select chunk_offset, bytes" + OF_ORIGIN + " order by place", piece, kept)
+    ofOrigin(
+            "select chunk_offset, bytes from task_chunk" + OF_ORIGIN + " order by place",
+            piece,
+            kept)
         .query(row -> {
           long offset = row.getLong("chunk_offset");
           head.bytes -= row.getInt("bytes");
@@ -239,12 +246,12 @@ public final class OutputWrites {
           }
         });
     if (!retractions.isEmpty()) {
-      ofOrigin("delete" + OF_ORIGIN, piece, kept).update();
+      ofOrigin("{deleteFrom task_chunk, task_chunk_place}" + OF_ORIGIN, piece, kept).update();
       add(head, piece.stream(), retractions);
     }
   }
 
-  private JdbcClient.StatementSpec ofOrigin(String sql, Piece piece, int kept) {
+  private SqlStatement ofOrigin(String sql, Piece piece, int kept) {
     return database
         .sql(sql)
         .param("task", task)
@@ -275,7 +282,7 @@ public final class OutputWrites {
   private void store(Key key, Head head) {
     database.batch(
         head.isStored
-            ? "update task_output set output_value = ?, last_offset = ?, bytes = ?, run_id = ?, run_request = ? where task_id = ? and is_stream = ? and name = ?"
+            ? "update task_output {index primary} set output_value = ?, last_offset = ?, bytes = ?, run_id = ?, run_request = ? where task_id = ? and is_stream = ? and name = ?"
             : "insert into task_output (output_value, last_offset, bytes, run_id, run_request, task_id, is_stream, name) values (?, ?, ?, ?, ?, ?, ?, ?)",
         head.isChanged ? List.of(head) : List.<Head>of(),
         (to, one) ->
@@ -297,7 +304,7 @@ public final class OutputWrites {
     database
         .sql(
             "insert into task_output (task_id, is_stream, name, output_value, last_offset, bytes, run_request)"
-                + " select cast(:to as uuid), is_stream, name, output_value, last_offset, bytes, 0 from task_output where task_id = :from and output_value is not null")
+                + " select {typed :to, uuid}, is_stream, name, output_value, last_offset, bytes, 0 from task_output where task_id = :from and output_value is not null")
         .param("to", to)
         .param("from", from)
         .update();
@@ -308,7 +315,7 @@ public final class OutputWrites {
   public static void countBytes(Database database, UUID task) {
     database
         .sql(
-            "update task set content_bytes = content_bytes + (select coalesce(sum(bytes), 0) from task_output where task_id = :task) where id = :task")
+            "update task {index primary} set content_bytes = content_bytes + (select coalesce(sum(bytes), 0) from task_output where task_id = :task) where id = :task")
         .param("task", task)
         .update();
   }
@@ -327,7 +334,7 @@ public final class OutputWrites {
   public static boolean removeSomeContents(Database database, List<UUID> tasks) {
     database
         .sql(
-            "update task_output set output_value = null, bytes = 0 where task_id = any(:ids) and bytes > 0",
+            "update task_output {index primary} set output_value = null, bytes = 0 where task_id {in :ids} and bytes > 0",
             tasks)
         .update();
     return database.deleteSome("task_chunk", tasks, SLICE);

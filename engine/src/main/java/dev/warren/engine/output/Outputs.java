@@ -66,7 +66,7 @@ public record Outputs(Database database) {
     return database.read(() ->
         database
             .sql(
-                "select id, finished_at, (select coalesce(sum(last_offset), 0) from task_output where task_id = task.id) as changes from task where id = any(:ids)",
+                "select id, finished_at, (select coalesce(sum(last_offset), 0) from task_output where task_id = task.id) as changes from task where id {in :ids}",
                 tasks)
             .query((row, index) ->
                 new State(

@@ -1,6 +1,7 @@
 package dev.warren.engine.problem;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.PlannedCalls;
 import dev.warren.engine.problem.Census.Count;
@@ -36,21 +37,21 @@ import tools.jackson.databind.json.JsonMapper;
 final class CensusWalk {
   static final int MOST_KINDS = 10_000;
 
-  static final String END_OF_PAGE =
+  private static final String END_OF_PAGE =
       inEachState(
           """
           (select submitted_at from task where state = '{state}' and submitted_at > :from
             order by state, submitted_at limit 1 offset :page)
           """);
 
-  static final String PAGE =
+  private static final String PAGE =
       inEachState(
           """
           select '{state}' as state, task, queue, application, app_version, count(*) as tasks,
             substring(durable_state from nullif(position('"firstVersion":' in durable_state), 0)) as first_version,
             min(submitted_at) as oldest, count(case when {turn} then 1 end) as turns,
             min(case when {turn} then coalesce(due_at, started_at, submitted_at) end) as oldest_turn
-          from task where state = '{state}' and submitted_at > :from and submitted_at <= :to
+          from task where state = '{state}' and {page}
           group by task, queue, application, app_version, first_version
           """
               .replace(
@@ -60,13 +61,13 @@ final class CensusWalk {
                       + " and (state = 'QUEUED' or due_at <= :now)"));
 
   /** Finds the tasks of a page that have {@link PlannedCalls}, and the size of those. */
-  static final String CALLERS =
+  private static final String CALLERS =
       "select id, bytes from ("
           + inEachState(
               """
               select id, case when task in ('%s', '%s') then coalesce(content_bytes, 0) when dispatch is not null then
                 (select sum(s.bytes) from task_step s where s.task_id = id and s.kind = 'UNDO') end as bytes
-              from task where state = '{state}' and submitted_at > :from and submitted_at <= :to
+              from task where state = '{state}' and {page}
               """
                   .formatted(PlanFormat.WORKFLOW, PlanFormat.UNDO))
           + ") callers where bytes is not null";
@@ -92,7 +93,10 @@ final class CensusWalk {
   private static String inEachState(String query) {
     return Stream.of(TaskState.values())
         .filter(state -> !state.isFinished())
-        .map(state -> query.replace("{state}", state.name()))
+        .map(state ->
+            query
+                .replace("{state}", state.name())
+                .replace("{page}", PagedIndex.range("submitted_at", ":from", ":to")))
         .collect(Collectors.joining(" union all "));
   }
 

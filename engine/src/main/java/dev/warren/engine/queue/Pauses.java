@@ -106,7 +106,7 @@ public record Pauses(Database database) {
   public void expire(QueuePause pause, String by, Instant now) {
     database
         .standalone(
-            "update queue_pause set paused = false, reason = null, caller = :by,"
+            "update queue_pause {index primary} set paused = false, reason = null, caller = :by,"
                 + " since = :now, until_at = null, version = :next"
                 + " where queue = :queue and version = :version")
         .param("by", by)
@@ -149,12 +149,12 @@ public record Pauses(Database database) {
         .sql(
             "insert into queue_pause"
                 + " (queue, paused, since, version, announced_version, celery_workers)"
-                + " values (:queue, false, :now, 0, 0, '') on conflict do nothing")
+                + " values (:queue, false, :now, 0, 0, '') {ifAbsent queue}")
         .param("queue", queue)
         .param("now", SqlValues.time(now))
         .update();
     return database
-        .sql("select * from queue_pause where queue = :queue for update")
+        .sql("select * from queue_pause {index primary} where queue = :queue for update")
         .param("queue", queue)
         .query(Pauses::row)
         .single();
@@ -164,7 +164,7 @@ public record Pauses(Database database) {
     Instant until = pause.until();
     database
         .sql(
-            "update queue_pause set paused = :paused, reason = :reason, caller = :by,"
+            "update queue_pause {index primary} set paused = :paused, reason = :reason, caller = :by,"
                 + " since = :since, until_at = :until, version = :version where queue = :queue")
         .param("paused", pause.paused())
         .param("reason", pause.reason())
@@ -205,7 +205,8 @@ public record Pauses(Database database) {
 
   private void writeCeleryWorkers(String queue, Set<String> names) {
     database
-        .standalone("update queue_pause set celery_workers = :names where queue = :queue")
+        .standalone(
+            "update queue_pause {index primary} set celery_workers = :names where queue = :queue")
         .param("names", String.join("\n", names))
         .param("queue", queue)
         .update();
@@ -215,7 +216,7 @@ public record Pauses(Database database) {
   public void announced(QueuePause pause) {
     database
         .standalone(
-            "update queue_pause set announced_version = :version"
+            "update queue_pause {index primary} set announced_version = :version"
                 + " where queue = :queue and version = :version")
         .param("version", pause.version())
         .param("queue", pause.queue())

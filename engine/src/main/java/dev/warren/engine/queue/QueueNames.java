@@ -18,11 +18,11 @@ public record QueueNames(Database database) {
     List<String> sorted = queues.stream().sorted().toList();
     database.write(() -> {
       database.batch(
-          "insert into known_queue (heard_at, name) values (?, ?) on conflict do nothing",
+          "insert into known_queue (heard_at, name) values (?, ?) {ifAbsent name}",
           sorted,
           (to, name) -> to.timestamp(now).text(name));
       database.batch(
-          "update known_queue set heard_at = ? where name = ?",
+          "update known_queue {index primary} set heard_at = ? where name = ?",
           sorted,
           (to, name) -> to.timestamp(now).text(name));
     });
@@ -44,7 +44,7 @@ public record QueueNames(Database database) {
   public void forget(Instant heardBefore) {
     database
         .standalone(
-            "delete from known_queue where heard_at < :before and not exists (select 1 from task where queue = known_queue.name and state in %s)"
+            "{deleteFrom known_queue, primary} where heard_at < :before and not exists (select 1 from task where queue = known_queue.name and state in %s)"
                 .formatted(TaskRows.UNFINISHED))
         .param("before", SqlValues.time(heardBefore))
         .update();

@@ -46,7 +46,7 @@ public record CancelStatements(Database database, AfterCommit after, Relatives r
       new TaskError(TaskError.REVOKED, "cancelled without " + TaskError.UNDO_REPLAY, null);
 
   private static final String REQUEST =
-      "update task set cancel_requested = true, error_type = ?, error_message = ?, durable_state = ? where id = ?";
+      "update task {index primary} set cancel_requested = true, error_type = ?, error_message = ?, durable_state = ? where id = ?";
 
   /** Returns empty if the task is unknown. */
   public Optional<Cancelled> cancel(UUID id, Instant now) {

@@ -65,12 +65,12 @@ public final class ResultUpdates {
       """
       insert into task_attempt (task_id, generation, attempt, worker, started_at, ended_at,
         error_type, error_message, application, app_version)
-      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
+      values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) {ifAbsent task_id}
       """;
 
   /** The broker holds the task until {@code heard_at}, so it takes no place in its queue. */
   private static final String DEFER =
-      "update task set heard_at = ?, publish_at = null, due_at = null, state = case when state = 'SCHEDULED' then 'QUEUED' else state end where id = ? and finished_at is null and state <> 'STARTED' and not "
+      "update task {index primary} set heard_at = ?, publish_at = null, due_at = null, state = case when state = 'SCHEDULED' then 'QUEUED' else state end where id = ? and finished_at is null and state <> 'STARTED' and not "
           + TaskRows.PARKED;
 
   /** A deferred task counts as away for this much longer, because it may well be deferred again. */
@@ -141,7 +141,7 @@ public final class ResultUpdates {
       after.wakeAdmission(true);
     }
     database.batch(
-        "update task set attempts = ?, worker = ?, started_at = ? where id = ?",
+        "update task {index primary} set attempts = ?, worker = ?, started_at = ? where id = ?",
         List.copyOf(batch.ranAnyway.values()),
         (to, task) ->
             to.count(task.attempts())
@@ -191,7 +191,7 @@ public final class ResultUpdates {
       }
     }
     database.batch(
-        "update task set flow = ? where id = ?",
+        "update task {index primary} set flow = ? where id = ?",
         inTurn.stream().filter(task -> batch.returned.contains(task.id())).toList(),
         (to, task) -> to.text(task.options().flow().text()).id(task.id()));
     TurnRequests.insert(database, requests);
@@ -477,7 +477,7 @@ public final class ResultUpdates {
       }
     }
     database.batch(
-        "update task_recipient set python_error = ? where task_id = ?",
+        "update task_recipient {index primary} set python_error = ? where task_id = ?",
         List.copyOf(errors.entrySet()),
         (to, one) -> to.text(one.getValue()).id(one.getKey()));
   }

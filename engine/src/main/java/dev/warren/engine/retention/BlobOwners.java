@@ -1,6 +1,7 @@
 package dev.warren.engine.retention;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.task.Identity;
 import dev.warren.time.Deadline;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowCallbackHandler;
 
 /**
  * Tells workers whose blobs the store still needs. Thread-safe; blocks for the database, and throws
@@ -32,19 +34,21 @@ public record BlobOwners(Database database) {
   private static final String IN_RETRIES =
       """
       select c.args, c.kwargs, t.on_failure from task t join task_content c on c.task_id = t.id
-      where c.task_id between :from and :to
+      where {page}
         and (:anyTask or t.retry_of is not null or t.group_id is not null or t.parent_id is not null or t.error_type = 'TaskRefused' or t.headers like '%"parent_id"%')
         and (c.args like :name or c.kwargs like :name or t.on_failure like :name
-          or (:anyTask and concat(c.args, c.kwargs, t.on_failure) like :wrapped))
-      union all select step_value, '', '' from task_step where task_id between :from and :to
+          or (:anyTask and concat_ws('', c.args, c.kwargs, t.on_failure) like :wrapped))
+      union all select step_value, '', '' from task_step where {page}
         and (step_value like :name or (:anyTask and step_value like :wrapped))
-      union all select output_value, '', '' from task_output where task_id between :from and :to
+      union all select output_value, '', '' from task_output where {page}
         and (output_value like :name or (:anyTask and output_value like :wrapped))
-      union all select signal_value, '', '' from task_signal where task_id between :from and :to
+      union all select signal_value, '', '' from task_signal where {page}
         and (signal_value like :name or (:anyTask and signal_value like :wrapped))
-      union all select definition, '', '' from schedule
-      where :schedules and (definition like :name or definition like :wrapped)
-      """;
+      """
+          .replace("{page}", "task_id between :from and :to " + PagedIndex.PAGE);
+
+  private static final String LIKE_NAME = "%" + BlobName.PREFIX + "%";
+  private static final PagedIndex<String> SCHEDULES = PagedIndex.ofNames("schedule");
 
   // Both databases compare UUIDs without a sign.
   private static final UUID FIRST = new UUID(0, 0);
@@ -98,7 +102,7 @@ public record BlobOwners(Database database) {
   private Set<UUID> stored(Collection<UUID> ids) {
     return database
         .sql(
-            "select id from task where id = any(:ids) union all select id from task_group where id = any(:ids)")
+            "select id from task where id {in :ids} union all select id from task_group where id {in :ids}")
         .param("ids", SqlValues.ids(ids))
         .query(UUID.class)
         .set();
@@ -114,17 +118,34 @@ public record BlobOwners(Database database) {
         .param("to", to)
         .param("wrapped", LIKE_WRAPPED)
         .param("anyTask", hasShared)
-        .param("schedules", hasShared && from.equals(FIRST))
-        .param("name", "%" + BlobName.PREFIX + "%")
-        .query(row -> {
-          String all =
-              row.getString("args") + row.getString("kwargs") + row.getString("on_failure");
-          for (BlobName blob : BlobName.mentionedIn(all)) {
-            if (blob.storedTask() != null) {
-              owners.remove(blob.storedTask());
-            }
-          }
-        });
+        .param("name", LIKE_NAME)
+        .query(
+            (RowCallbackHandler)
+                row ->
+                    dropMentioned(
+                        owners,
+                        row.getString("args")
+                            + row.getString("kwargs")
+                            + row.getString("on_failure")));
+    if (hasShared && from.equals(FIRST)) {
+      SCHEDULES.forEachPage(
+          database,
+          "select definition from "
+              + SCHEDULES.rows()
+              + " and (definition like :name or definition like :wrapped)",
+          page ->
+              page.param("name", LIKE_NAME)
+                  .param("wrapped", LIKE_WRAPPED)
+                  .query((RowCallbackHandler) row -> dropMentioned(owners, row.getString(1))));
+    }
     return to;
+  }
+
+  private static void dropMentioned(Set<UUID> owners, String text) {
+    for (BlobName blob : BlobName.mentionedIn(text)) {
+      if (blob.storedTask() != null) {
+        owners.remove(blob.storedTask());
+      }
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.warren.engine.retention;
 
 import dev.warren.Signal;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRequests;
 import dev.warren.engine.flow.TurnRequests.Kind;
@@ -38,8 +39,13 @@ public final class Retention {
   private static final int MAX_STEPS = 5_000;
 
   private static final int SLICE = 100_000;
+  static final PagedIndex<OffsetDateTime> FINISHED =
+      PagedIndex.ofTimes("task {onlyIndex task_finished_at}", "true", "finished_at");
+
   private static final OffsetDateTime BEFORE_ALL = OffsetDateTime.parse("1969-01-01T00:00Z");
   private static final OffsetDateTime AFTER_ALL = OffsetDateTime.parse("9999-12-31T12:00Z");
+
+  // With "offset 0", PostgreSQL looks each task up. It might otherwise hash all of the other table.
 
   /**
    * Of a finished task: later tasks of its key wait until somebody retries or skips it. Or it has
@@ -47,13 +53,13 @@ public final class Retention {
    */
   static final String IS_STILL_NEEDED =
       " (task.flow is not null and case when task.state <> 'SUCCEEDED'"
-          + " then exists (select 1 from turn u join lane l on l.id = u.lane_id where u.task_id = task.id and l.waiting > 0)"
+          + " then exists (select 1 from turn u join lane l on l.id = u.lane_id where u.task_id = task.id and l.waiting > 0 limit 1 offset 0)"
           + " when task.task = '"
           + Signal.TASK
           + "' and task.group_id is null then exists (select 1 from task_signal s join task r on r.id = s.task_id"
-          + " where s.task_id = cast(case when length(task.result) = 38 and task.task = '"
+          + " where s.task_id = {asUuid case when length(task.result) = 38 and task.task = '"
           + Signal.TASK
-          + "' then substring(task.result from 2 for 36) end as uuid)"
+          + "' then substring(task.result from 2 for 36) end}"
           + " and s.signal_key = task.id and s.signal_value is not null and r.finished_at is null) else false end)";
 
   private static final String IS_SETTLED =
@@ -66,8 +72,8 @@ public final class Retention {
    */
   static final String IS_OPEN_FAILURE =
       (" (task.state = 'FAILED' and task.retried_as is null and not %s"
-              + " and (not exists (select 1 from item_error i where i.task_id = task.id)"
-              + " or exists (select 1 from item_error i where i.task_id = task.id and not %s)))")
+              + " and (not exists (select 1 from item_error i where i.task_id = task.id limit 1 offset 0)"
+              + " or exists (select 1 from item_error i where i.task_id = task.id and not %s limit 1 offset 0)))")
           .formatted(
               IS_SETTLED.formatted("task.error_fingerprint"),
               IS_SETTLED.formatted("i.fingerprint"));
@@ -75,10 +81,10 @@ public final class Retention {
   /**
    * Of a task. For a plain {@code is null}, H2 would read all tasks through the index of groups.
    */
-  static final String IS_IN_NO_GROUP = "case when group_id is null then true end";
+  static final String IS_IN_NO_GROUP = "{filter group_id is null}";
 
-  public static final String OLD_TASKS =
-      "select id from task where finished_at < :before and %s and not %s and not %s and not %s order by finished_at limit :limit for update skip locked"
+  private static final String OLD_TASKS =
+      "select id from task {onlyIndex task_finished_at} where finished_at >= {epoch} and finished_at < :before and %s and {filter not %s and not %s and not %s} {indexOrder finished_at} limit :limit for update skip locked"
           .formatted(IS_IN_NO_GROUP, IS_STILL_NEEDED, IS_OPEN_FAILURE, holdsKey("task.id", ":now"));
 
   private final Database database;
@@ -142,19 +148,10 @@ public final class Retention {
     long bytes = 0;
     OffsetDateTime empty = BEFORE_ALL;
     for (OffsetDateTime after = BEFORE_ALL; !after.equals(AFTER_ALL); ) {
-      OffsetDateTime until =
-          database
-              .sql(
-                  "select finished_at from task where finished_at > :after order by finished_at limit 1 offset :rows")
-              .param("after", after)
-              .param("rows", slice)
-              .query(OffsetDateTime.class)
-              .optional()
-              .orElse(AFTER_ALL);
+      OffsetDateTime until = FINISHED.endOfPage(database, after, AFTER_ALL, slice);
       bytes +=
           database
-              .sql(
-                  "select coalesce(sum(content_bytes + result_bytes), 0) from task where finished_at > :after and finished_at <= :until")
+              .sql("select coalesce(sum(content_bytes + result_bytes), 0) from " + FINISHED.rows())
               .param("after", after)
               .param("until", until)
               .query((row, index) -> row.getLong(1))
@@ -184,16 +181,16 @@ public final class Retention {
     List<OffsetDateTime> ends = new ArrayList<>();
     database
         .sql(
-            "select id, finished_at, content_bytes + result_bytes as bytes from task"
-                + " where finished_at >= :from and content_bytes + result_bytes > 0 and not"
+            "select id, finished_at, content_bytes + result_bytes as bytes from task {onlyIndex task_finished_at}"
+                + " where finished_at >= :from and content_bytes + result_bytes > 0 and {filter not"
                 + IS_STILL_NEEDED
                 + " and not"
                 + IS_OPEN_FAILURE
-                + " order by finished_at limit :limit for update skip locked")
+                + "} {indexOrder finished_at} limit :limit for update skip locked")
         .param("from", emptyBefore)
         .param("limit", limit)
         .query(row -> {
-          ends.add(row.getObject("finished_at", OffsetDateTime.class));
+          ends.add(SqlValues.time(row, "finished_at"));
           oldest.put(TaskRows.uuid(row, "id"), row.getLong("bytes"));
         });
     emptyBefore = ends.isEmpty() ? emptyBefore : ends.get(0);
@@ -222,7 +219,7 @@ public final class Retention {
 
   private boolean hasManySteps(List<UUID> ids) {
     return database
-        .sql("select 1 from task_step where task_id = any(:ids) limit 1 offset " + MAX_STEPS, ids)
+        .sql("select 1 from task_step where task_id {in :ids} limit 1 offset " + MAX_STEPS, ids)
         .query(Integer.class)
         .optional()
         .isPresent();
@@ -243,31 +240,31 @@ public final class Retention {
    */
   public void emptyParts(List<UUID> parts) {
     removeContentsOf(parts);
-    update("delete from task_attempt where task_id = any(:ids)", parts);
-    update("delete from task_label where task_id = any(:ids)", parts);
-    update("delete from item_error where task_id = any(:ids)", parts);
+    update("{deleteFrom task_attempt, primary} where task_id {in :ids}", parts);
+    update("{deleteFrom task_label, task_label_task} where task_id {in :ids}", parts);
+    update("{deleteFrom item_error, primary} where task_id {in :ids}", parts);
     update(
-        "update task set error_type = case when state <> 'SUCCEEDED' then '"
+        "update task {index primary} set error_type = case when state <> 'SUCCEEDED' then '"
             + ItemOutcomes.REMOVED.type()
-            + "' end, error_message = null, error_fingerprint = null, labels = null, headers = null, flow = null where id = any(:ids)",
+            + "' end, error_message = null, error_fingerprint = null, labels = null, headers = null, flow = null where id {in :ids}",
         parts);
   }
 
   private void removeContentsOf(List<UUID> ids) {
-    update("delete from task_content where task_id = any(:ids)", ids);
-    update("delete from task_log where task_id = any(:ids)", ids);
+    update("{deleteFrom task_content, primary} where task_id {in :ids}", ids);
+    update("{deleteFrom task_log, primary} where task_id {in :ids}", ids);
     TaskRows.removeSteps(database, ids);
     OutputWrites.removeContents(database, ids);
     update(
-        "update task set result = null, error_trace = null, content_bytes = 0, result_bytes = 0"
-            + " where id = any(:ids)",
+        "update task {index primary} set result = null, error_trace = null, content_bytes = 0, result_bytes = 0"
+            + " where id {in :ids}",
         ids);
   }
 
   private void dropOpenGroups(Instant openBefore) {
     database
         .sql(
-            "update task_group set stage = 'DROPPED' where stage = 'OPEN'"
+            "update task_group {index task_group_stage} set stage = 'DROPPED' where stage = 'OPEN'"
                 + " and submitted_at < :before")
         .param("before", SqlValues.time(openBefore))
         .update();
@@ -311,7 +308,7 @@ public final class Retention {
             .sql(
                 """
                 select g.id from task_group g
-                where g.id = any(:ids) and not %s and not exists (
+                where g.id {in :ids} and not %s and not exists (
                   select 1 from task where group_id = g.id
                     and (finished_at is null or finished_at >= :before or %s or %s))
                 """
@@ -321,7 +318,7 @@ public final class Retention {
             .param("ids", SqlValues.ids(ids))
             .query(UUID.class)
             .list();
-    update("update task_group set stage = 'DROPPED' where id = any(:ids)", old);
+    update("update task_group {index primary} set stage = 'DROPPED' where id {in :ids}", old);
     return next.get(ids.size() - 1).place();
   }
 
@@ -342,7 +339,7 @@ public final class Retention {
     List<UUID> dropped =
         database
             .sql(
-                "select id from task_group where stage = 'DROPPED' order by stage, id limit :limit"
+                "select id from task_group {index task_group_stage} where stage = 'DROPPED' order by stage, id limit :limit"
                     + " for update skip locked")
             .param("limit", GROUPS)
             .query(UUID.class)
@@ -360,7 +357,8 @@ public final class Retention {
   private int removeParts(List<UUID> groups, int limit) {
     List<UUID> parts =
         database
-            .sql("select id from task where group_id = any(:groups) limit :limit for update")
+            .sql(
+                "select id from task {index task_part} where group_id {in :groups} limit :limit for update")
             .param("groups", SqlValues.ids(groups))
             .param("limit", limit)
             .query(UUID.class)
@@ -373,7 +371,7 @@ public final class Retention {
 
   /** Returns the condition that a task or group has a unique key whose window has not ended. */
   static String holdsKey(String id, String now) {
-    return "exists (select 1 from task_key k where k.task_id = %s and k.held_until > %s)"
+    return "exists (select 1 from task_key k where k.task_id = %s and k.held_until > %s limit 1 offset 0)"
         .formatted(id, now);
   }
 
@@ -386,21 +384,21 @@ public final class Retention {
     if (ids.isEmpty()) {
       return 0;
     }
-    update("delete from task_content where task_id = any(:ids)", ids);
-    update("delete from task_attempt where task_id = any(:ids)", ids);
-    update("delete from task_log where task_id = any(:ids)", ids);
+    update("{deleteFrom task_content, primary} where task_id {in :ids}", ids);
+    update("{deleteFrom task_attempt, primary} where task_id {in :ids}", ids);
+    update("{deleteFrom task_log, primary} where task_id {in :ids}", ids);
     TaskRows.removeSteps(database, ids);
     OutputWrites.removeContents(database, ids);
-    update("delete from idempotency where task_id = any(:ids)", ids);
-    update("delete from task_key where task_id = any(:ids)", ids);
-    update("delete from task_alias where task_id = any(:ids)", ids);
+    update("{deleteFrom idempotency, idempotency_task} where task_id {in :ids}", ids);
+    update("{deleteFrom task_key, task_key_task} where task_id {in :ids}", ids);
+    update("{deleteFrom task_alias, task_alias_task} where task_id {in :ids}", ids);
     TurnRequests.add(
         database,
         afterCommit,
         new TurnRows(database)
             .of(ids).stream().map(turn -> Request.of(turn.task(), Kind.REVIEW, null)).toList());
-    update("delete from task_group where id = any(:ids)", ids);
-    return update("delete from task where id = any(:ids)", ids);
+    update("{deleteFrom task_group, primary} where id {in :ids}", ids);
+    return update("{deleteFrom task, primary} where id {in :ids}", ids);
   }
 
   /** From how many tasks something was removed, and how much. */

@@ -4,6 +4,7 @@ import dev.warren.concurrent.FailingJobs;
 import dev.warren.engine.TaskProperties;
 import dev.warren.engine.TaskProperties.RetentionRule;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.SqlValues;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -115,22 +115,17 @@ public final class TaskRetention {
   private boolean walk(Duration time, Instant now, int limit) {
     Instant from = cursors.getOrDefault(time, Instant.EPOCH);
     Instant end = now.minus(time);
-    Optional<Instant> sliceEnd =
-        database
-            .standalone(
-                "select finished_at from task where finished_at > ? and finished_at < ? order by finished_at limit 1 offset "
-                    + SLICE)
-            .params(SqlValues.time(from), SqlValues.time(end))
-            .query(OffsetDateTime.class)
-            .optional()
-            .map(OffsetDateTime::toInstant);
-    Instant to = sliceEnd.orElse(end);
+    OffsetDateTime last = SqlValues.time(end);
+    OffsetDateTime sliceEnd =
+        Retention.FINISHED.endOfPage(database, SqlValues.time(from), last, SLICE);
+    boolean hasMore = sliceEnd.isBefore(last);
+    Instant to = sliceEnd.toInstant();
     if (database.write(() -> store.removeSlice(lockOld(time, from, to, now, limit), limit))
         == limit) {
       return true;
     }
-    cursors.put(time, sliceEnd.orElse(Collections.min(List.of(end, now.minus(UNSETTLED)))));
-    return sliceEnd.isPresent();
+    cursors.put(time, hasMore ? to : Collections.min(List.of(end, now.minus(UNSETTLED))));
+    return hasMore;
   }
 
   private List<UUID> lockOld(Duration time, Instant from, Instant to, Instant now, int limit) {
@@ -153,8 +148,9 @@ public final class TaskRetention {
     values.add(SqlValues.time(now));
     return database
         .sql(
-            "select id from task where finished_at > ? and finished_at <= ? and %s and case%s end and not%s and not %s order by finished_at limit %d for update skip locked"
+            "select id from task {onlyIndex task_finished_at} where %s and %s and {filter case%s end and not%s and not %s} {indexOrder finished_at} limit %d for update skip locked"
                 .formatted(
+                    PagedIndex.range("finished_at", "?", "?"),
                     Retention.IS_IN_NO_GROUP,
                     cases,
                     Retention.IS_STILL_NEEDED,

@@ -42,16 +42,12 @@ import dev.warren.engine.submit.IdReservations;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.TaskCache;
 import dev.warren.engine.task.TaskReads;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.util.Objects;
 import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Creates the store on the pool of {@link ProducerDatabase} or {@link OwnDatabase}. */
 @Configuration(proxyBeanMethods = false)
@@ -94,8 +90,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 })
 class StoreConfiguration {
 
-  private static final int CLOCK_SECONDS = 1;
-
   @Bean
   TaskCounts taskCounts(AfterCommit after) {
     TaskCounts counts = new TaskCounts();
@@ -112,14 +106,7 @@ class StoreConfiguration {
   /** The clock that all producers of the database share. */
   @Bean(initMethod = "start", destroyMethod = "close")
   DatabaseClock storeClock(DataSource source) {
-    JdbcTemplate jdbc = new JdbcTemplate(source);
-    jdbc.setQueryTimeout(CLOCK_SECONDS);
-    return new DatabaseClock(() -> databaseTime(jdbc));
-  }
-
-  private static Instant databaseTime(JdbcTemplate jdbc) {
-    OffsetDateTime now = jdbc.queryForObject("select current_timestamp", OffsetDateTime.class);
-    return Objects.requireNonNull(now, "a database knows the time").toInstant();
+    return DatabaseClock.of(source);
   }
 
   /** The test kit has no classes of health. */

@@ -38,17 +38,17 @@ record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements 
 
   /** In the order of the index, so that a pass does not sort all schedules that are due. */
   private static final String DUE =
-      "select * from schedule where status = 'ACTIVE' and next_at <= :now and held_since is %s"
-          + " order by next_at limit :limit for update skip locked";
+      "select * from schedule {onlyIndex schedule_next_at} where status = 'ACTIVE' and next_at <= :now and held_since is %s"
+          + " {indexOrder next_at} limit :limit for update skip locked";
 
   private static final String WAITING =
-      "select * from schedule where buffered > 0 and status = 'ACTIVE' and not exists (select 1"
+      "select * from schedule {onlyIndex schedule_buffered} where buffered >= 1 and status = 'ACTIVE' and not exists (select 1"
           + " from task where schedule_id = schedule.id and "
           + ScheduleSituations.UNFINISHED
           + ") limit :limit for update skip locked";
 
   private static final String BACKFILLED =
-      "select * from schedule where id in (select distinct schedule_id from schedule_run"
+      "select * from schedule {index primary} where id in (select distinct schedule_id from schedule_run"
           + " where outcome = 'BUFFERED' and kind = 'BACKFILL') and not exists (select 1"
           + " from task where schedule_id = schedule.id and "
           + ScheduleSituations.UNFINISHED
@@ -64,7 +64,7 @@ record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements 
     return database.write(() -> {
       List<StoredSchedule> found =
           database
-              .sql("select * from schedule where id = :id for update")
+              .sql("select * from schedule {index primary} where id = :id for update")
               .param("id", id)
               .query(ScheduleRows::schedule)
               .list();
@@ -78,9 +78,10 @@ record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements 
   private int write(String id, boolean exists, ScheduleChange change) {
     StoredSchedule schedule = change.schedule();
     if (schedule == null) {
-      database.sql("delete from schedule where id = :id").param("id", id).update();
+      database.sql("{deleteFrom schedule, primary} where id = :id").param("id", id).update();
       database
-          .sql("delete from schedule_run where schedule_id = :id and outcome = 'BUFFERED'")
+          .sql(
+              "{deleteFrom schedule_run, primary} where schedule_id = :id and outcome = 'BUFFERED'")
           .param("id", id)
           .update();
     } else if (exists) {
@@ -154,7 +155,7 @@ record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements 
         ? List.of()
         : database
             .sql(
-                "select id from task where schedule_id = any(:ids) and finished_at is null"
+                "select id from task where schedule_id {in :ids} and finished_at is null"
                     + " and cancel_requested = false")
             .param("ids", SqlValues.texts(cancelling))
             .query(UUID.class)
@@ -172,7 +173,7 @@ record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements 
       tasks.addAll(change.tasks());
     });
     database.batch(
-        "delete from schedule_run where schedule_id = ? and tick = ? and kind = ?",
+        "{deleteFrom schedule_run, primary} where schedule_id = ? and tick = ? and kind = ?",
         replaced,
         (to, run) -> to.text(run.schedule).timestamp(run.key.tick()).text(run.key.kind().name()));
     Map<UUID, RunOf> recorded = new HashMap<>();
@@ -199,13 +200,13 @@ record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements 
     Set<RunKeyOf> known = new HashSet<>();
     database
         .sql(
-            "select schedule_id, tick, kind, task_id from schedule_run where schedule_id = any(:ids)"
+            "select schedule_id, tick, kind, task_id from schedule_run where schedule_id {in :ids}"
                 + " and tick between :first and :last")
         .param("ids", SqlValues.texts(runs.stream().map(RunOf::schedule).distinct().toList()))
         .param("first", SqlValues.time(Collections.min(ticks(runs))))
         .param("last", SqlValues.time(Collections.max(ticks(runs))))
         .query(row -> {
-          ran.add(row.getObject("task_id", UUID.class));
+          ran.add(SqlValues.id(row, "task_id"));
           known.add(
               new RunKeyOf(
                   TaskRows.text(row, "schedule_id"),
@@ -234,7 +235,7 @@ record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements 
             tasks.stream().filter(row -> recorded.containsKey(row.task().id())).toList());
     added.forEach(row -> recorded.remove(row.task().id()));
     database.batch(
-        "update schedule_run set outcome = 'DUPLICATE'"
+        "update schedule_run {index primary} set outcome = 'DUPLICATE'"
             + " where schedule_id = ? and tick = ? and kind = ?",
         List.copyOf(recorded.values()),
         (to, run) -> to.text(run.schedule).timestamp(run.run.tick()).text(run.run.kind().name()));
@@ -253,7 +254,7 @@ record ScheduleChanges(Database database, TaskInserts inserts, CancelStatements 
 
   private void trimRuns(List<String> schedules) {
     database.batch(
-        "delete from schedule_run where schedule_id = ? and outcome <> 'BUFFERED' and tick <"
+        "{deleteFrom schedule_run, primary} where schedule_id = ? and outcome <> 'BUFFERED' and tick <"
             + " (select tick from (select tick from schedule_run where schedule_id = ? order by tick desc"
             + " limit 1 offset "
             + MOST_RUNS

@@ -1,6 +1,7 @@
 package dev.warren.engine.schedule;
 
 import dev.warren.engine.db.ParameterBinder;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.schedule.ScheduleRun.Kind;
 import dev.warren.engine.schedule.ScheduleRun.Outcome;
 import dev.warren.engine.schedule.ScheduleStore.RunOfTask;
@@ -13,7 +14,6 @@ import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Maps schedules and their runs to rows. */
@@ -25,12 +25,12 @@ final class ScheduleRows {
         application, version, created_at, updated_at, status, note, next_tick, next_at, last_tick, fired,
         buffered, active_since, held_since, id)
       values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-      on conflict do nothing
+      {ifAbsent id}
       """;
 
   static final String UPDATE =
       """
-      update schedule set task = ?, definition = ?, time_zone_data = ?, from_java = ?, declared = ?, build = ?,
+      update schedule {index primary} set task = ?, definition = ?, time_zone_data = ?, from_java = ?, declared = ?, build = ?,
         declared_at = ?, binding = ?, application = ?, version = ?, created_at = ?, updated_at = ?,
         status = ?, note = ?, next_tick = ?, next_at = ?, last_tick = ?, fired = ?, buffered = ?,
         active_since = ?, held_since = ?
@@ -40,7 +40,7 @@ final class ScheduleRows {
   /** Writes the columns that a tick changes. */
   static final String UPDATE_PROGRESS =
       """
-      update schedule set status = ?, note = ?, next_tick = ?, next_at = ?, last_tick = ?,
+      update schedule {index primary} set status = ?, note = ?, next_tick = ?, next_at = ?, last_tick = ?,
         fired = ?, buffered = ?, active_since = ?, held_since = ?
       where id = ?
       """;
@@ -131,7 +131,7 @@ final class ScheduleRows {
             TaskRows.instant(row, "fired_at"),
             Outcome.valueOf(TaskRows.text(row, "outcome")),
             row.getString("reason"),
-            row.getObject("task_id", UUID.class),
+            SqlValues.id(row, "task_id"),
             row.getObject("ticks", Integer.class),
             TaskRows.instant(row, "last_tick")),
         state == null ? null : TaskState.valueOf(state));

@@ -31,7 +31,7 @@ record ScheduleSituations(Database database) {
     Set<String> running =
         database
             .sql(
-                "select id from schedule where id = any(:ids) and exists (select 1 from task where schedule_id = schedule.id and "
+                "select id from schedule where id {in :ids} and exists (select 1 from task where schedule_id = schedule.id and "
                     + UNFINISHED
                     + ")")
             .param("ids", SqlValues.texts(ids))
@@ -55,8 +55,8 @@ record ScheduleSituations(Database database) {
   private Map<String, ScheduleRun> backfills(Collection<String> ids) {
     return database
         .sql(
-            "select r.*, cast(null as varchar) as state from schedule_run r"
-                + " where outcome = 'BUFFERED' and kind = 'BACKFILL' and schedule_id = any(:ids) order by tick desc")
+            "select r.*, {asText null} as state from schedule_run r"
+                + " where outcome = 'BUFFERED' and kind = 'BACKFILL' and schedule_id {in :ids} order by tick desc")
         .param("ids", SqlValues.texts(ids))
         .query(
             TaskRows.mapBy(
@@ -67,7 +67,7 @@ record ScheduleSituations(Database database) {
     Map<String, List<Instant>> buffered = new HashMap<>();
     database
         .sql(
-            "select schedule_id, tick from schedule_run where schedule_id = any(:ids)"
+            "select schedule_id, tick from schedule_run where schedule_id {in :ids}"
                 + " and outcome = 'BUFFERED' and kind = 'TICK' order by tick")
         .param("ids", SqlValues.texts(ids))
         .query(row -> {

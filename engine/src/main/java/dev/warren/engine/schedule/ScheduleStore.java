@@ -3,6 +3,7 @@ package dev.warren.engine.schedule;
 import dev.warren.engine.accept.TaskInserts;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.result.CancelStatements;
 import dev.warren.engine.schedule.ScheduleRun.RunKey;
@@ -16,8 +17,11 @@ import dev.warren.engine.task.TaskReads;
 import dev.warren.engine.task.TaskRows;
 import dev.warren.engine.task.TaskState;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,8 +29,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class ScheduleStore {
+
+  private static final int MAX_IDS = 500;
+  private static final PagedIndex<String> ALL = PagedIndex.ofNames("schedule");
 
   private static final String RUNS =
       "select r.*, t.state from schedule_run r left join task t on t.id = r.task_id where ";
@@ -90,14 +100,13 @@ public final class ScheduleStore {
 
   /** Returns up to a thousand schedules whose definition has a text, sorted by id. */
   public List<StoredSchedule> containing(String text) {
-    return select(
-        "select * from schedule where position(? in definition) > 0 order by id limit 1000", text);
+    return scan("position(:value in definition) > 0", text, 1000);
   }
 
   /** Runs work in one transaction, in which nobody else changes a schedule. */
   public <T extends @Nullable Object> T whileLocked(String id, Supplier<T> work) {
     return database.write(() -> {
-      database.exists("select 1 from schedule where id = ? for update", id);
+      database.exists("select 1 from schedule {index primary} where id = ? for update", id);
       return work.get();
     });
   }
@@ -113,23 +122,53 @@ public final class ScheduleStore {
 
   /** Returns the active schedules that the code of an application has declared. */
   List<StoredSchedule> activeOf(String application) {
-    return select(
-        "select * from schedule where application = ? and status = 'ACTIVE'", application);
+    return scan("application = :value and status = 'ACTIVE'", application, Integer.MAX_VALUE);
   }
 
   /** Paused schedules, and then the active ones that are orphaned at a timestamp. */
   public List<StoredSchedule> pausedOrOrphaned(Instant now, int limit) {
-    return select(
-        "select * from schedule where status = 'PAUSED' or (status = 'ACTIVE' and declared_at < ?) order by status desc, id limit ?",
-        SqlValues.time(now.minus(StoredSchedule.Declaration.ORPHANED_AFTER)),
-        limit);
+    List<StoredSchedule> found = scan("status = :value", "PAUSED", limit);
+    Instant before = now.minus(StoredSchedule.Declaration.ORPHANED_AFTER);
+    found.addAll(
+        scan(
+            "status = 'ACTIVE' and declared_at < :value",
+            SqlValues.time(before),
+            limit - found.size()));
+    return found;
   }
 
   /** Returns the first active schedule of each task name, the last changed ones first. */
   public List<StoredSchedule> firstOfEachTask(int limit) {
-    return select(
-        "select s.* from (select min(id) as id from schedule where status = 'ACTIVE' group by task) f join schedule s on s.id = f.id order by s.updated_at desc limit ?",
-        limit);
+    Map<String, StoredSchedule> byTask = new HashMap<>();
+    ALL.forEachPage(
+        database,
+        "select s.* from (select min(id) as id from %s and {filter status = 'ACTIVE'} group by task) f join schedule s on s.id = f.id"
+            .formatted(ALL.rows()),
+        page ->
+            page.query(TaskRows.mapBy("task", String.class, ScheduleRows::schedule))
+                .forEach(byTask::putIfAbsent));
+    return byTask.values().stream()
+        .sorted(Comparator.comparing((StoredSchedule one) -> one.revision().updatedAt()).reversed())
+        .limit(limit)
+        .toList();
+  }
+
+  /**
+   * Returns the first schedules, by id, that meet a condition with the parameter {@code :value}.
+   */
+  private List<StoredSchedule> scan(String condition, Object value, int limit) {
+    List<StoredSchedule> found = new ArrayList<>();
+    ALL.forEachPage(
+        database,
+        "select * from %s and {filter %s} order by id limit :limit"
+            .formatted(ALL.rows(), condition),
+        page -> {
+          if (found.size() < limit) {
+            page.param("value", value).param("limit", limit - found.size());
+            found.addAll(page.query(ScheduleRows::schedule).list());
+          }
+        });
+    return found;
   }
 
   private List<StoredSchedule> select(String sql, Object... parameters) {
@@ -138,7 +177,12 @@ public final class ScheduleStore {
 
   /** How many schedules there are. */
   public int count() {
-    return database.standalone("select count(*) from schedule").query(Integer.class).single();
+    LongAdder all = new LongAdder();
+    ALL.forEachPage(
+        database,
+        "select count(*) from " + ALL.rows(),
+        page -> all.add(page.query(Long.class).single()));
+    return all.intValue();
   }
 
   /**
@@ -169,22 +213,36 @@ public final class ScheduleStore {
         .standalone(
             RUNS
                 + "(r.schedule_id, r.tick) in (select schedule_id, max(tick)"
-                + " from schedule_run where schedule_id = any(:ids) group by schedule_id)")
+                + " from schedule_run where schedule_id {in :ids} group by schedule_id)")
         .param("ids", SqlValues.texts(ids))
         .query(TaskRows.mapBy("schedule_id", String.class, ScheduleRows::run));
   }
 
   /** Returns the ids of active schedules whose last task has failed or expired. */
   public List<String> failing(int limit) {
-    return database
-        .standalone(
-            "select s.id from (select distinct schedule_id as id from task where state in ('FAILED', 'EXPIRED') and schedule_id is not null) f"
-                + " join schedule s on s.id = f.id where s.status = 'ACTIVE' and (select state from task where schedule_id = s.id and "
-                + LAST_ENDED
-                + " limit 1) <> 'SUCCEEDED' order by s.id limit :limit")
-        .param("limit", limit)
-        .query((row, index) -> TaskRows.text(row, "id"))
-        .list();
+    SortedSet<String> withFailures = new TreeSet<>();
+    for (TaskState state : List.of(TaskState.FAILED, TaskState.EXPIRED)) {
+      PagedIndex<OffsetDateTime> tasks = TaskRows.inState(state);
+      tasks.forEachPage(
+          database,
+          "select distinct schedule_id from " + tasks.rows() + " and schedule_id is not null",
+          page ->
+              withFailures.addAll(
+                  page.query((row, index) -> TaskRows.text(row, "schedule_id")).list()));
+    }
+    return SqlValues.slices(List.copyOf(withFailures), MAX_IDS).stream()
+        .flatMap(ids ->
+            database
+                .standalone(
+                    "select id from schedule s where id {in :ids} and {filter status = 'ACTIVE'} and (select state from task where schedule_id = s.id and "
+                        + LAST_ENDED
+                        + " limit 1) <> 'SUCCEEDED' order by id")
+                .param("ids", SqlValues.texts(ids))
+                .query((row, index) -> TaskRows.text(row, "id"))
+                .list()
+                .stream())
+        .limit(limit)
+        .toList();
   }
 
   /** How the tasks of each of these schedules fare. */
@@ -204,7 +262,7 @@ public final class ScheduleStore {
             .standalone(
                 "select (select id from task where schedule_id = schedule.id and "
                     + first
-                    + " limit 1) from schedule where schedule.id = any(:ids)")
+                    + " limit 1) from schedule where schedule.id {in :ids}")
             .param("ids", SqlValues.texts(ids))
             .query(UUID.class)
             .list()
@@ -213,7 +271,7 @@ public final class ScheduleStore {
             .toList();
     return database
         .standalone(
-            "select id, schedule_id, state, queue, submitted_at, error_type from task where id = any(:ids)")
+            "select id, schedule_id, state, queue, submitted_at, error_type from task where id {in :ids}")
         .param("ids", SqlValues.ids(tasks))
         .query(
             TaskRows.mapBy(
@@ -336,8 +394,7 @@ public final class ScheduleStore {
 
   /** Schedules whose next tick was computed with older time-zone data. */
   public List<StoredSchedule> outdated(String timeZoneData, int limit) {
-    return select(
-        "select * from schedule where time_zone_data < ? order by id limit ?", timeZoneData, limit);
+    return scan("time_zone_data < :value", timeZoneData, limit);
   }
 
   /**
@@ -364,9 +421,10 @@ public final class ScheduleStore {
   public int pruneRuns(Instant before, int limit) {
     return database
         .standalone(
-            "delete from schedule_run where (schedule_id, tick, kind) in (select"
-                + " schedule_id, tick, kind from schedule_run where fired_at < :before"
-                + " and outcome <> 'BUFFERED' order by fired_at limit :limit)")
+            database
+                .dialect()
+                .deleteSome(
+                    "schedule_run", "fired_at < :before and outcome <> 'BUFFERED'", "fired_at"))
         .param("before", SqlValues.time(before))
         .param("limit", limit)
         .update();

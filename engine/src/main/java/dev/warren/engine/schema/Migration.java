@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -196,9 +197,10 @@ final class Migration implements DisposableBean {
   private void migrateAndLog(Flyway flyway) {
     DataSource source = flyway.getConfiguration().getDataSource();
     if (dialect == Dialect.MYSQL) {
-      int pending = MySqlMigrations.pending(source, maxValueBytes);
+      String prefix = Objects.requireNonNullElse(schema, DatabaseSettings.DEFAULT_SCHEMA);
+      int pending = MySqlMigrations.pending(source, prefix, maxValueBytes);
       if (pending > 0) {
-        migrateAndLog(pending, () -> MySqlMigrations.migrate(source));
+        migrateAndLog(pending, () -> MySqlMigrations.migrate(source, prefix));
       }
       return;
     }

@@ -1,6 +1,8 @@
 package dev.warren.engine.schema;
 
 import dev.warren.engine.db.DatabaseSettings;
+import dev.warren.engine.db.MySqlErrors;
+import dev.warren.engine.db.TableNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +40,9 @@ final class MySqlMigrations {
   /** A lock's name holds for the whole server, and has at most 64 characters. */
   private static final String LOCK = "select get_lock(concat('warren ', crc32(database())), 10)";
 
+  /** An engine that freezes for so long loses its session, and with it the lock. */
+  private static final int STANDSTILL_SECONDS = 8;
+
   private static final int NO_SUCH_TABLE = 1146;
   private static final int TABLE_EXISTS = 1050;
 
@@ -52,34 +57,37 @@ final class MySqlMigrations {
   private record Step(String name, String sql) {}
 
   private final Connection connection;
+  private final String prefix;
 
-  private MySqlMigrations(Connection connection) {
+  private MySqlMigrations(Connection connection, String prefix) {
     this.connection = connection;
+    this.prefix = prefix;
   }
 
   /**
    * Returns how many statements are left to run. Refuses a server that would not take a value of
    * the given size.
    *
-   * @param source translates the store's SQL, and is no pool
+   * @param source is no pool
+   * @param prefix of the tables' names
    */
-  static int pending(DataSource source, long valueBytes) {
+  static int pending(DataSource source, String prefix, long valueBytes) {
     try (Connection connection = source.getConnection()) {
-      MySqlMigrations migrations = new MySqlMigrations(connection);
+      MySqlMigrations migrations = new MySqlMigrations(connection, prefix);
       migrations.requireRoomFor(valueBytes);
       Map<String, Boolean> history = migrations.history();
       return (int) steps().stream().filter(step -> !history.getOrDefault(step.name, false)).count();
     } catch (SQLException e) {
-      throw new FlywayException(e);
+      throw new FlywayException(MySqlErrors.withStandardState(e));
     }
   }
 
   /** Runs the statements that are left, after any other engine. Its lock ends with its session. */
-  static void migrate(DataSource source) {
+  static void migrate(DataSource source, String prefix) {
     try (Connection connection = source.getConnection()) {
-      new MySqlMigrations(connection).migrate();
+      new MySqlMigrations(connection, prefix).migrate();
     } catch (SQLException e) {
-      throw new FlywayException(e);
+      throw new FlywayException(MySqlErrors.withStandardState(e));
     }
   }
 
@@ -95,15 +103,19 @@ final class MySqlMigrations {
   }
 
   private void migrate() throws SQLException {
-    connection.setAutoCommit(false); // so an engine that freezes loses the lock with its session
+    connection.setAutoCommit(false);
+    execute("set wait_timeout = " + STANDSTILL_SECONDS);
     while (number(LOCK) != 1) {
       // Another engine is migrating.
     }
-    execute(HISTORY);
+    String collation = text("select @@collation_connection");
+    execute(MySqlColumnTypes.in(HISTORY, collation));
     Map<String, Boolean> history = history();
     for (Step step : steps()) {
       if (!history.getOrDefault(step.name, false)) {
-        run(step, history.containsKey(step.name));
+        run(
+            new Step(step.name, MySqlColumnTypes.in(step.sql, collation)),
+            history.containsKey(step.name));
       }
     }
   }
@@ -132,7 +144,7 @@ final class MySqlMigrations {
   }
 
   private void note(String sql, Step step) throws SQLException {
-    try (var statement = connection.prepareStatement(sql)) {
+    try (var statement = connection.prepareStatement(TableNames.withPrefix(sql, prefix))) {
       statement.setString(1, step.name);
       statement.executeUpdate();
     }
@@ -141,15 +153,19 @@ final class MySqlMigrations {
 
   private void execute(String sql) throws SQLException {
     try (var statement = connection.createStatement()) {
-      statement.execute(sql);
+      statement.execute(TableNames.withPrefix(sql, prefix));
     }
   }
 
   private long number(String sql) throws SQLException {
+    return Long.parseLong(Objects.requireNonNullElse(text(sql), "0"));
+  }
+
+  private String text(String sql) throws SQLException {
     try (var statement = connection.createStatement();
         var row = statement.executeQuery(sql)) {
       row.next();
-      return row.getLong(1);
+      return row.getString(1);
     }
   }
 
@@ -157,7 +173,9 @@ final class MySqlMigrations {
   private Map<String, Boolean> history() throws SQLException {
     Map<String, Boolean> history = new HashMap<>();
     try (var statement = connection.createStatement();
-        var rows = statement.executeQuery("select name, is_done from migration_step")) {
+        var rows =
+            statement.executeQuery(
+                TableNames.withPrefix("select name, is_done from migration_step", prefix))) {
       while (rows.next()) {
         history.put(rows.getString(1), rows.getBoolean(2));
       }

@@ -68,7 +68,7 @@ public final class ArgumentSearch {
       Map<UUID, StoredTask> byId = new HashMap<>();
       some.forEach(task -> byId.put(task.id(), task));
       database
-          .sql("select task_id, args, kwargs from task_content where task_id = any(:ids)")
+          .sql("select task_id, args, kwargs from task_content where task_id {in :ids}")
           .param("ids", SqlValues.ids(some.stream().map(StoredTask::id).toList()))
           .query(row -> {
             StoredTask task = Objects.requireNonNull(byId.get(TaskRows.uuid(row, "task_id")));

@@ -36,8 +36,8 @@ public record BriefArguments(Database database) {
       """
       select t.id, t.task, t.group_id is not null and t.star as star,
         t.group_id is not null as part, false as observed, %1$s
-      from task_content c join task t on t.id = c.task_id where c.task_id = any(:ids)
-      union all select c.id, c.task, false, false, true, %1$s from observed_task c where c.id = any(:ids)
+      from task_content c join task t on t.id = c.task_id where c.task_id {in :ids}
+      union all select c.id, c.task, false, false, true, %1$s from observed_task c where c.id {in :ids}
       """
           .formatted(BEGINNING);
 

@@ -101,7 +101,7 @@ public final class KnownSecrets {
     Map<String, String> row = Map.of("task", task, "places", calls().of(task).json().toString());
     try {
       if (database
-              .sql("update task_secret set places = :places where task = :task")
+              .sql("update task_secret {index primary} set places = :places where task = :task")
               .params(row)
               .update()
           == 0) {

@@ -1,6 +1,7 @@
 package dev.warren.engine.search;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.search.TaskFilter.TextRange;
 import dev.warren.engine.task.Identity;
 import dev.warren.engine.task.StoredTask;
@@ -55,8 +56,8 @@ public record RelatedTasks(Database database) {
         .param("id", task)
         .query((row, index) ->
             new Links(
-                row.getObject("retry_of", UUID.class),
-                row.getObject("group_id", UUID.class),
+                SqlValues.id(row, "retry_of"),
+                SqlValues.id(row, "group_id"),
                 row.getString("schedule_id"),
                 row.getString("trace_parent")))
         .optional()

@@ -64,7 +64,7 @@ public final class TaskConditions {
    * hides that index. PostgreSQL sees through the cast.
    */
   public String in(TaskState state) {
-    return (isOfTrace ? "cast(state as text)" : "state") + " = '" + state + "'";
+    return (isOfTrace ? "{asText state}" : "state") + " = '" + state + "'";
   }
 
   /** Conditions that an index answers; begins with {@code and}, or empty. */
@@ -157,7 +157,7 @@ public final class TaskConditions {
       return "id = " + own(id);
     }
     return sql("id", value)
-        + " or exists (select 1 from (select cast(id as varchar) as alias, task_id from task_alias) a where task_id = id and "
+        + " or exists (select 1 from (select {asText id} as alias, task_id from task_alias) a where task_id = id and "
         + sql("alias", value)
         + ")";
   }
@@ -226,8 +226,8 @@ public final class TaskConditions {
       case STARTED -> "started_at";
       case FINISHED -> "finished_at";
       case DUE -> "due_at";
-      case RUN -> "extract(epoch from (finished_at - started_at))";
-      case WAIT -> "extract(epoch from (started_at - coalesce(due_at, submitted_at)))";
+      case RUN -> "{secondsBetween started_at, finished_at}";
+      case WAIT -> "{secondsBetween coalesce(due_at, submitted_at), started_at}";
       case ATTEMPTS -> "attempts";
       case RETRIES -> "retries";
       case HELD -> "case when " + TaskRows.HELD + " then 'true' else 'false' end";
@@ -266,7 +266,7 @@ public final class TaskConditions {
   }
 
   private String matches(String column, String pattern) {
-    String asText = column.equals("id") ? "cast(id as varchar)" : column;
+    String asText = column.equals("id") ? "{asText id}" : column;
     // H2's LIKE tries every way to spread a text over the wildcards.
     if (!hasFastLike && pattern.indexOf('*') != pattern.lastIndexOf('*')) {
       return asText + " regexp " + parameter(Wildcards.regex(pattern));

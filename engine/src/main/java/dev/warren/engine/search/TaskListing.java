@@ -1,7 +1,6 @@
 package dev.warren.engine.search;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.Dialect;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.search.TaskQuery.Place;
 import dev.warren.engine.task.StoredTask;
@@ -13,8 +12,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Lists and counts the tasks of a table, which has an index of state, timestamp and id. */
 public final class TaskListing {
@@ -24,8 +21,6 @@ public final class TaskListing {
 
   /** or after this time. */
   private static final Duration LONGEST = Duration.ofSeconds(2);
-
-  private static final Pattern PLANNED_ROWS = Pattern.compile("rows=([0-9]{1,9})");
 
   private final Database database;
   private final TaskWalk walk;
@@ -66,7 +61,7 @@ public final class TaskListing {
                 + walk.columns()
                 + " from "
                 + walk.table()
-                + " where state = any(:states)"
+                + " where {filter state {in :states}}"
                 + " and submitted_at <= :time and (submitted_at < :time or id < :before)"
                 + search.indexed()
                 + search.others()
@@ -103,16 +98,7 @@ public final class TaskListing {
 
   /** The number of rows that the database's statistics expect; 0 on H2, whose plans have none. */
   private int estimate(TaskState state) {
-    Matcher rows =
-        PLANNED_ROWS.matcher(
-            database
-                .sql("explain select 1 from %s where state = '%s'".formatted(walk.table(), state))
-                .query((row, index) ->
-                    database.dialect() == Dialect.MYSQL
-                        ? "rows=" + row.getLong("rows")
-                        : row.getString(1))
-                .list()
-                .toString());
-    return rows.find() ? Integer.parseInt(rows.group(1)) : 0;
+    String query = "select 1 from %s where state = '%s'".formatted(walk.table(), state);
+    return Math.clamp(database.estimateRows(query), 0, Integer.MAX_VALUE);
   }
 }

@@ -1,6 +1,7 @@
 package dev.warren.engine.search;
 
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.SqlStatement;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.search.TaskQuery.Place;
@@ -13,7 +14,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /**
  * Walks over all tasks of a table that match a filter, from new to old, in steps that read a
@@ -116,7 +116,7 @@ public record TaskWalk(
         + most;
   }
 
-  StatementSpec bound(String sql, TaskConditions search, Place before) {
+  SqlStatement bound(String sql, TaskConditions search, Place before) {
     return database
         .sql(sql)
         .params(search.parameters())

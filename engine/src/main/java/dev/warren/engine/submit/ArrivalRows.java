@@ -162,7 +162,7 @@ public record ArrivalRows(
   private void addRecipients(List<Arrival> arrivals, Map<UUID, UUID> aliases) {
     List<Arrival> awaited = arrivals.stream().filter(one -> one.replyTo() != null).toList();
     database.batch(
-        "insert into task_recipient (task_id, reply_to, correlation_id) values (?, ?, ?) on conflict do nothing",
+        "insert into task_recipient (task_id, reply_to, correlation_id) values (?, ?, ?) {ifAbsent task_id}",
         awaited,
         (to, one) -> {
           Arrival.ReplyTo client = Objects.requireNonNull(one.replyTo());
@@ -171,7 +171,7 @@ public record ArrivalRows(
               .text(client.correlationId());
         });
     database.batch(
-        "update task set reply_at = ? where id = ?",
+        "update task {index primary} set reply_at = ? where id = ?",
         awaited,
         (to, one) ->
             to.timestamp(one.row().task().submittedAt())
@@ -217,7 +217,7 @@ public record ArrivalRows(
   private int lockRefused(List<UUID> ids) {
     return database
         .sql(
-            "select id from task where id = any(:ids) and error_type = :type and worker is null order by id for update")
+            "select id from task {index primary} where id {in :ids} and error_type = :type and worker is null order by id for update")
         .param("ids", SqlValues.ids(ids))
         .param("type", IntakeFormat.REFUSED)
         .query(UUID.class)

@@ -82,7 +82,7 @@ record EarlierCalls(
             .map(Map.Entry::getValue);
     database
         .sql(
-            "select id, task, error_type, worker, flow, headers, durable_state, args, kwargs from task left join task_content on task_id = id where id = any(:ids)",
+            "select id, task, error_type, worker, flow, headers, durable_state, args, kwargs from task left join task_content on task_id = id where id {in :ids}",
             Stream.concat(calls.stream().flatMap(call -> call.ids().stream()), firstsOfKeys)
                 .distinct()
                 .toList())
@@ -100,7 +100,7 @@ record EarlierCalls(
         ? Map.of()
         : database
             .sql(
-                "select request_key, fingerprint, context, task_id from idempotency where request_key = any(:keys)")
+                "select request_key, fingerprint, context, task_id from idempotency where request_key {in :keys}")
             .param("keys", SqlValues.texts(names))
             .query(
                 TaskRows.mapBy(
@@ -191,7 +191,7 @@ record EarlierCalls(
   /** Deletes the keys that were read for calls which have no task yet, within a transaction. */
   void removeKeys(Database database, Collection<Arrival> calls) {
     database.batch(
-        "delete from idempotency where request_key = ? and task_id = ?",
+        "{deleteFrom idempotency, primary} where request_key = ? and task_id = ?",
         calls.stream().filter(call -> keyOf(call) != null).toList(),
         (to, call) ->
             to.text(Idempotency.nameOfCall(call.keyId()))

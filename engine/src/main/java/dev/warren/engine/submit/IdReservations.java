@@ -72,7 +72,10 @@ public record IdReservations(Database database, TaskInserts inserts) implements 
   /** Frees the ids that a token keeps. Ignores anything that is no token. */
   public void release(UUID token) {
     if (isToken(token)) {
-      database.standalone("delete from idempotency where task_id = ?").param(token).update();
+      database
+          .standalone("{deleteFrom idempotency, idempotency_task} where task_id = ?")
+          .param(token)
+          .update();
     }
   }
 
@@ -80,7 +83,7 @@ public record IdReservations(Database database, TaskInserts inserts) implements 
   @Override
   public boolean prune(Instant now) {
     database
-        .standalone("delete from idempotency where task_id between ? and ?")
+        .standalone("{deleteFrom idempotency, idempotency_task} where task_id between ? and ?")
         .params(token(0, 0), token(now.minus(KEPT).getEpochSecond(), 0))
         .update();
     return false;

@@ -1,11 +1,12 @@
 package dev.warren.engine.submit;
 
 import dev.warren.engine.db.Database;
-import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.queue.PausedQueues;
+import dev.warren.engine.task.WaitingRows;
 import dev.warren.time.Deadline;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.ToIntFunction;
@@ -18,9 +19,6 @@ import java.util.function.ToIntFunction;
 public final class QueueBounds {
   private static final Duration WITH_ROOM = Duration.ofSeconds(1);
   private static final Duration WHILE_FULL = Duration.ofMillis(100);
-
-  private static final String DUE =
-      "select count(*) from (select 1 from task where queue = :queue and publish_at <= :now limit :most) due";
 
   private record Room(long tasks, Deadline valid) {}
 
@@ -60,14 +58,8 @@ public final class QueueBounds {
 
   private Room count(String queue) {
     int bound = bounds.applyAsInt(queue);
-    long due =
-        database
-            .standalone(DUE)
-            .param("queue", queue)
-            .param("now", SqlValues.time(clock.instant()))
-            .param("most", bound)
-            .query(Long.class)
-            .single();
+    Instant now = clock.instant();
+    long due = new WaitingRows(database).count(queue, _ -> now, bound);
     return new Room(bound - due, Deadline.in(due < bound ? WITH_ROOM : WHILE_FULL));
   }
 }

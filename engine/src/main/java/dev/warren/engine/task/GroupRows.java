@@ -19,13 +19,13 @@ public record GroupRows(Database database) {
 
   private static final String KNOWN =
       "select id, task, queue, items, chunk_size, submitted_at from task_group"
-          + " where stage in ('SEALED', 'RELEASED')";
+          + " where {filter stage in ('SEALED', 'RELEASED')}";
 
   private static final String SUMS =
       """
       select group_id, state, count(*) as parts, sum(items) as items, sum(done) as done,
         sum(failed) as failed, max(finished_at) as finished_at
-      from task where group_id = any(:groups) group by group_id, state
+      from task where group_id {in :groups} group by group_id, state
       """;
 
   public Optional<TaskGroup> find(UUID id) {

@@ -25,7 +25,7 @@ public record Identity(Database database) {
       return new HashMap<>();
     }
     return database
-        .sql("select id, task_id from task_alias where id = any(:ids)")
+        .sql("select id, task_id from task_alias where id {in :ids}")
         .param("ids", SqlValues.ids(ids))
         .query(TaskRows.mapBy("id", UUID.class, (row, index) -> TaskRows.uuid(row, "task_id")));
   }
@@ -33,7 +33,7 @@ public record Identity(Database database) {
   /** The tasks that run those of these tasks again that were retried. */
   public Map<UUID, UUID> retries(Collection<UUID> ids) {
     return database
-        .sql("select id, retried_as from task where id = any(:ids) and retried_as is not null")
+        .sql("select id, retried_as from task where id {in :ids} and retried_as is not null")
         .param("ids", SqlValues.ids(ids))
         .query(TaskRows.mapBy("id", UUID.class, (row, index) -> TaskRows.uuid(row, "retried_as")));
   }

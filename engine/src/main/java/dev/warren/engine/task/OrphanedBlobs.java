@@ -39,7 +39,7 @@ public record OrphanedBlobs(Database database) {
 
   public void add(List<Orphan> orphans) {
     change(
-        "insert into task_label (name, label_value, task_id) values (?, ?, ?) on conflict do nothing",
+        "insert into task_label (name, label_value, task_id) values (?, ?, ?) {ifAbsent name}",
         orphans);
   }
 
@@ -58,7 +58,9 @@ public record OrphanedBlobs(Database database) {
   }
 
   public void remove(List<Orphan> orphans) {
-    change("delete from task_label where name = ? and label_value = ? and task_id = ?", orphans);
+    change(
+        "{deleteFrom task_label, primary} where name = ? and label_value = ? and task_id = ?",
+        orphans);
   }
 
   private void change(String sql, List<Orphan> orphans) {

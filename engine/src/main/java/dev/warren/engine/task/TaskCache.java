@@ -16,7 +16,7 @@ import java.util.UUID;
 public record TaskCache(Database database) {
 
   private static final String LOAD =
-      "select xmin, %s from task where id = any(:ids) and group_id is null and not cancel_requested"
+      "select xmin, %s from task where id {in :ids} and group_id is null and not cancel_requested"
           .formatted(TaskRows.COLUMNS);
 
   /** Stands for a task that is not kept. */

@@ -2,11 +2,14 @@ package dev.warren.engine.task;
 
 import dev.warren.engine.db.Database;
 import dev.warren.engine.db.OptimisticWrite;
+import dev.warren.engine.db.PagedIndex;
+import dev.warren.engine.db.SqlStatement;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.wire.TaskError;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /** Reads tasks. */
 public record TaskReads(Database database) {
@@ -31,7 +34,7 @@ public record TaskReads(Database database) {
   }
 
   public List<StoredTask> findAll(Collection<UUID> ids) {
-    String sql = "select " + TaskRows.COLUMNS + " from task where id = any(:ids)";
+    String sql = "select " + TaskRows.COLUMNS + " from task where id {in :ids}";
     List<StoredTask> found = new ArrayList<>(ids.size());
     for (List<UUID> some : SqlValues.slices(List.copyOf(ids), BATCH)) {
       found.addAll(database.sql(sql, some).query(TaskRows::task).list());
@@ -41,7 +44,7 @@ public record TaskReads(Database database) {
 
   /** Finds tasks without their results and traces. */
   public List<StoredTask> findBrief(Collection<UUID> ids) {
-    String sql = "select " + TaskRows.BRIEF + " from task where id = any(:ids)";
+    String sql = "select " + TaskRows.BRIEF + " from task where id {in :ids}";
     return ids.isEmpty() ? List.of() : database.sql(sql, ids).query(TaskRows::task).list();
   }
 
@@ -112,13 +115,32 @@ public record TaskReads(Database database) {
 
   /** How many tasks are not finished. Expensive when there are many. */
   public long countUnfinished() {
-    return database.readCached(
-        "unfinished",
-        () ->
-            database
-                .sql("select count(*) from task where state in " + TaskRows.UNFINISHED)
-                .query((row, index) -> row.getLong(1))
-                .single());
+    return database.readCached("unfinished", this::readUnfinished);
+  }
+
+  /** Counts a small store in one snapshot, so that a task which changes its state counts once. */
+  private long readUnfinished() {
+    long few =
+        database
+            .sql(
+                "select count(*) from (select 1 from task {onlyIndex task_listed} where state in %s limit %d) unfinished"
+                    .formatted(TaskRows.UNFINISHED, FEW_TASKS))
+            .query(Long.class)
+            .single();
+    if (few < FEW_TASKS) {
+      return few;
+    }
+    LongAdder all = new LongAdder();
+    for (TaskState state : TaskState.values()) {
+      if (!state.isFinished()) {
+        PagedIndex<OffsetDateTime> tasks = TaskRows.inState(state);
+        tasks.forEachPage(
+            database,
+            "select count(*) from " + tasks.rows(),
+            page -> all.add(page.query(Long.class).single()));
+      }
+    }
+    return all.sum();
   }
 
   /**
@@ -150,7 +172,7 @@ public record TaskReads(Database database) {
   }
 
   private List<Locked> locking(
-      Collection<UUID> ids, String how, UnaryOperator<StatementSpec> timeout) {
+      Collection<UUID> ids, String how, UnaryOperator<SqlStatement> timeout) {
     List<UUID> sorted = ids.stream().distinct().sorted().toList();
     OptimisticWrite write = database.optimisticWrite();
     if (write != null) {
@@ -158,7 +180,7 @@ public record TaskReads(Database database) {
     }
     database.rowCache().evict(sorted);
     String sql =
-        "select %s from task where id = any(:ids) order by id for update%s"
+        "select %s from task {index primary} where id {in :ids} order by id for update%s"
             .formatted(TaskRows.COLUMNS, how);
     return timeout.apply(database.sql(sql, sorted)).query(Locked::of).list();
   }
@@ -166,7 +188,7 @@ public record TaskReads(Database database) {
   /** The ids that belong to a task. */
   public List<UUID> existing(Collection<UUID> ids) {
     return database
-        .sql("select id from task where id = any(:ids)")
+        .sql("select id from task where id {in :ids}")
         .param("ids", SqlValues.ids(ids))
         .query(UUID.class)
         .list();
@@ -181,7 +203,7 @@ public record TaskReads(Database database) {
   public UUID storeId() {
     return database.write(() -> {
       database
-          .sql("insert into store_identity (one, id) values (1, :id) on conflict do nothing")
+          .sql("insert into store_identity (one, id) values (1, :id) {ifAbsent one}")
           .param("id", UUID.randomUUID())
           .update();
       return database.sql("select id from store_identity").query(UUID.class).single();
@@ -195,7 +217,7 @@ public record TaskReads(Database database) {
     }
     database.rowCache().evict(due);
     database.batchAtOnce(
-        "update task set publish_at = ?, accepted = true where id = ?",
+        "update task {index primary} set publish_at = ?, accepted = true where id = ?",
         due,
         (to, id) -> to.timestamp(until).id(id));
     return database
@@ -213,8 +235,10 @@ public record TaskReads(Database database) {
         TaskRows.task(row, index), TaskRows.text(row, "args"), TaskRows.text(row, "kwargs"), until);
   }
 
+  private static final int FEW_TASKS = 10_000;
+
   private static final String CLAIMED =
-      "select %s, args, kwargs from task join task_content on task_id = id where id = any(:ids)"
+      "select %s, args, kwargs from task join task_content on task_id = id where id {in :ids}"
           .formatted(TaskRows.COLUMNS);
 
   /**
@@ -226,7 +250,7 @@ public record TaskReads(Database database) {
         ? Set.of()
         : database
             .sql(
-                "select id from task where id = any(:ids) and stepless is not true and exists"
+                "select id from task where id {in :ids} and stepless is not true and exists"
                     + " (select 1 from task_step where task_id = task.id and kind <> 'UNDO')",
                 ids)
             .query(UUID.class)

@@ -2,6 +2,7 @@ package dev.warren.engine.task;
 
 import dev.warren.Progress;
 import dev.warren.engine.db.Database;
+import dev.warren.engine.db.PagedIndex;
 import dev.warren.engine.db.ParameterBinder;
 import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.flow.TurnRequests;
@@ -43,9 +44,7 @@ public final class TaskRows {
 
   /** As {@link #COLUMNS}, without the columns that may be long. */
   public static final String BRIEF =
-      WITHOUT_TEXTS
-          + OF_STEPS
-          + ", cast(null as varchar) as error_trace, cast(null as varchar) as result";
+      WITHOUT_TEXTS + OF_STEPS + ", {asText null} as error_trace, {asText null} as result";
 
   public static final String UNFINISHED = "('SCHEDULED', 'QUEUED', 'STARTED', 'RETRYING')";
 
@@ -111,7 +110,7 @@ public final class TaskRows {
   /** Writes the columns that a reply or a cancellation may change. */
   public static final String UPDATE =
       """
-      update task set state = ?, attempts = ?, retries = ?, due_at = ?, worker = ?, started_at = ?,
+      update task {index primary} set state = ?, attempts = ?, retries = ?, due_at = ?, worker = ?, started_at = ?,
         finished_at = ?, progress_current = ?, progress_total = ?, result = ?, error_type = ?,
         error_message = ?, error_trace = ?, done = ?, failed = ?, generation = ?,
         items_apart = ?, publish_at = ?,
@@ -182,15 +181,15 @@ public final class TaskRows {
     List<NewRow> one = List.of(call);
     UUID id = call.task().id();
     database.batch(
-        "update task set " + String.join(" = ?, ", OF_CALL) + " = ? where id = ?",
+        "update task {index primary} set " + String.join(" = ?, ", OF_CALL) + " = ? where id = ?",
         one,
         (to, row) -> bindCall(to, row).id(id));
     database
-        .sql("update task_content set args = ?, kwargs = ? where task_id = ?")
+        .sql("update task_content {index primary} set args = ?, kwargs = ? where task_id = ?")
         .params(call.args(), call.kwargs(), id)
         .update();
     database
-        .sql("delete from task_label where task_id = ? and name <> ?")
+        .sql("{deleteFrom task_label, task_label_task} where task_id = ? and name <> ?")
         .params(id, OrphanedBlobs.LABEL)
         .update();
     insertLabels(database, one);
@@ -199,7 +198,7 @@ public final class TaskRows {
   /** Writes the outcomes that finished parts have gained. */
   public static void updateItems(Database database, List<StoredTask> parts) {
     database.batch(
-        "update task set result = ?, result_bytes = ?, done = ?, failed = ?, generation = ? where id = ?",
+        "update task {index primary} set result = ?, result_bytes = ?, done = ?, failed = ?, generation = ? where id = ?",
         parts,
         (to, task) -> {
           GroupPart part = present(task.part());
@@ -306,7 +305,7 @@ public final class TaskRows {
   }
 
   public static UUID uuid(ResultSet row, String column) throws SQLException {
-    return present(row.getObject(column, UUID.class));
+    return present(SqlValues.id(row, column));
   }
 
   public static String text(ResultSet row, String column) throws SQLException {
@@ -314,7 +313,7 @@ public final class TaskRows {
   }
 
   public static @Nullable Instant timestamp(ResultSet row, String column) throws SQLException {
-    OffsetDateTime timestamp = row.getObject(column, OffsetDateTime.class);
+    OffsetDateTime timestamp = SqlValues.time(row, column);
     return timestamp == null ? null : timestamp.toInstant();
   }
 
@@ -329,7 +328,8 @@ public final class TaskRows {
     return rows -> {
       Map<K, V> all = new HashMap<>();
       for (int index = 0; rows.next(); index++) {
-        all.put(present(rows.getObject(column, type)), value.mapRow(rows, index));
+        Object key = type == UUID.class ? SqlValues.id(rows, column) : rows.getObject(column, type);
+        all.put(present(type.cast(key)), value.mapRow(rows, index));
       }
       return all;
     };
@@ -368,7 +368,7 @@ public final class TaskRows {
     return new TaskOrigin(
         row.getString("trace_parent"),
         schedule == null || tick == null ? null : new ScheduledTick(schedule, tick),
-        row.getObject("retry_of", UUID.class));
+        SqlValues.id(row, "retry_of"));
   }
 
   /** Neither names nor values have line breaks, and names have no equals sign. */
@@ -408,7 +408,7 @@ public final class TaskRows {
   }
 
   private static @Nullable GroupPart part(ResultSet row) throws SQLException {
-    UUID group = row.getObject("group_id", UUID.class);
+    UUID group = SqlValues.id(row, "group_id");
     return group == null
         ? null
         : new GroupPart(
@@ -424,7 +424,7 @@ public final class TaskRows {
 
   private static StepState steps(ResultSet row) throws SQLException {
     Integer dispatch = row.getObject("dispatch", Integer.class);
-    UUID parent = row.getObject("parent_id", UUID.class);
+    UUID parent = SqlValues.id(row, "parent_id");
     return dispatch == null && parent == null
         ? StepState.NONE
         : new StepState(
@@ -435,11 +435,17 @@ public final class TaskRows {
             DurableState.read(row.getString("durable_state")));
   }
 
+  /** Returns the tasks in a state, by the time of their submission. */
+  public static PagedIndex<OffsetDateTime> inState(TaskState state) {
+    return PagedIndex.ofTimes(
+        "task {onlyIndex task_listed}", "state = '" + state + "'", "state, submitted_at");
+  }
+
   /** Deletes the steps and signals of tasks. */
   public static void removeSteps(Database database, Collection<UUID> tasks) {
     for (String table : List.of("task_step", "task_signal")) {
       database
-          .sql("delete from " + table + " where task_id = any(:ids)")
+          .sql("{deleteFrom " + table + ", primary} where task_id {in :ids}")
           .param("ids", SqlValues.ids(tasks))
           .update();
     }

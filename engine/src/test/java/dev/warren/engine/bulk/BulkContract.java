@@ -13,9 +13,11 @@ import dev.warren.engine.bulk.BulkOperation.Action;
 import dev.warren.engine.bulk.BulkOperation.Order;
 import dev.warren.engine.bulk.BulkOperation.Progress;
 import dev.warren.engine.bulk.BulkOperation.State;
+import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.durable.Repairs;
 import dev.warren.engine.group.GroupItems;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.schema.StoreSql;
 import dev.warren.engine.search.ArgumentSearch;
 import dev.warren.engine.search.BriefArguments;
 import dev.warren.engine.search.TaskFilter;
@@ -60,7 +62,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What bulk operations do, whatever the database is. */
 public abstract class BulkContract {
@@ -75,7 +76,7 @@ public abstract class BulkContract {
   private final LocalTransport broker =
       new LocalTransport(WarrenSettings.defaults(), new WireFormat(1 << 20));
 
-  private JdbcTemplate jdbc;
+  private StoreSql jdbc;
   private TaskStore tasks;
   private BulkOperations operations;
   private BulkLoop loop;
@@ -86,7 +87,7 @@ public abstract class BulkContract {
   @BeforeEach
   void open() {
     DataSource source = emptyDatabase();
-    jdbc = new JdbcTemplate(source);
+    jdbc = new StoreSql(source);
     tasks = StoreFixture.on(source);
     operations =
         new BulkOperations(
@@ -383,7 +384,7 @@ public abstract class BulkContract {
 
     finish(start(Action.ERASE, "arg:alice"));
 
-    assertThat(jdbc.queryForList("select error_message || result from task", String.class))
+    assertThat(jdbc.list("select error_message || result from task", String.class))
         .isNotEmpty()
         .allSatisfy(text -> assertThat(text).contains("for […]").doesNotContain("alice"));
   }
@@ -406,7 +407,7 @@ public abstract class BulkContract {
         "{'1':{'error':'Refused','message':'%s','trace':'at %<s'},'2':{'value':{'message':'alice'}}}"
             .replace('\'', '"');
     String insert =
-        "insert into task_step (task_id, name, step_number, kind, bytes, started_at, error_type, step_value) values (?, ?, 0, 'STEP', 0, now(), ?, ?)";
+        "insert into task_step (task_id, name, step_number, kind, bytes, started_at, error_type, step_value) values (?, ?, 0, 'STEP', 0, {now}, ?, ?)";
     String value = new FailedStep(2, null, thrown.formatted("alice")).text();
     jdbc.update(
         insert,
@@ -419,12 +420,11 @@ public abstract class BulkContract {
 
     finish(start(Action.ERASE, "arg:alice"));
 
-    assertThat(jdbc.queryForList("select step_value from task_step order by name", String.class))
+    assertThat(jdbc.list("select step_value from task_step order by name", String.class))
         .containsExactly(
             new FailedStep(1, null, thrown.formatted("[…]")).text(), value, items.formatted("[…]"));
     TaskStory story =
-        DurableState.read(jdbc.queryForObject("select durable_state from task", String.class))
-            .story();
+        DurableState.read(jdbc.single("select durable_state from task", String.class)).story();
     assertThat(story.of("alice").error().message()).isEqualTo("for […]");
     assertThat(story.failure().message()).isEqualTo("for […]");
   }
@@ -435,7 +435,7 @@ public abstract class BulkContract {
     String encoded = new FailedStep(2, "marker", "{\"data\":\"c2VhbGVk\"}").text();
     for (String name : List.of("alice", "malice")) {
       jdbc.update(
-          "insert into task_step (task_id, name, step_number, kind, bytes, started_at, error_type, error_message, step_value) values (?, ?, 0, 'STEP', 0, now(), 'Refused', ?, ?)",
+          "insert into task_step (task_id, name, step_number, kind, bytes, started_at, error_type, error_message, step_value) values (?, ?, 0, 'STEP', 0, {now}, 'Refused', ?, ?)",
           other,
           name,
           "for " + name,
@@ -444,7 +444,7 @@ public abstract class BulkContract {
 
     finish(start(Action.ERASE, "arg:alice"));
 
-    assertThat(jdbc.queryForList("select step_value from task_step order by name", String.class))
+    assertThat(jdbc.list("select step_value from task_step order by name", String.class))
         .containsExactly(new FailedStep(2, "marker", null).text(), encoded);
   }
 
@@ -504,14 +504,14 @@ public abstract class BulkContract {
     for (String status : List.of("OPEN", "IGNORED")) {
       jdbc.update(
           "insert into error_group (fingerprint, error_type, error_message, frames, status, first_seen, last_seen)"
-              + " values (?, 'E', 'ada is unknown', '', ?, current_timestamp, current_timestamp)",
+              + " values (?, 'E', 'ada is unknown', '', ?, {now}, {now})",
           status,
           status);
     }
 
     finish(start(Action.ERASE, "task:order"));
 
-    assertThat(jdbc.queryForList("select status from error_group", String.class))
+    assertThat(jdbc.list("select status from error_group", String.class))
         .containsExactly("IGNORED");
   }
 
@@ -719,10 +719,16 @@ public abstract class BulkContract {
     tasks.add(rows);
     List<UUID> ids = rows.stream().map(row -> row.task().id()).toList();
     if (state != TaskState.QUEUED) {
-      jdbc.batchUpdate(
-          "update task set state = ?, publish_at = null, finished_at = case when ? then"
-              + " submitted_at end where id = ?",
-          ids.stream().map(id -> new Object[] {state.name(), state.isFinished(), id}).toList());
+      for (List<UUID> some : SqlValues.slices(ids, 500)) {
+        tasks
+            .database
+            .sql(
+                "update task {index primary} set state = :state, publish_at = null, finished_at = case when :isFinished then submitted_at end where id {in :ids}",
+                some)
+            .param("state", state.name())
+            .param("isFinished", state.isFinished())
+            .update();
+      }
     }
     return ids;
   }

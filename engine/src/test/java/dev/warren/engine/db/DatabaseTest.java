@@ -7,14 +7,13 @@ import dev.warren.engine.schema.StoreFixture;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 class DatabaseTest {
   @Test
   void aStandaloneStatementThatFailsSaysThatTheStoreIsUnavailable() {
     try (HikariDataSource pool = StoreFixture.pool("jdbc:h2:mem:" + UUID.randomUUID(), "sa", "")) {
       Database database = new Database(pool);
-      for (StatementSpec statement :
+      for (SqlStatement statement :
           List.of(
               database.standalone("delete from missing"),
               database.standalone("delete from missing where n = ?").param(1),

@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /** Nothing here connects to a server. */
 class DialectTest {
-  private final MySqlTranslator mySql = new MySqlTranslator("w", "bin");
-
   @ParameterizedTest
   @CsvSource({
     "jdbc:aws-wrapper:postgresql://db/x, POSTGRESQL",
@@ -44,27 +44,35 @@ class DialectTest {
   void columnsAndLiteralsAreNoTables() {
     String sql = "select task, t.task, 'from task' from task t join turn on turn.task_id = t.id";
 
-    assertThat(TableNames.inSchema(sql, "w"))
+    assertThat(TableNames.inSchema(sql, () -> "w"))
         .isEqualTo(
             "select task, t.task, 'from task' from \"w\".task t join \"w\".turn on turn.task_id = t.id");
-    assertThat(mySql.translate(sql))
+    assertThat(TableNames.withPrefix(sql, "w"))
         .isEqualTo(
             "select task, t.task, 'from task' from `w_task` t join `w_turn` on `w_turn`.task_id = t.id");
   }
 
   @Test
-  void onMysqlAStatementThatLocksCannotScan() {
-    assertThat(mySql.translate("select state from task where id = any(?) order by id for update"))
-        .contains("force index (primary) where id in (?)");
-    assertThat(mySql.translate("delete from task_key where task_id = any(?)"))
-        .contains("force index (task_key_task)");
+  void onlyTheCallsInBracesDifferBetweenDatabases() {
+    String sql =
+        "select '{now}', {secondsBetween coalesce(a, b), {typed :c, bigint}} from task {index primary} where id {in :ids}";
+
+    assertThat(render(Dialect.MYSQL, sql))
+        .isEqualTo(
+            "select '{now}', (0.000001 * (:c - coalesce(a, b))) from task force index (primary) where id in (:ids)");
+    assertThat(render(Dialect.POSTGRESQL, sql))
+        .isEqualTo(
+            "select '{now}', extract(epoch from (cast(:c as bigint) - coalesce(a, b))) from task  where id = any(:ids)");
   }
 
-  @Test
-  void anUpdateThatMysqlWouldReadDifferentlyIsRefused() {
-    assertThatThrownBy(
-            () -> mySql.translate("update task set publish_at = null, heard_at = publish_at"))
-        .hasMessageContaining("move the assignment of heard_at");
+  @ParameterizedTest
+  @ValueSource(strings = {"select {today}", "select {now 1}", "select {now"})
+  void aCallThatNoMethodTakesIsRefusedOnEachDatabase(String sql) {
+    assertThatThrownBy(() -> render(Dialect.H2, sql)).isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private static String render(Dialect dialect, String sql) {
+    return new SqlRenderer(dialect, UnaryOperator.identity()).render(sql);
   }
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import dev.warren.engine.accept.Resubmission;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.db.Database;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.schema.StoreSql;
 import dev.warren.engine.task.AfterCommit;
 import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.NewRow;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
-import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A store whose admission, relay, workers and clock a test plays by hand. */
@@ -212,6 +212,6 @@ public abstract class FlowFixture {
   }
 
   long rows(String table) {
-    return new JdbcTemplate(source).queryForObject("select count(*) from " + table, Long.class);
+    return new StoreSql(source).single("select count(*) from " + table, Long.class);
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.warren.engine.accept.TaskInserts.Earlier;
 import dev.warren.engine.retention.BlobOwners;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.schema.StoreSql;
 import dev.warren.engine.search.RelatedTasks;
 import dev.warren.engine.submit.Arrival;
 import dev.warren.engine.submit.ArrivalRows;
@@ -33,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What unique tasks and debounce keep to, whatever the database is. */
 public abstract class UniquenessContract extends FlowFixture {
@@ -84,8 +84,8 @@ public abstract class UniquenessContract extends FlowFixture {
     UUID second = submit(call("t", "[1]", options.formatted("b")));
     Supplier<UUID> holder =
         () ->
-            new JdbcTemplate(source)
-                .queryForObject(
+            new StoreSql(source)
+                .single(
                     "select task_id from task_key where hash = ?",
                     UUID.class,
                     UniqueKeys.ofArguments("t", call.content().identity("t")));
@@ -140,7 +140,7 @@ public abstract class UniquenessContract extends FlowFixture {
         new ArrivalRows(store.database, store.inserts, store.results, store.retention);
     UUID key = Hash.uuid("k");
     intake.add(List.of(keyed(key, key, "[1]")), clock.instant());
-    new JdbcTemplate(source).update("update idempotency set fingerprint = ''");
+    new StoreSql(source).update("update idempotency set fingerprint = ''");
     UUID same = new UUID(key.getMostSignificantBits(), Long.MIN_VALUE + 1);
     UUID other = new UUID(key.getMostSignificantBits(), Long.MIN_VALUE + 2);
 
@@ -360,7 +360,7 @@ public abstract class UniquenessContract extends FlowFixture {
     }
 
     assertThat(task(first.task().id()).options()).isEqualTo(newest.task().options());
-    assertThat(new JdbcTemplate(source).queryForList("select name from task_label", String.class))
+    assertThat(new StoreSql(source).list("select name from task_label", String.class))
         .containsExactly("b");
   }
 
@@ -414,7 +414,7 @@ public abstract class UniquenessContract extends FlowFixture {
     UUID waiting = submit(series + "'a'");
     UUID hashOfFormat3 =
         Hash.uuid(UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64"), "debounce\nt\nd");
-    new JdbcTemplate(source).update("update task_key set hash = ?", hashOfFormat3);
+    new StoreSql(source).update("update task_key set hash = ?", hashOfFormat3);
 
     StoreFixture.rehashKeys(source);
 
@@ -439,7 +439,7 @@ public abstract class UniquenessContract extends FlowFixture {
     UUID hashOfFormat4 =
         Hash.uuid(
             UUID.fromString("e3a9415d-6c08-47b2-b1f7-90d52c7a8e64"), "key\nwarren.workflow\nk");
-    JdbcTemplate jdbc = new JdbcTemplate(source);
+    StoreSql jdbc = new StoreSql(source);
     jdbc.update("update task_key set task_id = hash"); // as a duplicate's lock leaves it
     jdbc.update("insert into task_key (hash, task_id) values (?, ?)", hashOfFormat4, mail);
 

@@ -10,6 +10,7 @@ import dev.warren.engine.history.SeriesQuery.Metric;
 import dev.warren.engine.history.SeriesQuery.Point;
 import dev.warren.engine.history.TaskCounts.Count;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.schema.StoreSql;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
@@ -36,7 +37,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /** How tasks are counted, and what becomes of the counts, on each kind of database. */
 public abstract class SeriesContract {
@@ -275,14 +275,13 @@ public abstract class SeriesContract {
   }
 
   private long detailedRows() {
-    return new JdbcTemplate(source)
-        .queryForList("select bucket from task_series where step = 5 and not summed")
+    return new StoreSql(source)
+        .list("select bucket from task_series where step = 5 and not summed", Long.class)
         .size();
   }
 
   private int rows() {
-    Integer rows =
-        new JdbcTemplate(source).queryForObject("select count(*) from task_series", Integer.class);
+    Integer rows = new StoreSql(source).single("select count(*) from task_series", Integer.class);
     return rows == null ? -1 : rows;
   }
 }

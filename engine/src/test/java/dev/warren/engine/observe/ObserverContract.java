@@ -6,6 +6,7 @@ import dev.warren.engine.db.Database;
 import dev.warren.engine.history.TaskCounts;
 import dev.warren.engine.history.TaskCounts.Count;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.schema.StoreSql;
 import dev.warren.engine.search.TaskFilter;
 import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.ColumnMapRowMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What becomes of the events of tasks, with a real database. */
@@ -325,7 +326,7 @@ public abstract class ObserverContract {
     assertThat(events).hasSizeGreaterThan(10_000);
     addInBatches(events);
     List<Map<String, Object>> inOrder = rows();
-    new JdbcTemplate(source).execute("delete from observed_task");
+    new StoreSql(source).update("delete from observed_task");
 
     List<String> shuffled = new ArrayList<>(events);
     shuffled.addAll(events);
@@ -367,7 +368,10 @@ public abstract class ObserverContract {
   }
 
   private List<Map<String, @Nullable Object>> rows() {
-    return new JdbcTemplate(source).queryForList("select * from observed_task order by id");
+    return new Database(source)
+        .sql("select * from observed_task order by id")
+        .query(new ColumnMapRowMapper())
+        .list();
   }
 
   @Test

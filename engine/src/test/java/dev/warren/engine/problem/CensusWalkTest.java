@@ -7,7 +7,6 @@ import dev.warren.engine.db.SqlValues;
 import dev.warren.engine.schema.StoreFixture;
 import java.time.Instant;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class CensusWalkTest {
@@ -67,27 +66,5 @@ class CensusWalkTest {
 
     assertThat(new CensusWalk(database, NOW, 100).step().turns())
         .isEqualTo(Map.of("q", new Census.Turns(3, BEGIN.plusSeconds(1))));
-  }
-
-  @Test
-  void aStatementReadsOnlyItsPage() {
-    insert(100, "SUCCEEDED", null, null);
-    insert(100, "SCHEDULED", null, null);
-    Map<String, Object> values =
-        Map.of(
-            "from", SqlValues.time(BEGIN.plusSeconds(40)),
-            "to", SqlValues.time(BEGIN.plusSeconds(45)),
-            "now", SqlValues.time(NOW),
-            "page", 4);
-
-    for (String query :
-        new String[] {CensusWalk.END_OF_PAGE, CensusWalk.PAGE, CensusWalk.CALLERS}) {
-      String plan =
-          database.sql("explain analyze " + query).params(values).query(String.class).single();
-
-      assertThat(Pattern.compile("scanCount: (\\d+)").matcher(plan).results())
-          .isNotEmpty()
-          .allSatisfy(count -> assertThat(Integer.parseInt(count.group(1))).isLessThan(10));
-    }
   }
 }

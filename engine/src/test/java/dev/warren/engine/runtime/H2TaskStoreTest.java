@@ -10,10 +10,8 @@ import dev.warren.engine.search.TaskFilter.Condition;
 import dev.warren.engine.search.TaskFilter.Field;
 import dev.warren.engine.task.TaskState;
 import java.util.List;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 class H2TaskStoreTest extends TaskStoreContract {
 
@@ -22,11 +20,6 @@ class H2TaskStoreTest extends TaskStoreContract {
   @Override
   protected DataSource emptyDatabase() {
     return source;
-  }
-
-  @Override
-  protected void undoRelease(UUID group) {
-    undoingRelease(group).forEach(new JdbcTemplate(source)::execute);
   }
 
   @Test

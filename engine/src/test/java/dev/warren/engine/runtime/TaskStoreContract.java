@@ -24,6 +24,7 @@ import dev.warren.engine.result.ResultUpdates.Applied;
 import dev.warren.engine.retention.Retention;
 import dev.warren.engine.retention.Retention.Removed;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.schema.StoreSql;
 import dev.warren.engine.search.BriefArguments;
 import dev.warren.engine.search.KnownValues;
 import dev.warren.engine.search.RelatedTasks;
@@ -57,6 +58,7 @@ import dev.warren.engine.task.TaskOrigin;
 import dev.warren.engine.task.TaskState;
 import dev.warren.engine.task.TaskUpdate;
 import dev.warren.engine.task.Updates;
+import dev.warren.engine.task.WaitingRows;
 import dev.warren.wire.TaskError;
 import dev.warren.wire.TaskStatus;
 import java.sql.Connection;
@@ -85,7 +87,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /** What a store keeps to, whatever its database is. Two producers share it. */
 public abstract class TaskStoreContract {
@@ -244,6 +245,40 @@ public abstract class TaskStoreContract {
         new TaskOptions(null, eta, null, null, null, 0),
         NOW.minusSeconds(9),
         null);
+  }
+
+  @Test
+  void aTaskIsFoundBehindSeveralPagesOfAnotherQueue() {
+    for (int batch = 0; batch < 9; batch++) {
+      Instant due = NOW.minusSeconds(100 - batch);
+      store.add(IntStream.range(0, 500).mapToObj(_ -> row(task(), due)).toList());
+    }
+    StoredTask wanted = StoredTask.submitted(id(), "t", "p", TaskOptions.NONE, NOW, null);
+    store.add(List.of(row(wanted, NOW)));
+
+    assertThat(claimed(store.claimDue(NOW, LEASE_END, 10, Set.of("q"))))
+        .containsExactly(wanted.id());
+  }
+
+  @Test
+  void theTasksOfAQueueAreCountedAcrossItsPriorities() {
+    for (Integer priority : Arrays.asList(null, 0, 3, 3, 255)) {
+      TaskOptions options = new TaskOptions(priority, null, null, null, null, 0);
+      for (String queue : List.of("q", "p")) {
+        store.add(List.of(row(StoredTask.submitted(id(), "t", queue, options, NOW, null), NOW)));
+      }
+    }
+    store.add(
+        List.of(
+            row(
+                StoredTask.submitted(id(), "warren.signal", "q", TaskOptions.NONE, NOW, null),
+                NOW)));
+    add(LEASE_END);
+    WaitingRows rows = new WaitingRows(store.database);
+
+    assertThat(rows.count("q", _ -> NOW, 100)).isEqualTo(6);
+    assertThat(rows.count("q", _ -> NOW, 2)).isEqualTo(2);
+    assertThat(rows.count("q", priority -> priority >= 3 ? NOW : null, 100)).isEqualTo(3);
   }
 
   @Test
@@ -1625,7 +1660,7 @@ public abstract class TaskStoreContract {
     assertThat(store.listGroups(null, 100))
         .extracting(TaskGroup::id)
         .containsExactlyInAnyOrderElementsOf(unfinished);
-    assertThat(new JdbcTemplate(database).queryForList("select id from task_group")).hasSize(3);
+    assertThat(new StoreSql(database).list("select id from task_group", UUID.class)).hasSize(3);
   }
 
   @Test
@@ -1638,7 +1673,7 @@ public abstract class TaskStoreContract {
 
     try (Connection holder = locking(locked);
         Statement statement = holder.createStatement()) {
-      statement.execute("select fingerprint from error_group for update");
+      statement.execute("select fingerprint from " + table("error_group") + " for update");
       Applied applied = store.apply(replies, NOW.plusSeconds(9));
 
       assertThat(applied.tasks()).extracting(StoredTask::id).containsExactly(free.id());
@@ -1665,11 +1700,16 @@ public abstract class TaskStoreContract {
         .containsExactly(locked.id());
   }
 
+  private String table(String name) {
+    return store.database.dialect() == Dialect.MYSQL ? "warren_" + name : name;
+  }
+
   private Connection locking(StoredTask task) throws SQLException {
     Connection holder = database.getConnection();
     holder.setAutoCommit(false);
     try (Statement statement = holder.createStatement()) {
-      statement.execute("select id from task where id = '" + task.id() + "' for update");
+      statement.execute(
+          "select id from %s where id = '%s' for update".formatted(table("task"), task.id()));
     }
     return holder;
   }
@@ -1720,13 +1760,10 @@ public abstract class TaskStoreContract {
   // --- fixture ---------------------------------------------------------------------------------
 
   /** As if whoever sealed a group had died right after. */
-  protected abstract void undoRelease(UUID group);
-
-  /** What {@link #undoRelease} has to execute, for one group. */
-  protected static List<String> undoingRelease(UUID group) {
-    return List.of(
-        "update task_group set stage = 'SEALED' where id = '" + group + "'",
-        "update task set publish_at = null where group_id = '" + group + "'");
+  private void undoRelease(UUID group) {
+    StoreSql sql = new StoreSql(database);
+    sql.update("update task_group set stage = 'SEALED' where id = ?", group);
+    sql.update("update task set publish_at = null where group_id = ?", group);
   }
 
   private UUID id() {

@@ -13,11 +13,8 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.api.migration.Context;
 import org.springframework.boot.jdbc.DatabaseDriver;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.init.DatabasePopulatorUtils;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Makes stores for tests of other packages. */
@@ -80,62 +77,7 @@ public final class StoreFixture {
 
   /** Makes the tables. */
   public static <T extends DataSource> T migrated(T source) {
-    DatabasePopulatorUtils.execute(
-        new ResourceDatabasePopulator(
-            new ClassPathResource("dev/warren/engine/migration/V1__tasks.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V2__indexes.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V3__soft_time_limit.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V4__finished_bytes.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V5__finished_bytes_index.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V6__schedules.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V6_1__schedule_indexes.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V7__queue_pause.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V8__trace_parent.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V10__bulk_operation.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V11__error_groups.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V11_1__error_indexes.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V12__task_series.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V13__audit.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V14__labels.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V14_1__related_indexes.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V15__observed_tasks.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V16__task_log.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V17__console_session.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V18__producer_instance.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V19__observed_roots.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V20__series_sums.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V23__group_age.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V25__backfills_and_message_ids.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V26__intake.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V26_1__reply_index.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V27__follow_ups.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V28__flow_control.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V29__steps.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V30__task_secrets.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V31__lives_and_claims.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V33__held_tasks.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration-" + vendor(source) + "/V33_1__repair_index.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V34__values_and_streams.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V35__limits_of_keys.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V36__application_of_schedules.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V37__items_apart.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration/V40__context_of_idempotency_keys.sql"),
-            new ClassPathResource(
-                "dev/warren/engine/migration/V41__waits_tries_and_undo_steps.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V43__values_from_java.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V47__instance_leases.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V49__adaptive_limits.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V50__sliding_windows.sql"),
-            new ClassPathResource("dev/warren/engine/migration/V44__item_errors.sql")),
-        source);
+    upgrade(source);
     return source;
   }
 

@@ -11,13 +11,11 @@ import dev.warren.engine.observe.ObserverContract;
 import dev.warren.engine.runtime.TaskStoreContract;
 import dev.warren.engine.schedule.SchedulesContract;
 import dev.warren.it.kit.TestMysql;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The store's contracts, on MySQL and MariaDB. In CI, these servers take turns. */
 @ParameterizedClass
@@ -34,11 +32,6 @@ class MysqlContractsTest {
     @Override
     protected DataSource emptyDatabase() {
       return emptied;
-    }
-
-    @Override
-    protected void undoRelease(UUID group) {
-      undoingRelease(group).forEach(new JdbcTemplate(emptied)::execute);
     }
   }
 

@@ -14,7 +14,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * Stores on MySQL or MariaDB. Tables are slow to create there, so tests take turns on one store.
  */
 final class MysqlDatabase {
-  private static final Map<TestMysql.Kind, DataSource> SHARED = new EnumMap<>(TestMysql.Kind.class);
+  private static final Map<TestMysql.Kind, HikariDataSource> SHARED =
+      new EnumMap<>(TestMysql.Kind.class);
 
   private MysqlDatabase() {}
 
@@ -27,6 +28,12 @@ final class MysqlDatabase {
         .filter(table -> !table.matches("warren_(admission_lock|engine_lease|migration_step)"))
         .forEach(table -> jdbc.update("delete from " + table));
     return source;
+  }
+
+  /** Lets the next tests begin with a new store and new connections. */
+  static synchronized void closeShared() {
+    SHARED.values().forEach(HikariDataSource::close);
+    SHARED.clear();
   }
 
   /** Opens and migrates a store as an embedded engine does. */

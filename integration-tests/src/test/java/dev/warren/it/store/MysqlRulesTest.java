@@ -70,7 +70,7 @@ class MysqlRulesTest {
     for (String name : names) {
       assertThat(
               database
-                  .sql("select name from known_queue where name = any(:names)")
+                  .sql("select name from known_queue where name {in :names}")
                   .param("names", SqlValues.texts(List.of(name)))
                   .query(String.class)
                   .list())
@@ -84,8 +84,7 @@ class MysqlRulesTest {
     queues.heard(List.of("q"), far);
 
     assertThat(time("select heard_at from known_queue")).isEqualTo(far);
-    assertThat(Duration.between(time("select current_timestamp"), Instant.now()).toHours())
-        .isZero();
+    assertThat(Duration.between(time("select {now}"), Instant.now()).toHours()).isZero();
   }
 
   private Instant time(String query) {

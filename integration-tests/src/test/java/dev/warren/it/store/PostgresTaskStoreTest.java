@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.warren.engine.runtime.TaskStoreContract;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.engine.task.TaskState;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -20,11 +19,6 @@ class PostgresTaskStoreTest extends TaskStoreContract {
   @Override
   protected DataSource emptyDatabase() {
     return source;
-  }
-
-  @Override
-  protected void undoRelease(UUID group) {
-    undoingRelease(group).forEach(new JdbcTemplate(source)::execute);
   }
 
   @Test

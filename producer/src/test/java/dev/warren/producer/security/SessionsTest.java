@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.ColumnMapRowMapper;
 import org.springframework.security.core.AuthenticationException;
 
 class SessionsTest {
@@ -93,7 +94,12 @@ class SessionsTest {
   void theDatabaseHasNothingThatOpensTheConsole() {
     String session = producer(NOON, "ops", "read").openWithKey(KEY, ADDRESS).value();
 
-    assertThat(database.standalone("select * from console_session").query().listOfRows().toString())
+    assertThat(
+            database
+                .standalone("select * from console_session")
+                .query(new ColumnMapRowMapper())
+                .list()
+                .toString())
         .contains("ops")
         .doesNotContain(session, KEY);
   }

@@ -1,6 +1,5 @@
 package dev.warren.engine.db;
 
-import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,13 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement of MySQL, split at its parameters. It gets its final text from the values, because a
- * list needs one parameter for each element, and many rows are faster in one statement. Immutable.
+ * A statement about one row, made into few of MySQL about many. It takes {@code insert … values
+ * (…)}, and {@code update … where id = ?}, which may have further conditions. Immutable.
  */
-final class MySqlTemplate {
-  /** Ends an update by id whose batch has different rows, and needs no counts. */
-  static final String AT_ONCE = " /* at once */";
-
+final class MultiRowStatement {
   private static final Pattern PARAMETER = Pattern.compile("'[^']*'|\\?");
   private static final Pattern INSERT =
       Pattern.compile("(?s)(insert .*\\svalues\\s*)(\\(.*\\))(\\s+on duplicate key .*)?");
@@ -30,7 +26,6 @@ final class MySqlTemplate {
   private static final int MAX_UPDATED_ROWS = 50;
 
   private static final int CHARACTERS_OF_A_VALUE = 40;
-  private static final long MAX_EPOCH_SECOND = Long.MAX_VALUE / 1_000_000 - 1;
 
   /** A text with the values that the driver has to bind. Those need its escaping. */
   static final class Bound {
@@ -45,7 +40,8 @@ final class MySqlTemplate {
     private Bound value(@Nullable Object value) {
       switch (value) {
         case null -> sql.append("null");
-        case Boolean _, Integer _, Long _, OffsetDateTime _ -> sql.append(stored(value));
+        case Boolean _, Integer _, Long _ -> sql.append(value);
+        case OffsetDateTime time -> sql.append(DatabaseTime.epochMicros(time));
         case UUID id -> sql.append('\'').append(id).append('\'');
         case List<?> list -> {
           for (int i = 0; i < list.size(); i++) {
@@ -70,12 +66,10 @@ final class MySqlTemplate {
 
   private record Insert(String head, List<String> row, String tail) {}
 
-  private final String sql;
   private final List<String> pieces;
   private final @Nullable Insert insert;
 
-  MySqlTemplate(String sql) {
-    this.sql = sql;
+  MultiRowStatement(String sql) {
     this.pieces = split(sql);
     Matcher parts = INSERT.matcher(sql);
     this.insert =
@@ -98,39 +92,17 @@ final class MySqlTemplate {
     return List.copyOf(pieces);
   }
 
-  /** Returns the text with one parameter for each value. */
-  String sql() {
-    return sql;
+  boolean isInsert() {
+    return insert != null;
   }
 
-  /** Returns a value in the type of its column. */
-  static @Nullable Object stored(@Nullable Object value) {
-    if (value instanceof OffsetDateTime time) {
-      long seconds = Math.clamp(time.toEpochSecond(), -MAX_EPOCH_SECOND, MAX_EPOCH_SECOND);
-      return seconds * 1_000_000 + time.getNano() / 1000;
-    }
-    return value instanceof UUID ? value.toString() : value;
-  }
-
-  static Instant instant(long micros) {
-    return Instant.ofEpochSecond(micros / 1_000_000, micros % 1_000_000 * 1000);
-  }
-
-  Bound bind(List<?> row) {
-    return new Bound().fill(pieces, row);
-  }
-
-  boolean canMerge() {
-    return insert != null || sql.endsWith(AT_ONCE);
-  }
-
-  /** Returns few statements that do the work of one for each row. Requires {@link #canMerge}. */
+  /** Returns few statements that do the work of one for each row. Updated rows must differ. */
   List<Bound> merge(List<List<?>> rows) {
     List<Bound> merged = new ArrayList<>();
     for (int from = 0; from < rows.size(); ) {
       int to = insert == null ? Math.min(rows.size(), from + MAX_UPDATED_ROWS) : rows.size();
       List<List<?>> some =
-          SqlValues.fitting(rows.subList(from, to), MySqlTemplate::characters, MAX_CHARACTERS);
+          SqlValues.fitting(rows.subList(from, to), MultiRowStatement::characters, MAX_CHARACTERS);
       merged.add(insert == null ? updateAll(some) : insertAll(insert, some));
       from += some.size();
     }
