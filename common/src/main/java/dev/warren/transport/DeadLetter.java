@@ -2,6 +2,7 @@ package dev.warren.transport;
 
 import dev.warren.logging.HostName;
 import dev.warren.wire.ChunkMessage;
+import dev.warren.wire.ContextHeaders;
 import dev.warren.wire.RetryBudget;
 import dev.warren.wire.WireFormat;
 import dev.warren.wire.codec.WireMessage;
@@ -51,12 +52,10 @@ public record DeadLetter(String key, WireMessage message, int size, @Nullable St
         || header.equals(WireFormat.LAST_ATTEMPT)
         || header.equals(RetryBudget.HEADER) // the store has finished with the task
         || header.equals(ChunkMessage.REPORTS) // no pool would send the rest of the chunk
-        || header.equals("was-message-id")
+        || ContextHeaders.OF_A_COPY.contains(header)
         || header.equals("x-death")
-        || header.equals("was-x-death")
         || header.startsWith("x-first-death-")
-        || header.startsWith("x-last-death-")
-        || header.equals("was-x-delivery-count");
+        || header.startsWith("x-last-death-");
   }
 
   /** The reason of a task whose copy would be incomplete. */

@@ -33,7 +33,7 @@ public final class ContextHeaders {
               + "|context-mdc-(trace|span)_?id");
 
   /** What a message that is sent again, as for a retry, keeps of its earlier delivery. */
-  private static final Set<String> OF_A_COPY =
+  public static final Set<String> OF_A_COPY =
       Set.of("was-message-id", "was-x-death", "was-x-delivery-count");
 
   private ContextHeaders() {}
