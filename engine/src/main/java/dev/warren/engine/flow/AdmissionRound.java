@@ -49,8 +49,8 @@ public final class AdmissionRound {
   private static final String NEXT =
       """
       select
-        coalesce((select due_at from turn_request order by due_at, seq limit 1), :never),
-        coalesce((select not_before from lane where not_before %s order by not_before limit 1), :never)
+        coalesce((select due_at from turn_request order by due_at, seq limit 1), :never) as request_at,
+        coalesce((select not_before from lane where not_before %s order by not_before limit 1), :never) as lane_at
       """
           .formatted(SqlValues.IS_SET);
 
@@ -168,7 +168,7 @@ public final class AdmissionRound {
         .sql(NEXT)
         .param("never", SqlValues.time(now.plus(NEVER)))
         .query((row, index) ->
-            new Timers(SqlValues.time(row, 1).toInstant(), SqlValues.time(row, 2).toInstant()))
+            new Timers(TaskRows.instant(row, "request_at"), TaskRows.instant(row, "lane_at")))
         .single();
   }
 

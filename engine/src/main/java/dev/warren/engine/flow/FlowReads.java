@@ -336,7 +336,7 @@ public final class FlowReads {
                     .param("most", most - lanes.size())
                     .query(LaneRows::lane)
                     .list()));
-    return lanes;
+    return List.copyOf(lanes);
   }
 
   /** How many keys a failed task has stopped. Reads all lanes. */

@@ -157,7 +157,7 @@ final class GroupFailures {
       exampleAt = finished;
       example =
           new ExampleView(
-              SqlValues.id(row, "id"),
+              TaskRows.uuid(row, "id"),
               TaskRows.text(row, "task"),
               Objects.toString(row.getString("message"), ""));
     }

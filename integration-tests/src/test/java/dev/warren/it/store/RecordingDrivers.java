@@ -110,6 +110,7 @@ final class RecordingDrivers implements AutoCloseable {
         && !type.getPackageName().endsWith(".schema");
   }
 
+  @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
   private static <T> T intercept(Class<T> type, T target, Interceptor interceptor) {
     return type.cast(
         Proxy.newProxyInstance(
