@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  *   <li><b>I2</b> A lease is a {@code publish_at} in the future. Only its holder knows the exact
  *       end. Each operation on a lease names that end, and has no effect on the lease of another
  *       producer.
+ *   <li><b>I3</b> An engine never claims a task whose lease it {@linkplain #hold holds}, even if
+ *       that lease has run out. So a late renewal or mark causes no second message.
  * </ol>
  */
 public final class OutboxClaims {
@@ -70,6 +72,9 @@ public final class OutboxClaims {
 
   /** By the queues that a search leaves out, or by its only queue. */
   private final Map<Object, DueScan> scans = new ConcurrentHashMap<>();
+
+  /** The leases from their publish until the store has the broker's answer (I3). */
+  private final Set<Lease> publishing = ConcurrentHashMap.newKeySet();
 
   /** A task that can be claimed. */
   private record Due(UUID id, Instant publishAt, long bytes) {}
@@ -130,6 +135,16 @@ public final class OutboxClaims {
     return scans.computeIfAbsent(queues, first -> new DueScan());
   }
 
+  /** Keeps this engine from claiming a task under this lease, until {@link #release}. */
+  void hold(Lease lease) {
+    publishing.add(lease);
+  }
+
+  /** Lets this engine claim a task again when its lease ends. {@link #sent} does that, too. */
+  void release(Lease lease) {
+    publishing.remove(lease);
+  }
+
   private List<Claim> claim(
       String condition,
       @Nullable Object queue,
@@ -153,13 +168,22 @@ public final class OutboxClaims {
                   .param("limit", limit)
                   .query(OutboxClaims::due)
                   .list();
-          List<Due> fitting = SqlValues.fitting(due, Due::bytes, MOST_CLAIMED_BYTES);
+          List<Due> free = due.stream().filter(task -> !isHeld(task)).toList();
+          List<Due> fitting = SqlValues.fitting(free, Due::bytes, MOST_CLAIMED_BYTES);
+          if (free.size()
+              < due.size()) { // a held task may be released, so the scan stays before it
+            return new Claimed(leased(fitting, until), due.getFirst().publishAt());
+          }
           boolean isAll = due.size() < limit && fitting.size() == due.size();
           return new Claimed(
               leased(fitting, until), isAll ? now : fitting.get(fitting.size() - 1).publishAt());
         });
     scan.reached(claimed.reached()); // not before the commit
     return claimed.claims();
+  }
+
+  private boolean isHeld(Due task) {
+    return publishing.contains(new Lease(task.id(), task.publishAt()));
   }
 
   private List<Claim> leased(List<Due> due, Instant until) {
@@ -175,10 +199,15 @@ public final class OutboxClaims {
         TaskRows.uuid(row, "id"), TaskRows.instant(row, "publish_at"), row.getLong("bytes"));
   }
 
-  /** Extends leases, and returns those that were still held, with their new end. */
+  /**
+   * Extends leases, and returns those that were still held, with their new end. Leaves locked rows
+   * out, because the other leases would run out during the wait for one.
+   */
   public List<Lease> renew(Collection<Lease> leases, Instant leaseUntil) {
     Instant until = DatabaseTime.micros(leaseUntil);
-    return move(leases, until).stream().map(lease -> new Lease(lease.id(), until)).toList();
+    return database.write(() -> move(leases, until, " skip locked")).stream()
+        .map(id -> new Lease(id, until))
+        .toList();
   }
 
   /**
@@ -186,11 +215,23 @@ public final class OutboxClaims {
    * that are no longer held are skipped.
    */
   public void postpone(Collection<Lease> leases, Instant until) {
-    move(leases, Claim.asPostponement(until));
+    Instant due = Claim.asPostponement(until);
+    database.writeAroundLocks(skips -> move(leases, due, skips ? " skip locked" : ""));
   }
 
-  private List<Lease> move(Collection<Lease> leases, Instant until) {
-    return change("update task set publish_at = ? where id = ? and publish_at = ?", leases, until);
+  /**
+   * Takes two statements by id for all leases. An update for each lease that names its end may be
+   * planned on the index of the outbox, where all leases of a claim have the same key.
+   */
+  private List<UUID> move(Collection<Lease> leases, Instant until, String how) {
+    List<UUID> ids = lockLeased(leases, how);
+    if (!ids.isEmpty()) {
+      database
+          .sql("update task set publish_at = :until where id = any(:ids)", ids)
+          .param("until", SqlValues.time(until))
+          .update();
+    }
+    return ids;
   }
 
   /**
@@ -207,6 +248,7 @@ public final class OutboxClaims {
     if (!held.isEmpty() && database.tryOptimistically(() -> sentCached(held, now)).isEmpty()) {
       database.writeAroundLocks(skips -> sent(held, now, skips ? " skip locked" : ""));
     }
+    leases.forEach(this::release);
   }
 
   /**
@@ -227,21 +269,31 @@ public final class OutboxClaims {
     return tasks;
   }
 
-  /** The expression keeps the planner from the index of the outbox, which has all leases. */
+  /**
+   * Locks the rows that still have these leases, and returns their ids. The expression keeps the
+   * planner from the index of the outbox, which has all leases.
+   */
+  private List<UUID> lockLeased(Collection<Lease> leases, String how) {
+    Set<Lease> wanted =
+        leases.stream()
+            .map(lease -> new Lease(lease.id(), DatabaseTime.micros(lease.until())))
+            .collect(Collectors.toSet());
+    return database
+        .sql(
+            "select id, publish_at from task where id = any(:ids) and case when publish_at is not null then true end order by id for update"
+                + how,
+            leases.stream().map(Lease::id).toList())
+        .query((row, index) ->
+            new Lease(TaskRows.uuid(row, "id"), TaskRows.instant(row, "publish_at")))
+        .list()
+        .stream()
+        .filter(wanted::contains)
+        .map(Lease::id)
+        .toList();
+  }
+
   private List<UUID> sent(Set<Lease> leases, Instant now, String how) {
-    List<UUID> held =
-        database
-            .sql(
-                "select id, publish_at from task where id = any(:ids) and case when publish_at is not null then true end order by id for update"
-                    + how,
-                leases.stream().map(Lease::id).toList())
-            .query((row, index) ->
-                new Lease(TaskRows.uuid(row, "id"), TaskRows.instant(row, "publish_at")))
-            .list()
-            .stream()
-            .filter(leases::contains)
-            .map(Lease::id)
-            .toList();
+    List<UUID> held = lockLeased(leases, how);
     if (!held.isEmpty()) {
       database.rowCache().evict(held);
       database
@@ -257,25 +309,6 @@ public final class OutboxClaims {
           .update();
     }
     return held;
-  }
-
-  /** Returns the leases that were held. A row that stays locked is left out, and its lease ends. */
-  private List<Lease> change(String sql, Collection<Lease> leases, Instant timestamp) {
-    List<Lease> sorted = leases.stream().sorted(Comparator.comparing(Lease::id)).toList();
-    Database.ItemBinding<Lease> binding =
-        (to, lease) -> to.timestamp(timestamp).id(lease.id()).timestamp(lease.until());
-    return database.writeAroundLocks(
-        skips -> database.changed(sql, skips ? lockFree(sorted) : sorted, binding));
-  }
-
-  private List<Lease> lockFree(List<Lease> leases) {
-    Set<UUID> free =
-        database
-            .sql("select id from task where id = any(:ids) for update skip locked")
-            .param("ids", SqlValues.ids(leases.stream().map(Lease::id).toList()))
-            .query(UUID.class)
-            .set();
-    return leases.stream().filter(lease -> free.contains(lease.id())).toList();
   }
 
   /**

@@ -239,9 +239,7 @@ public final class OutboxRelay implements AutoCloseable {
 
   private int publishAll(List<Claim> claims) throws InterruptedException {
     for (Claim claim : claims) {
-      if (!publisher.adopts(claim)) {
-        publishGuarded(claim);
-      }
+      publishGuarded(claim);
     }
     return claims.size();
   }
@@ -280,8 +278,8 @@ public final class OutboxRelay implements AutoCloseable {
     }
     int size = kilobytes(claim);
     room.acquire(size);
-    if (!clock.instant().isBefore(claim.leaseUntil())) {
-      room.release(size); // the lease has ended; another claim follows
+    if (publisher.isEnding(claim.lease())) {
+      room.release(size); // another claim follows
       return;
     }
     try {

@@ -63,6 +63,7 @@ public final class PublishedMarker implements AutoCloseable {
 
   private void offer(Mark mark) {
     if (!waiting.offer(mark)) {
+      store.release(mark.lease);
       log.debug(
           "Too many marks wait for the database; task {} may be published twice", mark.lease.id());
     }

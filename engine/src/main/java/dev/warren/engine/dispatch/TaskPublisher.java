@@ -11,14 +11,18 @@ import dev.warren.wire.codec.WireMessage;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +33,15 @@ import org.slf4j.LoggerFactory;
  * <p>The publisher of a task holds a lease on it. Leases are short, so that another producer takes
  * over soon after a crash. While the broker is slow to confirm, leases are renewed, so that no task
  * is published twice only because of that.
+ *
+ * <ol>
+ *   <li><b>I1</b> This engine {@linkplain OutboxClaims#hold holds} a lease from before its publish.
+ *       A refusal or a lost answer releases it here. After a confirm, the caller passes it to the
+ *       {@link PublishedMarker}, whose mark releases it.
+ *   <li><b>I2</b> An answer that arrives during a renewal waits for it, and gets the renewed lease.
+ *   <li><b>I3</b> A renewal takes at most {@value #RENEW_BATCH} leases, the earliest first, so its
+ *       time does not grow with a backlog.
+ * </ol>
  */
 public final class TaskPublisher implements AutoCloseable {
 
@@ -37,6 +50,10 @@ public final class TaskPublisher implements AutoCloseable {
 
   private static final Duration RENEW_EVERY = Duration.ofMillis(500);
   private static final Duration RENEW_BEFORE = Duration.ofMillis(2500);
+  private static final int RENEW_BATCH = 500;
+
+  /** The time in which the next renewal reaches a lease. */
+  private static final Duration MIN_LEASE_LEFT = RENEW_EVERY.multipliedBy(2);
 
   private static final Logger log = LoggerFactory.getLogger(TaskPublisher.class);
 
@@ -46,12 +63,33 @@ public final class TaskPublisher implements AutoCloseable {
     CompletableFuture<PublishOutcome> send(String queue, WireMessage message);
   }
 
-  /** A publish that waits for its confirm, with its current lease. */
+  /** A publish that waits for its confirm. */
   private static final class Pending {
-    volatile Lease lease;
+    // Both are guarded by this. The future is incomplete during a renewal, and never fails.
+    private CompletableFuture<Lease> lease;
+    private boolean isAnswered;
 
-    Pending(Lease lease) {
-      this.lease = lease;
+    Pending(Lease first) {
+      this.lease = CompletableFuture.completedFuture(first);
+    }
+
+    /** Returns the current lease. Only the thread that renews may call this. */
+    synchronized Lease lease() {
+      return lease.resultNow();
+    }
+
+    /** Returns false if the answer has arrived, and so keeps its lease. */
+    synchronized boolean beginRenewal(CompletableFuture<Lease> renewed) {
+      if (!isAnswered) {
+        lease = renewed;
+      }
+      return !isAnswered;
+    }
+
+    /** Ends the renewals, and returns the last lease. */
+    synchronized CompletableFuture<Lease> answered() {
+      isAnswered = true;
+      return lease;
     }
   }
 
@@ -64,8 +102,6 @@ public final class TaskPublisher implements AutoCloseable {
   private final ConcurrentMap<UUID, Pending> inFlight = new ConcurrentHashMap<>();
 
   private final SerialScheduler renewing = new SerialScheduler("warren-leases");
-  private volatile Renewal renewal =
-      new Renewal(Set.of(), CompletableFuture.completedFuture(Map.of()));
 
   /**
    * @param clock the store's time
@@ -92,6 +128,11 @@ public final class TaskPublisher implements AutoCloseable {
     return Claim.asLeaseEnd(clock.instant().plus(LEASE));
   }
 
+  /** Returns whether a lease may end before its first renewal. Its task must not be published. */
+  public boolean isEnding(Lease lease) {
+    return !clock.instant().plus(MIN_LEASE_LEFT).isBefore(lease.until());
+  }
+
   /** As {@link TaskMessages#of}. */
   public WireMessage message(Claim claim) {
     return messages.of(claim);
@@ -104,6 +145,7 @@ public final class TaskPublisher implements AutoCloseable {
    */
   public CompletableFuture<Answer> publish(Lease lease, String queue, WireMessage message) {
     Pending pending = new Pending(lease);
+    store.hold(lease);
     inFlight.put(lease.id(), pending);
     CompletableFuture<PublishOutcome> answered;
     try {
@@ -116,28 +158,18 @@ public final class TaskPublisher implements AutoCloseable {
         .handle((outcome, failure) -> {
           inFlight.remove(lease.id(), pending);
           Throwable cause = failure == null ? null : Causes.unwrap(failure);
-          return new Answer(pending.lease, outcome, cause);
+          return pending.answered().thenApply(last -> answer(last, outcome, cause));
         })
-        .thenCompose(this::afterRenewal);
+        .thenCompose(Function.identity());
   }
 
-  /**
-   * An answer that arrives while its lease is being renewed belongs to the renewed lease. This only
-   * applies to the same lease: the task may have been published again under a later one.
-   */
-  private CompletableFuture<Answer> afterRenewal(Answer answer) {
-    Renewal now = renewal;
-    return now.leases().contains(answer.lease())
-        ? now.renewed().thenApply(renewed -> answer.under(renewed))
-        : CompletableFuture.completedFuture(answer);
+  private Answer answer(
+      Lease lease, @Nullable PublishOutcome outcome, @Nullable Throwable failure) {
+    if (outcome != PublishOutcome.ACCEPTED) {
+      store.release(lease);
+    }
+    return new Answer(lease, outcome, failure);
   }
-
-  /**
-   * Leases that are being renewed.
-   *
-   * @param renewed completes with the new lease of each renewed one; never fails
-   */
-  private record Renewal(Set<Lease> leases, CompletableFuture<Map<Lease, Lease>> renewed) {}
 
   /**
    * The outcome of a publish.
@@ -146,59 +178,45 @@ public final class TaskPublisher implements AutoCloseable {
    * @param outcome the broker's answer; null if there is a failure
    * @param failure why nothing was written; null if there is an outcome
    */
-  public record Answer(Lease lease, @Nullable PublishOutcome outcome, @Nullable Throwable failure) {
-
-    private Answer under(Map<Lease, Lease> renewed) {
-      return new Answer(renewed.getOrDefault(lease, lease), outcome, failure);
-    }
-  }
-
-  /**
-   * Whether this producer is still publishing the task, and only renewed its lease late. It then
-   * continues with the new lease. A task that is due for another reason, such as a retry or the end
-   * of a wait, needs a message of its own.
-   */
-  boolean adopts(Claim claim) {
-    return claim.dueSince() != null
-        && replace(new Lease(claim.task().id(), claim.dueSince()), claim.lease());
-  }
-
-  /** Gives the publish that holds a lease a new one. Returns false if none holds it. */
-  private boolean replace(Lease before, Lease after) {
-    Pending latest =
-        inFlight.computeIfPresent( // atomic with the removal that precedes an answer
-            before.id(),
-            (id, pending) -> {
-              if (pending.lease.equals(before)) {
-                pending.lease = after;
-              }
-              return pending;
-            });
-    return latest != null && latest.lease.equals(after);
-  }
+  public record Answer(
+      Lease lease, @Nullable PublishOutcome outcome, @Nullable Throwable failure) {}
 
   /** Renews the leases that end soon. Runs on the timer's thread, or on that of a test. */
   void renew() {
     Instant soon = clock.instant().plus(RENEW_BEFORE);
-    Map<UUID, Lease> ending = new HashMap<>();
-    inFlight.forEach((id, pending) -> ending.put(id, pending.lease));
-    ending.values().removeIf(lease -> !lease.until().isBefore(soon));
+    Map.copyOf(inFlight).values().stream()
+        .filter(pending -> pending.lease().until().isBefore(soon))
+        .sorted(Comparator.comparing(pending -> pending.lease().until()))
+        .gather(Gatherers.windowFixed(RENEW_BATCH))
+        .forEach(this::renew);
+  }
+
+  private void renew(List<Pending> batch) {
+    Map<Lease, CompletableFuture<Lease>> ending = new HashMap<>();
+    for (Pending pending : batch) {
+      Lease lease = pending.lease();
+      CompletableFuture<Lease> next = new CompletableFuture<>();
+      if (pending.beginRenewal(next)) {
+        ending.put(lease, next);
+      }
+    }
     if (ending.isEmpty()) {
       return;
     }
-    Renewal now = new Renewal(Set.copyOf(ending.values()), new CompletableFuture<>());
-    renewal = now; // before the next line: an answer is removed there, or sees this
-    Map<Lease, Lease> renewed = new HashMap<>();
+    Instant until = leaseEnd();
+    Set<Lease> renewed = new HashSet<>();
     try {
-      ending.keySet().retainAll(inFlight.keySet());
       log.debug("{} tasks wait for the broker's confirm; their leases are renewed", ending.size());
-      for (Lease lease : store.renew(ending.values(), leaseEnd())) {
-        Lease before = Objects.requireNonNull(ending.get(lease.id()));
-        renewed.put(before, lease);
-        replace(before, lease); // leaves the lease of a later publish alone
-      }
+      // A slow commit may write leases that have run out already.
+      ending.keySet().forEach(lease -> store.hold(new Lease(lease.id(), until)));
+      renewed.addAll(store.renew(ending.keySet(), until));
     } finally {
-      now.renewed().complete(renewed);
+      ending.forEach((before, next) -> {
+        Lease after = new Lease(before.id(), until);
+        boolean isRenewed = renewed.contains(after);
+        store.release(isRenewed ? before : after);
+        next.complete(isRenewed ? after : before);
+      });
     }
   }
 }

@@ -186,12 +186,8 @@ final class DispatchConfiguration {
   /** Closed by {@link StoredSubmissions}, in its order. */
   @Bean(destroyMethod = "")
   FirstPublish firstPublish(
-      TaskPublisher publisher,
-      PublishedMarker marker,
-      TaskInserts inserts,
-      TaskCounts counts,
-      Clock clock) {
-    return new FirstPublish(publisher, marker, inserts, this::redeclare, counts, clock);
+      TaskPublisher publisher, PublishedMarker marker, TaskInserts inserts, TaskCounts counts) {
+    return new FirstPublish(publisher, marker, inserts, this::redeclare, counts);
   }
 
   @Bean(destroyMethod = "close")

@@ -21,7 +21,6 @@ import dev.warren.engine.task.StoredTask;
 import dev.warren.engine.task.TaskOutcome;
 import dev.warren.rabbit.publish.PublishOutcome;
 import dev.warren.wire.codec.WireMessage;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +57,6 @@ public final class FirstPublish implements AutoCloseable {
   private final GroupCommit<UUID, Boolean> accepting;
   private final Consumer<String> missingQueue;
   private final TaskCounts counts;
-  private final Clock clock;
   private final ScheduledExecutorService timeouts = Threads.scheduler("warren-accept-limit");
 
   /**
@@ -69,8 +67,7 @@ public final class FirstPublish implements AutoCloseable {
       PublishedMarker marker,
       TaskInserts store,
       Consumer<String> missingQueue,
-      TaskCounts counts,
-      Clock clock) {
+      TaskCounts counts) {
     this.publisher = publisher;
     this.marker = marker;
     this.withdrawing =
@@ -82,16 +79,13 @@ public final class FirstPublish implements AutoCloseable {
         new GroupCommit<>("warren-store-accept", BATCH, GroupCommit.forAll(store::accept));
     this.missingQueue = missingQueue;
     this.counts = counts;
-    this.clock = clock;
   }
 
   /** Publishes a stored task whose lease is held, and returns the answer to its caller. */
   CompletableFuture<Submitted> publish(Claim claim, WireMessage message) {
     StoredTask task = claim.task();
     Caller caller = new Caller(new CompletableFuture<>(), new AtomicBoolean(), counts);
-    if (!clock
-        .instant()
-        .isBefore(claim.leaseUntil())) { // the database was slow: the relay takes over
+    if (publisher.isEnding(claim.lease())) { // the database was slow: the relay takes over
       accept(task, caller);
       return caller.answer;
     }

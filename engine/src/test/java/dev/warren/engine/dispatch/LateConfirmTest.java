@@ -3,12 +3,14 @@ package dev.warren.engine.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doNothing;
 import static org.mockito.Mockito.mock;
 
 import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.TickingClock;
 import dev.warren.engine.schema.StoreFixture;
+import dev.warren.engine.task.Claim;
 import dev.warren.engine.task.Claim.Lease;
 import dev.warren.engine.task.NewRow;
 import dev.warren.engine.task.StoredTask;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +36,9 @@ import org.junit.jupiter.api.Test;
 /** A task falls due while the broker has not yet confirmed its earlier message. */
 class LateConfirmTest {
   private final TickingClock clock = new TickingClock();
-  private final TaskStore store = StoreFixture.memory();
+  private final DataSource source = StoreFixture.migratedMemory();
+  private final TaskStore store = StoreFixture.on(source);
+  private final TaskStore otherEngine = StoreFixture.on(source);
   private final UUID id = UUID.randomUUID();
   private final List<CompletableFuture<PublishOutcome>> confirms = new ArrayList<>();
   private final TaskPublisher publisher =
@@ -99,7 +104,7 @@ class LateConfirmTest {
     confirms.get(0).complete(PublishOutcome.ACCEPTED);
 
     Instant later = clock.instant().plus(TaskPublisher.LEASE);
-    assertThat(store.claimDue(later, later.plusSeconds(1), 1, Set.of())).hasSize(1);
+    assertThat(otherEngine.claimDue(later, later.plusSeconds(1), 1, Set.of())).hasSize(1);
   }
 
   @Test
@@ -111,7 +116,7 @@ class LateConfirmTest {
     publisher.renew();
     clock.tick(Duration.ofSeconds(2));
 
-    assertThat(relay.step()).isFalse();
+    assertThat(otherEngine.claimDue(clock.instant(), publisher.leaseEnd(), 1, Set.of())).isEmpty();
     assertThat(confirms).hasSize(2);
   }
 
@@ -119,13 +124,46 @@ class LateConfirmTest {
   void leasesThatHaveOnlyRunOutCauseNoSecondMessage() throws InterruptedException {
     for (int i = 0; i < 2; i++) {
       clock.tick(TaskPublisher.LEASE);
-      assertThat(relay.step()).isTrue();
+      relay.step();
     }
 
     confirms.get(0).complete(PublishOutcome.ACCEPTED);
     clock.tick(TaskPublisher.LEASE);
 
     assertThat(relay.step()).isFalse();
+    assertThat(confirms).hasSize(1);
+  }
+
+  @Test
+  void aConfirmWhoseMarkIsLateCausesNoSecondMessage() throws InterruptedException {
+    doNothing().when(marker).sent(any());
+    confirms.get(0).complete(PublishOutcome.ACCEPTED);
+
+    clock.tick(TaskPublisher.LEASE);
+    relay.step();
+
+    assertThat(confirms).hasSize(1);
+  }
+
+  @Test
+  void aLostAnswerCausesASecondMessageWhenTheRenewedLeaseEnds() throws InterruptedException {
+    clock.tick(TaskPublisher.LEASE);
+    publisher.renew();
+    confirms.get(0).complete(PublishOutcome.UNKNOWN);
+
+    clock.tick(TaskPublisher.LEASE);
+    relay.step();
+
+    assertThat(confirms).hasSize(2);
+  }
+
+  @Test
+  void aLeaseThatCannotBeRenewedInTimeIsNotUsed() throws InterruptedException {
+    StoredTask task =
+        StoredTask.submitted(UUID.randomUUID(), "t", "q", TaskOptions.NONE, clock.instant(), null);
+
+    relay.publishNew(List.of(new Claim(task, "[]", "{}", clock.instant().plusMillis(100))));
+
     assertThat(confirms).hasSize(1);
   }
 

@@ -103,9 +103,7 @@ class PublishesPerFaultTest {
   private void step(Random random, int answers, int oneIn) {
     clock.tick(STEP);
     for (Claim claim : store.claimDue(clock.instant(), publisher.leaseEnd(), TASKS, Set.of())) {
-      if (!publisher.adopts(claim)) {
-        publish(claim);
-      }
+      publish(claim);
     }
     publisher.renew();
     for (int i = 0; i < answers && !unanswered.isEmpty(); i++) {

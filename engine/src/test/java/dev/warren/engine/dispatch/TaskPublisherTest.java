@@ -91,6 +91,22 @@ class TaskPublisherTest {
   }
 
   @Test
+  void aConfirmThatWaitsForASlowRenewalCausesNoSecondMessage() throws Exception {
+    Claim claim = claimEndingSoon();
+    CompletableFuture<TaskPublisher.Answer> answer =
+        publisher.publish(claim.lease(), "tasks", publisher.message(claim));
+    publisher.start();
+    assertThat(renewed.await(LIMIT, TimeUnit.SECONDS)).isTrue();
+
+    confirm.complete(PublishOutcome.ACCEPTED);
+
+    Instant later = clock.instant().plus(Duration.ofMinutes(1));
+    assertThat(store.claimDue(later, later.plusSeconds(4), LIMIT, Set.of())).isEmpty();
+    renewalMayEnd.countDown();
+    assertThat(answer).succeedsWithin(Duration.ofSeconds(LIMIT));
+  }
+
+  @Test
   void aPublishCountsUnderItsOwnLeaseAlthoughAnEarlierOneOfTheTaskWasRenewed() throws Exception {
     renewalMayEnd.countDown();
     Claim first = claimEndingSoon();

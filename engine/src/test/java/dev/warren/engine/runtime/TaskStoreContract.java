@@ -1665,6 +1665,18 @@ public abstract class TaskStoreContract {
         .containsExactly(locked.id());
   }
 
+  @Test
+  void aLockedRowKeepsNoOtherLeaseFromItsRenewal() throws SQLException {
+    Lease locked = new Lease(add(LEASE_END).id(), LEASE_END);
+    Lease free = new Lease(add(LEASE_END).id(), LEASE_END);
+
+    try (Connection holder = locking(store.find(locked.id()).orElseThrow())) {
+      assertThat(store.renew(List.of(locked, free), LEASE_END.plus(LEASE)))
+          .containsExactly(new Lease(free.id(), LEASE_END.plus(LEASE)));
+      holder.rollback();
+    }
+  }
+
   private Connection locking(StoredTask task) throws SQLException {
     Connection holder = database.getConnection();
     holder.setAutoCommit(false);

@@ -88,7 +88,7 @@ class StoredSubmissionsTest {
         new StoredSubmissions.Route(
             () -> broker, queue -> !sendsMessages || paused.contains(queue), sendsMessages),
         publisher,
-        new FirstPublish(publisher, marker, store.inserts, missing::add, new TaskCounts(), clock),
+        new FirstPublish(publisher, marker, store.inserts, missing::add, new TaskCounts()),
         new StoredSubmissions.Store(
             acceptor, store.inserts, store, capacity, mock(), ForkJoinPool.commonPool()),
         wire.mapper(),
