@@ -24,6 +24,8 @@
  *   <li>A file of H2 has one writer at a time, so that a crash leaves no part of a transaction. A
  *       write waits up to 10 s for its turn. Your own tables in H2, with Warren's outbox among
  *       them, have no such protection.
+ *   <li>A commit to H2's file returns after an fsync, which concurrent commits share. A {@code
+ *       WRITE_DELAY} above 0 in the store's URL gives that up.
  *   <li>The engine compacts H2's file while it runs. Under load, the file also holds the commits of
  *       the last seconds. Only the engine's user can read it; without POSIX permissions, as on
  *       Windows, it has the access rights of its folder.
