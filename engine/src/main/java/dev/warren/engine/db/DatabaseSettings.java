@@ -34,7 +34,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  *       depends on are added to the URL if they are missing.
  *   <li>PostgreSQL: a timeout of 3 s for a server that no longer answers, inserts of many rows at
  *       once, {@link PostgresConnections} and {@link PromptReconnection}.
- *   <li>MySQL and MariaDB: the same with {@link MySqlConnections}.
+ *   <li>MySQL and MariaDB: the same with {@link MySqlConnections} and {@link MySqlHosts}.
  * </ul>
  *
  * <p>The parameter {@code currentSchema} of the URL names the store's schema, or on MySQL the
@@ -98,6 +98,9 @@ public final class DatabaseSettings {
         // A second more, so that the server ends a slow statement, and with it its locks.
         setDefault(pool, url, SOCKET_TIMEOUT, (Database.STATEMENT_SECONDS + 1) * 1000);
         pool.setTransactionIsolation(null);
+        if (pool.getConnectionTestQuery() == null) {
+          pool.setConnectionTestQuery(MySqlServer.REQUIRE_SETTINGS);
+        }
         pool.setDataSource(mySql(new PromptReconnection(serverDriver(pool, true)), url));
       }
     }
@@ -151,6 +154,10 @@ public final class DatabaseSettings {
     if (Dialect.of(url) == Dialect.MYSQL) {
       properties.putAll(MySqlConnections.OPTIONS);
       dropped.addAll(MySqlConnections.OPTIONS.keySet());
+      return MySqlHosts.of(
+          MySqlUrl.parse(without(dropped, url), properties),
+          host -> driver(pool, host, properties),
+          /* checksAllHosts= */ !hasTimeout); // only the start has the time for that
     }
     return driver(pool, without(dropped, url), properties);
   }

@@ -27,6 +27,8 @@ final class MySqlConnections extends LocalLoginTimeout {
           Map.entry("useLocalSessionState", "true"),
           // A session that the driver opens in silence would lack its settings and its locks.
           Map.entry("autoReconnect", "false"),
+          Map.entry("autoReconnectForPools", "false"),
+          Map.entry("permitRedirect", "false"),
           Map.entry("transactionReplay", "false"),
           Map.entry("queriesBeforeRetrySource", "0"),
           Map.entry("secondsBeforeRetrySource", "0"));
