@@ -4,7 +4,10 @@ import dev.warren.engine.Standalone;
 import dev.warren.producer.security.NewApiKeyCommand;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
+import org.springframework.context.ApplicationEvent;
 
 /** Starts the producer. */
 @Standalone
@@ -21,6 +24,16 @@ public class ProducerApplication {
       NewApiKeyCommand.run(System.out);
       return;
     }
-    SpringApplication.run(ProducerApplication.class, args);
+    SpringApplication application = new SpringApplication(ProducerApplication.class);
+    application.addListeners(ProducerApplication::exitIfBroken);
+    application.run(args);
+  }
+
+  /** A wrong setting of a database that was away at the start shows only when it is back. */
+  private static void exitIfBroken(ApplicationEvent event) {
+    if (event instanceof AvailabilityChangeEvent<?> change
+        && change.getState() == LivenessState.BROKEN) {
+      System.exit(1);
+    }
   }
 }

@@ -28,7 +28,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 
 /**
  * Migrates the tables to this version. If the database is unavailable, the producer starts without
- * being ready, and retries. Wrong settings stop the start.
+ * being ready, and retries. {@link WrongSettings} stop the start, also if they show only then.
  */
 final class Migration implements DisposableBean {
 
@@ -39,13 +39,12 @@ final class Migration implements DisposableBean {
 
   private static final long OPEN_TIMEOUT_NANOS = 10_000_000_000L;
 
-  private static final int H2_IN_USE = 90020;
   private static final String NO_CONNECTION = "08";
   private static final String STARTING_OR_STOPPING = "57P";
-  private static final String NOT_AUTHORIZED = "28";
+  private static final String TOO_MANY_CONNECTIONS = "53300";
 
-  private static final String NOT_PERMITTED = "42501";
-  private static final String NO_SUCH_DATABASE = "3D000";
+  /** The server or the user has too many connections, or the server is in offline mode. */
+  private static final Set<Integer> MYSQL_BUSY = Set.of(1040, 1203, 1226, 3032);
 
   private static final Set<String> LOCKED = Set.of("55P03", "40P01", "40001");
 
@@ -54,6 +53,8 @@ final class Migration implements DisposableBean {
   private final @Nullable Dialect dialect;
   private final @Nullable String schema;
   private final long maxValueBytes;
+  private final WrongSettings wrongSettings;
+  private final Runnable onLateFailure;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
@@ -61,13 +62,16 @@ final class Migration implements DisposableBean {
    *
    * @param settings the prefix of the settings that name the database, for messages
    * @param maxValueBytes the size of the largest value that the store has to keep
+   * @param onLateFailure runs if a database that was unavailable at the start cannot be migrated
    */
-  Migration(String url, String settings, long maxValueBytes) {
+  Migration(String url, String settings, long maxValueBytes, Runnable onLateFailure) {
     this.settings = settings;
     this.url = url.replaceFirst("[?].*", "");
     this.dialect = Dialect.of(url);
     this.schema = DatabaseSettings.schemaOf(url);
     this.maxValueBytes = maxValueBytes;
+    this.wrongSettings = new WrongSettings(settings, dialect);
+    this.onLateFailure = onLateFailure;
   }
 
   /** Adds the migrations: those for all databases, and those for this one. */
@@ -116,7 +120,10 @@ final class Migration implements DisposableBean {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      log.error("Failed to migrate the database; the producer is not ready until restarted", e);
+      if (closed.getCount() > 0) {
+        log.error("Failed to migrate the database, so the start has failed", e);
+        onLateFailure.run();
+      }
     }
   }
 
@@ -131,42 +138,14 @@ final class Migration implements DisposableBean {
         throw e;
       }
       String state = String.valueOf(cause.getSQLState());
-      if (cause.getErrorCode() == H2_IN_USE) {
-        throw wrongSetting(
-            "Another process has the file open. Only one producer at a time can use an H2 file:"
-                + " stop the other one, or set "
-                + (settings.startsWith("spring.")
-                    ? "warren.producer.data to another folder, or "
-                    : "")
-                + settings
-                + ".url to a database server, which several can share.");
-      }
-      if (state.equals(DatabaseSettings.UNFIT)) {
-        throw wrongSetting(String.valueOf(cause.getMessage()));
-      }
-      if (state.equals(NOT_PERMITTED) && dialect == Dialect.MYSQL) {
-        throw wrongSetting(
-            "The user may not create or use the store's tables (%s). Grant it SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX and REFERENCES on this database, or set %s.username to another user."
-                .formatted(cause.getMessage(), settings));
-      }
-      if (state.startsWith(NOT_AUTHORIZED)) {
-        throw wrongSetting(
-            "The database refuses the user (%s). Check %s.username and %s.password."
-                .formatted(cause.getMessage(), settings, settings));
-      }
-      if (state.equals(NOT_PERMITTED)) {
-        throw wrongSetting(
-            ("The user may not create the store's schema or tables (%s). Create the schema with"
-                    + " this user as its owner, or set %s.username to another user.")
-                .formatted(cause.getMessage(), settings));
-      }
-      if (state.equals(NO_SUCH_DATABASE)) {
-        throw wrongSetting(
-            "The producer creates its tables, but not the database (%s). Create it first."
-                .formatted(cause.getMessage()));
+      String remedy = wrongSettings.remedy(cause);
+      if (remedy != null) {
+        throw wrongSetting(remedy);
       }
       if (cause instanceof SQLTransientConnectionException
           || state.equals(StoreHealth.READ_ONLY)
+          || state.equals(TOO_MANY_CONNECTIONS)
+          || MYSQL_BUSY.contains(cause.getErrorCode())
           || state.startsWith(NO_CONNECTION)
           || state.startsWith(STARTING_OR_STOPPING)) {
         return cause;

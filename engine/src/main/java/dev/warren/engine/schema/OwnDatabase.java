@@ -23,7 +23,8 @@ public final class OwnDatabase implements AutoCloseable {
 
   private OwnDatabase(HikariDataSource pool, long maxValueBytes) {
     this.pool = pool;
-    this.migration = new Migration(pool.getJdbcUrl(), "warren.engine.datasource", maxValueBytes);
+    this.migration =
+        new Migration(pool.getJdbcUrl(), "warren.engine.datasource", maxValueBytes, () -> {});
   }
 
   /**

@@ -9,8 +9,11 @@ import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -30,11 +33,15 @@ public class ProducerDatabase {
   }
 
   @Bean
-  Migration storeMigration(HikariDataSource source, ObjectProvider<WarrenSettings> settings) {
+  Migration storeMigration(
+      HikariDataSource source,
+      ObjectProvider<WarrenSettings> settings,
+      ApplicationContext context) {
     return new Migration(
         String.valueOf(source.getJdbcUrl()),
         "spring.datasource",
-        settings.stream().mapToLong(WarrenSettings::maxMessageBytes).max().orElse(0));
+        settings.stream().mapToLong(WarrenSettings::maxMessageBytes).max().orElse(0),
+        () -> AvailabilityChangeEvent.publish(context, LivenessState.BROKEN));
   }
 
   @Bean

@@ -17,6 +17,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.AvailabilityState;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -190,6 +195,41 @@ class StoreConfigurationTest {
               .isInstanceOfSatisfying(
                   StoreUnavailableException.class, e -> assertThat(e.isCertain()).isTrue());
         });
+  }
+
+  @Test
+  void aWrongSettingThatShowsWhenTheDatabaseComesUpBreaksTheProducer() {
+    int port = closedPort();
+    context
+        .withPropertyValues(
+            "spring.datasource.url=jdbc:postgresql://127.0.0.1:" + port + "/x?sslmode=require")
+        .run(started -> {
+          CompletableFuture<AvailabilityState> state = new CompletableFuture<>();
+          started.addApplicationListener(event -> {
+            if (event instanceof AvailabilityChangeEvent<?> change) {
+              state.complete(change.getState());
+            }
+          });
+          try (ServerSocket server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
+            Thread.startVirtualThread(() -> refuseTls(server));
+
+            assertThat(state)
+                .succeedsWithin(Duration.ofSeconds(60))
+                .isEqualTo(LivenessState.BROKEN);
+          }
+        });
+  }
+
+  /** Answers as a PostgreSQL without TLS does. */
+  private static void refuseTls(ServerSocket server) {
+    while (!server.isClosed()) {
+      try (Socket client = server.accept()) {
+        client.getInputStream().readNBytes(8);
+        client.getOutputStream().write('N');
+      } catch (IOException e) {
+        // The client has given up, or the test has ended.
+      }
+    }
   }
 
   private ApplicationContextRunner inFolder(String name) {

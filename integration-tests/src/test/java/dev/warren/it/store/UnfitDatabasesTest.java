@@ -3,6 +3,8 @@ package dev.warren.it.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.EmbeddedProducer;
 import dev.warren.it.kit.ProducerProcess;
@@ -10,6 +12,8 @@ import dev.warren.it.kit.TestBroker;
 import dev.warren.it.kit.TestPostgres;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -69,6 +73,17 @@ class UnfitDatabasesTest {
     assertThatThrownBy(() -> spec.startEmbedded().close())
         .hasStackTraceContaining("LATIN1")
         .hasStackTraceContaining("encoding 'UTF8'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"require", "verify-full", "misspelt"})
+  void anSslModeThatTheServerCannotMeetStopsTheStart(String mode) {
+    String url = postgres.url() + (postgres.url().contains("?") ? "&" : "?") + "sslmode=" + mode;
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(url);
+
+    assertThatThrownBy(() -> OwnDatabase.open(pool, "warren", 0).close())
+        .hasMessageContaining("sslmode=disable");
   }
 
   @Test
