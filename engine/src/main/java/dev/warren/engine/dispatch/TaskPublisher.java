@@ -21,7 +21,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Function;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -155,20 +154,19 @@ public final class TaskPublisher implements AutoCloseable {
     }
     FailPoint.S3_PUBLISHED.hit();
     return answered
-        .handle((outcome, failure) -> {
+        .handle((outcome, failure) ->
+            new Answer(lease, outcome, failure == null ? null : Causes.unwrap(failure)))
+        .thenCompose(answer -> {
           inFlight.remove(lease.id(), pending);
-          Throwable cause = failure == null ? null : Causes.unwrap(failure);
-          return pending.answered().thenApply(last -> answer(last, outcome, cause));
-        })
-        .thenCompose(Function.identity());
+          return pending.answered().thenApply(last -> withLastLease(answer, last));
+        });
   }
 
-  private Answer answer(
-      Lease lease, @Nullable PublishOutcome outcome, @Nullable Throwable failure) {
-    if (outcome != PublishOutcome.ACCEPTED) {
-      store.release(lease);
+  private Answer withLastLease(Answer answer, Lease last) {
+    if (answer.outcome() != PublishOutcome.ACCEPTED) {
+      store.release(last);
     }
-    return new Answer(lease, outcome, failure);
+    return new Answer(last, answer.outcome(), answer.failure());
   }
 
   /**

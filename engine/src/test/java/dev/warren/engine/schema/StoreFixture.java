@@ -141,7 +141,8 @@ public final class StoreFixture {
 
   /** Migrates as a producer does at its start. */
   public static void upgrade(DataSource source) {
-    Migration migration = new Migration("jdbc:" + vendor(source) + ":", "spring.datasource", 0);
+    Migration migration =
+        new Migration("jdbc:" + vendor(source) + ":", "spring.datasource", 0, () -> {});
     migration.migrate(migration.configure(Flyway.configure().dataSource(source)).load());
   }
 

@@ -10,6 +10,7 @@ import dev.warren.WarrenSettings;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.accept.NewTask;
 import dev.warren.engine.accept.Submitted;
+import dev.warren.engine.dispatch.OutboxClaims;
 import dev.warren.engine.dispatch.PublishedMarker;
 import dev.warren.engine.dispatch.TaskMessages;
 import dev.warren.engine.dispatch.TaskPublisher;
@@ -324,7 +325,8 @@ class StoredSubmissionsTest {
   /** What a relay would publish once this producer's leases have ended. */
   private List<Claim> claimLater() {
     Instant later = clock.instant().plus(Duration.ofMinutes(1));
-    return store.claimDue(later, later.plusSeconds(4), LIMIT, Set.of());
+    return new OutboxClaims(store.database, store.after, store.steps)
+        .claimDue(later, later.plusSeconds(4), LIMIT, Set.of());
   }
 
   private List<StoredTask> all() {
