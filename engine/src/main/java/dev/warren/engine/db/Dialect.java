@@ -179,8 +179,8 @@ public enum Dialect {
 
   /**
    * Keeps the planner from answering a condition by an index or a join, so that it only checks the
-   * rows that another condition has found. H2 needs that, because its updates take no hint, and it
-   * expects as few nulls in an index as other values.
+   * rows that another condition has found. Only MySQL's updates take a hint, and the others expect
+   * few rows for any one time in an index, even for null.
    */
   String filter(String condition) {
     return "case when %s then true end".formatted(condition);

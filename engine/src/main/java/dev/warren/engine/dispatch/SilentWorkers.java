@@ -120,7 +120,7 @@ public final class SilentWorkers {
     return database.write(() -> {
       List<Marked> changed =
           database.changed(
-              "update task {index primary} set " + how + " and id = ? and heard_at = ?",
+              "update task {index primary} set " + how + " and id = ? and {filter heard_at = ?}",
               sorted,
               (to, task) -> to.id(task.id).timestamp(task.heardAt));
       List<UUID> ids = changed.stream().map(Marked::id).toList();

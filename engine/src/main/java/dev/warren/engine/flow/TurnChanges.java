@@ -211,7 +211,7 @@ final class TurnChanges {
   private void park(List<Request> givenBack, Map<UUID, Whereabouts> tasks) {
     for (Request one :
         database.changed(
-            "update task {index primary} set publish_at = null, heard_at = null where id = ? and publish_at = ? and {filter finished_at is null}",
+            "update task {index primary} set publish_at = null, heard_at = null where id = ? and {filter publish_at = ? and finished_at is null}",
             givenBack,
             (to, request) -> to.id(request.task()).timestamp(request.dueAt()))) {
       database.rowCache().evict(List.of(one.task()));
@@ -229,7 +229,7 @@ final class TurnChanges {
     List<UUID> locked =
         database
             .changed(
-                "update task {index primary} set heard_at = null where id = ? and heard_at = ? and {filter publish_at is null and finished_at is null} and state <> 'STARTED'",
+                "update task {index primary} set heard_at = null where id = ? and {filter heard_at = ? and publish_at is null and finished_at is null} and state <> 'STARTED'",
                 stranded.stream()
                     .filter(one -> canRecall.test(one.queue))
                     .sorted(Comparator.comparing(Stranded::task))

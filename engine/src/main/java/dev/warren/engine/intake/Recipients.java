@@ -80,7 +80,7 @@ public record Recipients(Database database) {
   public void sent(Collection<UUID> ids, Instant leaseUntil) {
     database.write(() ->
         database.batch(
-            "update task {index primary} set reply_at = null where id = ? and reply_at = ?",
+            "update task {index primary} set reply_at = null where id = ? and {filter reply_at = ?}",
             ids.stream().sorted().toList(),
             (to, id) -> to.id(id).timestamp(leaseUntil)));
   }

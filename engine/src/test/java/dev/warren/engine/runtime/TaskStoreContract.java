@@ -1700,6 +1700,18 @@ public abstract class TaskStoreContract {
         .containsExactly(locked.id());
   }
 
+  @Test
+  void aLockedRowKeepsNoOtherLeaseFromItsRenewal() throws SQLException {
+    Lease locked = new Lease(add(LEASE_END).id(), LEASE_END);
+    Lease free = new Lease(add(LEASE_END).id(), LEASE_END);
+
+    try (Connection holder = locking(store.find(locked.id()).orElseThrow())) {
+      assertThat(store.renew(List.of(locked, free), LEASE_END.plus(LEASE)))
+          .containsExactly(new Lease(free.id(), LEASE_END.plus(LEASE)));
+      holder.rollback();
+    }
+  }
+
   private String table(String name) {
     return store.database.dialect() == Dialect.MYSQL ? "warren_" + name : name;
   }
