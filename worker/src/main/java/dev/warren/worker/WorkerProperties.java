@@ -437,7 +437,8 @@ public record WorkerProperties(
   /**
    * The child processes that run tasks, {@code warren.worker.child.*}. There are at most {@code
    * concurrency} children. If a worker with more than 256 slots runs tasks in threads by default,
-   * it has one child for each processor.
+   * it has one child for each processor. Any worker that runs tasks in threads by default has at
+   * most one child for each 128 MB of memory, unless {@code jvmArgs} sizes the heap.
    *
    * @param maxTasks the number of tasks after which a child is replaced. Default: never
    * @param maxAge the age at which a child is replaced, once it is idle. Default: never
@@ -446,8 +447,8 @@ public record WorkerProperties(
    * @param startTimeout the timeout for the start of a child. Default: 60s
    * @param silence the time without a sign of life after which a child with a task is killed. Such
    *     a child was stopped, or only collects garbage. Default: 60s
-   * @param jvmArgs arguments of a child's JVM, as -Xmx512m. Default: none; all children together
-   *     may take half of the machine's memory
+   * @param jvmArgs arguments of a child's JVM, as -Xmx512m. Default: none; the heaps of all
+   *     children share half of the memory, and each needs 32 MB
    * @param environment names of environment variables that a child inherits although they configure
    *     the broker or a producer. A child inherits all other variables anyway. Default: none
    * @param cache a folder that outlives the worker, for the unpacked application jar and an archive

@@ -18,7 +18,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -113,11 +112,12 @@ final class ChildLauncher implements AutoCloseable {
       ChildSettings settings, Supplier<ProcessOrders> orders, @Nullable ChildClassPath given) {
     this.settings = settings;
     this.orders = orders;
+    List<String> jvmArgs = jvmArgs(settings);
     ChildClassPath own = given == null ? ChildClassPath.of(settings.child().cache()) : given;
     this.library =
         own.archive() == null ? LibraryArchive.of(settings.child(), own.classPath()) : null;
     this.code = library == null ? own : library.code();
-    this.java = JvmCommand.of(MAIN, jvmArgs(settings), code.classPath());
+    this.java = JvmCommand.of(MAIN, jvmArgs, code.classPath());
     this.folder = new ChildRunDirectory();
   }
 
@@ -136,8 +136,7 @@ final class ChildLauncher implements AutoCloseable {
     if (settings.child().jvmArgs().stream().noneMatch(ChildLauncher::choosesCollector)) {
       all.add("-XX:+UseSerialGC"); // one task at a time: a small heap, few threads
     }
-    double share = 50.0 / settings.most(); // half of the memory for all
-    all.add(String.format(Locale.ROOT, "-XX:MaxRAMPercentage=%.2f", share));
+    all.addAll(ChildHeap.of(settings.child().jvmArgs()).options(settings.most()));
     // The default is a 64th of the machine's memory, which a start would fill with short-lived
     // objects.
     all.add("-XX:InitialRAMPercentage=0.1");

@@ -90,8 +90,9 @@ final class ChildPool implements AutoCloseable {
   void resize(int count) {
     int few = ChildSettings.MAX_SLOTS_WITH_OWN_CHILD;
     boolean followsSlots = count <= few || settings.most() > few;
+    int fitting = Math.max(settings.most(), ChildHeap.of(settings.child().jvmArgs()).maxChildren());
     synchronized (this) {
-      most = followsSlots ? count : most;
+      most = followsSlots ? Math.min(count, fitting) : most;
     }
     retireExcess();
   }

@@ -27,10 +27,12 @@ public record ChildSettings(int most, ChildProperties child, int maxMessageBytes
       WorkerProperties worker, List<String> inherited, int maxMessageBytes) {
     ChildProperties child = worker.child();
     List<String> all = Stream.concat(inherited.stream(), child.environment().stream()).toList();
-    // Thousands of slots are for tasks that wait. As many JVMs would take the machine down.
-    boolean isWide =
-        worker.concurrency() > MAX_SLOTS_WITH_OWN_CHILD && worker.isolation() != Isolation.PROCESS;
-    int most = isWide ? Runtime.getRuntime().availableProcessors() : worker.concurrency();
+    int most = worker.concurrency();
+    if (worker.isolation() != Isolation.PROCESS) {
+      // Thousands of slots are for tasks that wait. As many JVMs would take the machine down.
+      most = most > MAX_SLOTS_WITH_OWN_CHILD ? Runtime.getRuntime().availableProcessors() : most;
+      most = Math.min(most, ChildHeap.of(child.jvmArgs()).maxChildren());
+    }
     return new ChildSettings(most, child.withEnvironment(all), maxMessageBytes);
   }
 }

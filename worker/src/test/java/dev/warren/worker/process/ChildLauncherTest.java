@@ -21,16 +21,15 @@ class ChildLauncherTest {
   void aJvmReadsItsArgumentsInAnyLanguage() {
     Locale.setDefault(Locale.GERMANY);
 
-    assertThat(ChildLauncher.jvmArgs(settings(3))).contains("-XX:MaxRAMPercentage=16.67");
+    assertThat(ChildLauncher.jvmArgs(settings(3))).contains("-XX:MaxRAMPercentage=16.6667");
   }
 
   @Test
   void whatAUserGivesComesLast() {
-    assertThat(ChildLauncher.jvmArgs(settings(1))).last().isEqualTo("-Xmx64m");
+    assertThat(ChildLauncher.jvmArgs(settings(1, "-Xmx64m"))).last().isEqualTo("-Xmx64m");
   }
 
-  private static ChildSettings settings(int most) {
-    return new ChildSettings(
-        most, ChildProperties.defaults().withJvmArgs(List.of("-Xmx64m")), 1024);
+  private static ChildSettings settings(int most, String... jvmArgs) {
+    return new ChildSettings(most, ChildProperties.defaults().withJvmArgs(List.of(jvmArgs)), 1024);
   }
 }
