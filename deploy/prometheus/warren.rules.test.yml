@@ -99,6 +99,8 @@ tests:
     input_series:
       - series: warren_queue_messages{queue="tasks",state="ready",instance="a"}
         values: 0 0 5 9 20 30 40
+      - series: warren_queue_messages{queue="tasks",state="unacked",instance="a"}
+        values: 2 2 0 0 0 0 0
       - series: warren_queue_consumers{queue="tasks",instance="a"}
         values: 2 2 0 0 0 0 0
       - series: warren_queue_paused{queue="tasks",instance="a"}
@@ -112,6 +114,20 @@ tests:
             exp_annotations:
               summary: Tasks wait in queue tasks, and no worker listens
               action: Start workers with this queue, or look at why they ended.
+
+  - name: a worker that is busy with long tasks has no consumer
+    interval: 1m
+    input_series:
+      - series: warren_queue_messages{queue="tasks",state="ready",instance="a"}
+        values: 5x6
+      - series: warren_queue_messages{queue="tasks",state="unacked",instance="a"}
+        values: 4x6
+      - series: warren_queue_consumers{queue="tasks",instance="a"}
+        values: 0x6
+      - series: warren_queue_paused{queue="tasks",instance="a"}
+        values: 0x6
+    alert_rule_test:
+      - { eval_time: 5m, alertname: WarrenNoConsumers, exp_alerts: [] }
 
   - name: a quorum queue rejects tasks between 80 % and its bound
     interval: 1m
@@ -232,6 +248,8 @@ tests:
     input_series:
       - series: warren_queue_messages{queue="tasks",state="ready",instance="a"}
         values: 5x1500
+      - series: warren_queue_messages{queue="tasks",state="unacked",instance="a"}
+        values: 0x1500
       - series: warren_queue_consumers{queue="tasks",instance="a"}
         values: 0x1500
       - series: warren_queue_paused{queue="tasks",instance="a"}

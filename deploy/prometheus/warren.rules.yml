@@ -41,10 +41,12 @@ groups:
           action: Read the application's health indicator warrenOutbox, which has the rows and their last error.
 
       - alert: WarrenNoConsumers
+        # A worker whose slots are busy with long tasks has no consumer, but it reports those tasks.
         expr: |
           max by (queue) (warren_queue_messages{state="ready"}) > 0
             and max by (queue) (warren_queue_consumers) == 0
             and max by (queue) (warren_queue_paused) == 0
+            and max by (queue) (warren_queue_messages{state="unacked"}) == 0
         for: 2m
         labels: { severity: critical }
         annotations:

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param size how many tasks wait; tasks held by a worker do not count, as in Python's {@code
  *     Queue.qsize()}
  * @param maxLength the configured bound, or null if this client has none configured
- * @param consumers how many slots consume from the queue, over all workers. On RabbitMQ, hundreds
- *     of slots count as one beyond a worker's first 64
+ * @param consumers on RabbitMQ, the broker's count: usually one for each worker, whatever its
+ *     slots. Without RabbitMQ, how many slots take tasks from the queue
  * @param due deferred tasks that are due again; workers take them ahead of new tasks
  * @param dead messages in the dead-letter queue
  */

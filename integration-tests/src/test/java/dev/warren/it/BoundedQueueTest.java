@@ -72,7 +72,7 @@ class BoundedQueueTest {
               JsonNode view = tasks.queue(queue);
               return view.path("empty").asBoolean() && !view.path("full").asBoolean();
             });
-        assertThat(tasks.queue(queue).path("consumers").asInt()).isEqualTo(2);
+        assertThat(tasks.queue(queue).path("consumers").asInt()).isOne();
         assertThat(worker.isAlive()).isTrue();
       }
     }

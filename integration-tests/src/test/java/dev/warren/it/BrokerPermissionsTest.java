@@ -135,7 +135,7 @@ class BrokerPermissionsTest {
         .isEqualTo(4);
     JsonNode queue = tasks.queue(TASKS);
     assertThat(queue.path("maxLength").asInt()).isEqualTo(BOUND);
-    assertThat(queue.path("consumers").asInt()).isEqualTo(2);
+    assertThat(queue.path("consumers").asInt()).isOne();
   }
 
   /** The search for lost tasks and the status of a queue depend on these counts. */

@@ -52,9 +52,9 @@ class FrozenWorkerTest {
       }
       frozen.sigcont();
       Deadline.await(
-          "the frozen worker has its slots on the queue again",
+          "the frozen worker consumes the queue again",
           Deadline.HEALED,
-          () -> warren.pool(queue).queue().consumers() == 4 && frozen.isReady());
+          () -> warren.pool(queue).queue().consumers() == 2 && frozen.isReady());
       other.sigterm();
       other.awaitExit();
       assertThat(warren.pool(queue).applyAsync(WORK, journal.file(), "after", 1).get(Deadline.TASK))

@@ -42,7 +42,7 @@ class WordCountTest {
         Warren warren = Warren.connect(uri)) {
       first.awaitReady();
       WorkerPool pool = warren.pool(queue);
-      assertThat(pool.queue().consumers()).as("slots of both workers").isEqualTo(4);
+      assertThat(pool.queue().consumers()).as("one for each worker").isEqualTo(2);
 
       assertThat(pool.map(WORD_COUNT, texts)).isEqualTo(countedByWc(files));
       assertThat(second.isAlive()).isTrue();

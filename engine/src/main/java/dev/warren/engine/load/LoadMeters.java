@@ -85,7 +85,7 @@ final class LoadMeters implements AutoCloseable {
     messages(tags, "delayed", () -> read(loads.outbox(queue), Backlog::later));
     gauge(
         "warren.queue.consumers",
-        "slots that listen",
+        "consumers that listen",
         tags,
         "",
         status(queue, QueueStatus::consumers));

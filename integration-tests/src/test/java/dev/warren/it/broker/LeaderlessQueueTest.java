@@ -105,7 +105,7 @@ class LeaderlessQueueTest {
       proxy.toBroker((frame, onward) -> {
         boolean consumes = frame.is(Method.BASIC_CONSUME) && frame.text().contains("tasks");
         if (consumes && isSwallowed.compareAndSet(false, true)) {
-          return; // the first slot's consumer of tasks.due
+          return; // the first consumer of tasks.due
         } else if (consumes && slotOpens.getCount() > 0) {
           slotOpens.countDown();
           probeEnds.await(Deadline.TASK.toSeconds(), TimeUnit.SECONDS);
@@ -119,7 +119,7 @@ class LeaderlessQueueTest {
       });
 
       try (EmbeddedWorker worker = WorkerProcess.on(proxy.before(broker.uri())).startEmbedded()) {
-        assertThat(amqp.consumers("tasks.due")).isEqualTo(2);
+        assertThat(amqp.consumers("tasks.due")).isOne();
       }
     }
   }

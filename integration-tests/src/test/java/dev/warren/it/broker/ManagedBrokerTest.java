@@ -73,7 +73,12 @@ class ManagedBrokerTest {
   }
 
   private static EmbeddedWorker worker() {
+    return worker(2);
+  }
+
+  private static EmbeddedWorker worker(int slots) {
     return WorkerProcess.on(users.uri("warren-worker"))
+        .concurrency(slots)
         .running(BrokerTasks.class)
         .queue("tasks", BOUND)
         .set("warren.streams", false)
@@ -125,6 +130,13 @@ class ManagedBrokerTest {
         warren.pool().applyAsync(LENGTH.with("abc").countdown(Duration.ofSeconds(3)));
 
     assertThat(later.get(Deadline.TASK)).isEqualTo(3);
+  }
+
+  @Test
+  void aWorkerWithManySlotsKeepsItsConnection() {
+    try (EmbeddedWorker large = worker(100)) {
+      assertThat(large.log()).doesNotContain("connection lost");
+    }
   }
 
   @Test

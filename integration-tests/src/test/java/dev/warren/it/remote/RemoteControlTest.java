@@ -171,7 +171,7 @@ class RemoteControlTest {
     AsyncResult<String> waiting = pool.applyAsync(WORK, journal.file(), "waiting", 0);
     assertThat(ask("active")).as("what ran goes on").hasSize(3);
     try (PlainAmqp amqp = PlainAmqp.to(uri)) {
-      Deadline.await("one consumer", Deadline.TASK, () -> amqp.consumers(queue) == 1);
+      Deadline.await("it takes no more", Deadline.TASK, () -> amqp.consumers(queue) == 0);
     }
     String first = ask("active").get(0).path("id").asString();
     ask("revoke", Map.of("task_id", first, "terminate", true, "signal", "SIGKILL"));

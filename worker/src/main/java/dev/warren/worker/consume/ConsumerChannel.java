@@ -9,16 +9,18 @@ import dev.warren.concurrent.Threads;
 import dev.warren.rabbit.connection.BrokerVersion;
 import dev.warren.rabbit.connection.Channels;
 import dev.warren.rabbit.consume.Acknowledgements;
+import dev.warren.time.Deadline;
 import dev.warren.worker.settle.Delivery;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,8 @@ import org.slf4j.LoggerFactory;
  *       queue, the broker's channel buffers acknowledgements while more than about 30 are not
  *       replicated yet. Closing the channel discards them, and the broker would redeliver tasks
  *       that have run.
+ *   <li>Q4: the channel has at most one consumer of the task queue, and one of its {@code .due}.
+ *       Amazon MQ closes a connection for the eleventh consumer on a channel.
  * </ul>
  */
 final class ConsumerChannel {
@@ -66,8 +70,6 @@ final class ConsumerChannel {
 
   private int nextPrefetch; // of consumers that start; guarded by the owner
 
-  // Both are values of System.nanoTime.
-  private volatile long lastArrival = System.nanoTime();
   private volatile long lastUse = System.nanoTime();
 
   ConsumerChannel(ConsumerGroup owner, Channel channel, Acknowledgements.Ledger ledger) {
@@ -80,8 +82,8 @@ final class ConsumerChannel {
     return channel.isOpen();
   }
 
-  List<QueueConsumer> consumers(String source) {
-    return consumers.stream().filter(one -> one.source.equals(source)).toList();
+  Optional<QueueConsumer> consumer(String source) {
+    return consumers.stream().filter(one -> one.source.equals(source)).findAny();
   }
 
   boolean has(QueueConsumer consumer) {
@@ -89,14 +91,14 @@ final class ConsumerChannel {
   }
 
   /** Starts a consumer of a queue. Blocks for calls to the broker; a failure closes the channel. */
-  void consume(String source, int prefetch) throws IOException {
+  void consume(String source, int prefetch, PrefetchWindow window) throws IOException {
     try {
       live.incrementAndGet();
       if (prefetch != nextPrefetch) {
         channel.basicQos(prefetch);
         nextPrefetch = prefetch;
       }
-      QueueConsumer consumer = new QueueConsumer(source, prefetch);
+      QueueConsumer consumer = new QueueConsumer(source, prefetch, window);
       consumers.add(consumer);
       channel.basicConsume(source, false, consumer.tag, consumer);
     } catch (IOException | RuntimeException e) {
@@ -110,7 +112,7 @@ final class ConsumerChannel {
     if (!consumers.isEmpty()) {
       ledger.hold();
     }
-    lastArrival = System.nanoTime();
+    consumers.forEach(one -> one.lastArrival = System.nanoTime());
     lastUse = System.nanoTime();
   }
 
@@ -121,7 +123,7 @@ final class ConsumerChannel {
     } else if (!consumers.isEmpty()) {
       ledger.hold(); // the channel may have been opened meanwhile
       for (QueueConsumer consumer : consumers) {
-        if (now || isExhausted(consumer) || isIdle(consumer.source, isEmpty)) {
+        if (now || isExhausted(consumer) || isIdle(consumer, isEmpty)) {
           cancel(consumer);
         }
       }
@@ -133,35 +135,32 @@ final class ConsumerChannel {
     return true;
   }
 
-  /** Cancels so many consumers of a queue, or as many as it can now (Q2). Blocks for calls. */
-  void cancelSome(String source, int count, Predicate<String> isEmpty) {
-    int left = count;
-    for (QueueConsumer consumer : left > 0 ? consumers(source) : List.<QueueConsumer>of()) {
-      if (left > 0 && isIdle(source, isEmpty)) {
-        cancel(consumer);
-        left--;
-      } else if (left > 0 && cancelIfExhausted(consumer, () -> {})) {
-        left--;
-      }
-    }
-  }
-
   /**
-   * Cancels a consumer if its prefetch is exhausted (Q2). Blocks for a call.
+   * Cancels a consumer if no delivery is on its way (Q2), or if its {@link QueueConsumer#drain} has
+   * timed out. Blocks for calls.
    *
+   * @param isEmpty whether a queue has no waiting messages
    * @param before runs just before the consumer is cancelled
    * @return whether the consumer is cancelled
    */
-  boolean cancelIfExhausted(QueueConsumer consumer, Runnable before) {
+  boolean tryCancel(QueueConsumer consumer, Predicate<String> isEmpty, Runnable before) {
     ledger.hold();
     try {
-      if (!isExhausted(consumer)) {
+      Deadline drainEnd = consumer.drainEnd;
+      boolean isLate = drainEnd != null && drainEnd.hasPassed();
+      if (!isLate && !isExhausted(consumer) && !isIdle(consumer, isEmpty)) {
         return false;
       }
       before.run();
       cancel(consumer);
       return true;
     } finally {
+      releaseUnlessDraining();
+    }
+  }
+
+  private void releaseUnlessDraining() {
+    if (consumers.stream().noneMatch(QueueConsumer::isDraining)) {
       ledger.release();
     }
   }
@@ -170,8 +169,9 @@ final class ConsumerChannel {
     return ledger.unacked(consumer) >= consumer.prefetch;
   }
 
-  private boolean isIdle(String source, Predicate<String> isEmpty) {
-    return System.nanoTime() - lastArrival >= QUIET.toNanos() && isEmpty.test(source);
+  /** The last message may have left the queue while the broker was asked. */
+  private static boolean isIdle(QueueConsumer consumer, Predicate<String> isEmpty) {
+    return consumer.isQuiet() && isEmpty.test(consumer.source) && consumer.isQuiet();
   }
 
   private void cancel(QueueConsumer consumer) {
@@ -218,11 +218,15 @@ final class ConsumerChannel {
     private final String tag;
     private final AtomicInteger held = new AtomicInteger();
     private final AtomicBoolean ended = new AtomicBoolean();
+    private final PrefetchWindow window;
+    private volatile long lastArrival = System.nanoTime();
+    private volatile @Nullable Deadline drainEnd; // written under the owner's lock
 
-    private QueueConsumer(String source, int prefetch) {
+    private QueueConsumer(String source, int prefetch, PrefetchWindow window) {
       super(channel);
       this.source = source;
       this.prefetch = prefetch;
+      this.window = window;
       this.isDue = !source.equals(owner.queue());
       this.tag = source + '#' + TAGS.incrementAndGet();
     }
@@ -231,9 +235,17 @@ final class ConsumerChannel {
       return source;
     }
 
-    /** Returns how many of its deliveries are not settled, with the renewed ones. */
-    int unsettled() {
-      return held.get();
+    /** Lets {@link #tryCancel} hold back acknowledgements until it has cancelled this consumer. */
+    void drain() {
+      drainEnd = Deadline.in(RetiringConsumers.DELIVERY_TIMEOUT);
+    }
+
+    boolean isDraining() {
+      return drainEnd != null;
+    }
+
+    boolean isQuiet() {
+      return System.nanoTime() - lastArrival >= QUIET.toNanos();
     }
 
     /** Returns how many more deliveries the broker may send. */
@@ -260,6 +272,7 @@ final class ConsumerChannel {
               body,
               new Delivery.Origin(owner.queue(), isDue, arrival, this, owner.parts.pauses()));
       count(1);
+      window.received(delivery, this);
       var _ = delivery.done().thenRun(() -> count(-1));
       owner.parts.deliveries().accept(delivery);
     }
@@ -298,6 +311,9 @@ final class ConsumerChannel {
     public void handleCancel(String consumerTag) {
       consumers.remove(this);
       ended();
+      if (isDraining()) {
+        releaseUnlessDraining();
+      }
       if (held.get() > 0
           && BrokerVersion.cancelsAtTimeOut(channel.getConnection())
           && owner.isLiveQuorumQueue(source)) {
@@ -306,9 +322,7 @@ final class ConsumerChannel {
             source);
         Channels.abortQuietly(channel);
       } else {
-        if (consumers(source).isEmpty()) { // each consumer hears of it
-          log.warn("queue '{}' was deleted; declaring it again", source);
-        }
+        log.warn("queue '{}' was deleted; declaring it again", source);
         owner.redeclare();
       }
     }

@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,13 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The consumers of a task queue that share one channel: equally many of the queue itself, of {@code
- * <queue>.due}, or of both.
+ * The consumers of a task queue that share one channel: one of the queue itself, one of {@code
+ * <queue>.due}, or both. Each has a {@link PrefetchWindow}, and is replaced when its prefetch no
+ * longer fits.
  *
  * <p>The {@link BrokerLink} keeps the channel open, and reopens a lost channel. A deleted queue is
  * redeclared and consumed on the same channel, so that running tasks can still be settled.
  *
- * <p>{@link ConsumerChannel} receives the deliveries, and states the invariants Q1 to Q3.
+ * <p>{@link ConsumerChannel} receives the deliveries, and states the invariants Q1 to Q4.
  * Thread-safe.
  */
 final class ConsumerGroup {
@@ -47,94 +50,186 @@ final class ConsumerGroup {
   record Parts(
       Broker broker, Acknowledgements acks, PauseDetector pauses, Consumer<Delivery> deliveries) {}
 
+  /** Whom the consumers serve. */
+  private enum Role {
+    SLOTS,
+    SHARED,
+    AHEAD
+  }
+
   final Parts parts;
   private final Broker broker;
   private final String queue;
-  private final boolean isAhead;
-  private volatile Map<String, Integer> prefetches; // by the name of the consumed queue
-  private volatile int size; // the number of consumers of each
+  private final Role role;
   private final BrokerLink.Opener opener = this::open;
   private volatile @Nullable ConsumerChannel channel; // written by the link's thread
 
-  /** Cancelled consumers that are not replaced until this worker can use their tasks. */
-  private final List<QueueConsumer> suspended = new CopyOnWriteArrayList<>();
+  /** By the name of the consumed queue. Replaced under this lock. */
+  private volatile Map<String, PrefetchWindow> windows;
 
+  /** The queues that have no consumer until this worker can use their tasks. */
+  private final Set<String> suspended = ConcurrentHashMap.newKeySet();
+
+  private int perSlot = 1; // guarded by this
   private volatile boolean stopped;
 
-  private ConsumerGroup(
-      Parts parts, String queue, boolean isAhead, Map<String, Integer> prefetches, int size) {
+  private ConsumerGroup(Parts parts, String queue, Role role, Map<String, Integer> prefetches) {
     this.parts = parts;
     this.broker = parts.broker;
     this.queue = queue;
-    this.isAhead = isAhead;
-    this.prefetches = prefetches;
-    this.size = size;
+    this.role = role;
+    this.windows = windows(prefetches);
+  }
+
+  /** Deferred tasks come first, so their consumer starts first. */
+  private Map<String, PrefetchWindow> windows(Map<String, Integer> prefetches) {
+    Map<String, PrefetchWindow> all = new LinkedHashMap<>();
+    for (String source : List.of(Topology.due(queue), queue)) {
+      Integer prefetch = prefetches.get(source);
+      if (prefetch != null) {
+        all.put(source, new PrefetchWindow(prefetch, System::nanoTime));
+      }
+    }
+    return all;
   }
 
   /**
-   * Creates a consumer of new tasks and one of deferred tasks for each of some slots.
+   * Creates one consumer of new tasks and one of deferred tasks, for so many slots.
    *
-   * @param prefetch how many new tasks each may have unsettled; for deferred tasks it is 1
+   * @param perSlot how many new tasks each slot may have unsettled; for deferred tasks it is 1
    */
-  static ConsumerGroup ofSlots(Parts parts, String queue, int slots, int prefetch) {
-    Map<String, Integer> prefetches = new LinkedHashMap<>();
-    prefetches.put(Topology.due(queue), 1);
-    prefetches.put(queue, prefetch);
-    return new ConsumerGroup(parts, queue, false, prefetches, slots);
+  static ConsumerGroup ofSlots(Parts parts, String queue, int slots, int perSlot) {
+    Map<String, Integer> prefetches = Map.of(Topology.due(queue), slots, queue, slots * perSlot);
+    ConsumerGroup group = new ConsumerGroup(parts, queue, Role.SLOTS, prefetches);
+    group.perSlot = perSlot;
+    return group;
   }
 
   /** Creates one consumer that many slots share. The source is the queue or its {@code .due}. */
   static ConsumerGroup shared(Parts parts, String queue, String source, int slots) {
-    return new ConsumerGroup(parts, queue, false, Map.of(source, slots), 1);
+    return new ConsumerGroup(parts, queue, Role.SHARED, Map.of(source, slots));
   }
 
   /** Creates consumers that prefetch for all slots: so many tasks of each queue. */
   static ConsumerGroup ahead(Parts parts, String queue, Map<String, Integer> prefetches) {
-    return new ConsumerGroup(parts, queue, true, prefetches, 1);
+    return new ConsumerGroup(parts, queue, Role.AHEAD, prefetches);
   }
 
   void start() {
     var _ = broker.consuming().keepOpen(opener);
   }
 
-  /** Changes the number of consumers. {@link #trim} cancels those beyond it. Blocks for calls. */
-  synchronized void resize(int consumers) {
-    boolean grows = consumers > size;
-    size = consumers;
-    for (QueueConsumer one : List.copyOf(suspended)) {
-      if (count(one.source()) > size) {
-        suspended.remove(one);
+  /** Changes the number of slots. The next {@link #adjust} follows it. */
+  synchronized void resize(int slots) {
+    windows.forEach(
+        (source, window) -> window.resize(source.equals(queue) ? slots * perSlot : slots));
+  }
+
+  /**
+   * Replaces the consumers whose prefetch no longer fits, as far as that is safe now, and restarts
+   * suspended ones that have room. Call it regularly. Blocks for calls to the broker.
+   *
+   * @param isEmpty whether a queue has no waiting messages
+   * @param hasIdleSlots whether a slot could begin a task at once
+   * @param minPrefetch the prefetch that each queue gets even if its window is full
+   */
+  synchronized void adjust(Predicate<String> isEmpty, boolean hasIdleSlots, int minPrefetch) {
+    ConsumerChannel open = openChannel();
+    if (stopped) {
+      return;
+    }
+    if (open == null) {
+      if (isSuspended()) { // without a consumer, nobody hears that the channel has closed
+        suspended.clear();
+        reopen();
       }
+      return;
     }
-    if (grows) {
-      consumeMissing();
+    try {
+      for (Map.Entry<String, PrefetchWindow> entry : windows.entrySet()) {
+        String source = entry.getKey();
+        PrefetchWindow window = entry.getValue();
+        BooleanSupplier mayGrow = () -> !waitsForDeferred(source, isEmpty, hasIdleSlots);
+        QueueConsumer consumer = open.consumer(source).orElse(null);
+        boolean needsConsumer =
+            consumer == null
+                ? suspended.contains(source)
+                    && Math.max(minPrefetch, window.nextPrefetch()) > 0
+                    && mayGrow.getAsBoolean()
+                : cancelUnfit(
+                    open,
+                    consumer,
+                    window.fit(consumer, consumer.prefetch(), minPrefetch),
+                    isEmpty,
+                    mayGrow);
+        if (needsConsumer && !broker.consuming().leaderless().isUnreadable(source)) {
+          consume(open, source, window, minPrefetch);
+        }
+      }
+    } catch (IOException | RuntimeException e) {
+      log.debug("Failed to start a consumer; reopening the channel: {}", e.toString());
+      suspended.clear();
+      redeclare(); // the queue may have been deleted while it had no consumer
     }
   }
 
-  /** Cancels the consumers beyond its size, as far as that is safe now. Blocks for calls. */
-  synchronized void trim(Predicate<String> isEmpty) {
-    ConsumerChannel open = openChannel();
-    if (open != null && !stopped) {
-      prefetches.keySet().forEach(source -> open.cancelSome(source, count(source) - size, isEmpty));
+  /**
+   * Cancels a consumer whose prefetch does not fit, and returns whether it has. A consumer that has
+   * room needs no more, so it is rarely worth the small risk of cancelling it while it is idle.
+   */
+  private boolean cancelUnfit(
+      ConsumerChannel open,
+      QueueConsumer consumer,
+      PrefetchWindow.Fit fit,
+      Predicate<String> isEmpty,
+      BooleanSupplier mayGrow) {
+    if (fit == PrefetchWindow.Fit.OVERFULL && !consumer.isDraining()) {
+      consumer.drain();
     }
+    Runnable suspend = () -> suspended.add(consumer.source());
+    if (consumer.isDraining()) {
+      return open.tryCancel(consumer, isEmpty, suspend);
+    }
+    return switch (fit) {
+      case RIGHT -> false;
+      case HIGH, OVERFULL -> open.tryCancel(consumer, isEmpty, suspend);
+      case LOW ->
+          (consumer.room() == 0 || consumer.isQuiet())
+              && mayGrow.getAsBoolean()
+              && open.tryCancel(consumer, isEmpty, suspend);
+      case LOW_WHILE_BUSY ->
+          consumer.room() == 0
+              && mayGrow.getAsBoolean()
+              && open.tryCancel(consumer, _ -> false, suspend);
+    };
   }
 
-  /** Counts the consumers of a queue, with the suspended ones. */
-  private int count(String source) {
-    return consumers(source).size()
-        + (int) suspended.stream().filter(one -> one.source().equals(source)).count();
+  /**
+   * Returns whether new tasks get no more room, because deferred ones wait. A busy worker moves the
+   * tasks that it has held for long to {@code .due}, and would otherwise drain a bounded queue.
+   */
+  private boolean waitsForDeferred(String source, Predicate<String> isEmpty, boolean hasIdleSlots) {
+    String due = Topology.due(queue);
+    if (source.equals(due)) {
+      return false;
+    }
+    return (!hasIdleSlots && suspended.contains(due)) || !isEmpty.test(due);
   }
 
-  /** Returns the consumers that the broker counts for a queue. */
-  List<QueueConsumer> consumers(String source) {
-    ConsumerChannel open = openChannel();
-    return open == null ? List.of() : open.consumers(source);
+  /** Returns the consumer that the broker counts for a queue. */
+  Optional<QueueConsumer> consumer(String source) {
+    return Optional.ofNullable(openChannel()).flatMap(open -> open.consumer(source));
   }
 
   /** Whether tasks can reach all its slots now, or as soon as they can use them. */
   boolean isConsuming() {
+    // A replacement sets one sign before it clears the other, so the first is read twice.
     return openChannel() != null
-        && prefetches.keySet().stream().allMatch(source -> count(source) >= size);
+        && windows.keySet().stream()
+            .allMatch(source ->
+                consumer(source).isPresent()
+                    || suspended.contains(source)
+                    || consumer(source).isPresent());
   }
 
   boolean isSuspended() {
@@ -183,8 +278,8 @@ final class ConsumerGroup {
   }
 
   /**
-   * Cancels a consumer until {@link #resume}, if no delivery can be on its way. Blocks for a call
-   * to the broker.
+   * Cancels a consumer until {@link #adjust} finds room, if no delivery can be on its way. Blocks
+   * for a call to the broker.
    *
    * @return whether settling one of its deliveries now makes no room for another one
    */
@@ -194,48 +289,7 @@ final class ConsumerGroup {
       return true;
     }
     // After a stop, cancel() does the rest.
-    return !stopped && open.cancelIfExhausted(consumer, () -> suspended.add(consumer));
-  }
-
-  /**
-   * Replaces suspended consumers whose deliveries are all settled. Deferred tasks come first; new
-   * tasks follow once no deferred task waits. Blocks for calls to the broker.
-   *
-   * @param isEmpty whether a queue has no waiting messages
-   * @param max how many consumers of each queue to replace at most
-   */
-  synchronized void resume(Predicate<String> isEmpty, int max) {
-    String due = Topology.due(queue);
-    boolean hasResumed = resume(due, max, () -> true);
-    if (resume(queue, max, () -> isEmpty.test(due)) || hasResumed) {
-      consumeMissing();
-    }
-  }
-
-  private boolean resume(String source, int max, BooleanSupplier mayResume) {
-    List<QueueConsumer> settled =
-        suspended.stream()
-            .filter(one -> one.source().equals(source) && one.unsettled() == 0)
-            .limit(max)
-            .toList();
-    return !settled.isEmpty()
-        && !stopped
-        && mayResume.getAsBoolean()
-        && suspended.removeAll(settled);
-  }
-
-  private void consumeMissing() {
-    ConsumerChannel open = openChannel();
-    if (open == null || !unreadable().isEmpty()) {
-      reopen();
-      return;
-    }
-    try {
-      consume(open, List.of());
-    } catch (IOException | RuntimeException e) {
-      log.debug("Failed to start a consumer; reopening the channel: {}", e.toString());
-      reopen();
-    }
+    return !stopped && open.tryCancel(consumer, _ -> false, () -> suspended.add(consumer.source()));
   }
 
   /**
@@ -251,7 +305,7 @@ final class ConsumerGroup {
 
   /** Whether this consumer prefetches for all slots. */
   boolean isAhead() {
-    return isAhead;
+    return role == Role.AHEAD;
   }
 
   /**
@@ -265,7 +319,7 @@ final class ConsumerGroup {
     if (open == null || !isAhead() || !open.reuse(wanted.getOrDefault(queue, 1))) {
       return false;
     }
-    prefetches = wanted;
+    windows = windows(wanted);
     suspended.clear();
     stopped = false;
     start();
@@ -287,26 +341,43 @@ final class ConsumerGroup {
   }
 
   private List<String> unreadable() {
-    return prefetches.keySet().stream()
-        .filter(broker.consuming().leaderless()::isUnreadable)
-        .toList();
+    return windows.keySet().stream().filter(broker.consuming().leaderless()::isUnreadable).toList();
   }
 
   /** Synchronized with the cancelling of consumers, which would otherwise miss a new one. */
   private synchronized void setUp(Channel fresh, List<String> leftOut) throws IOException {
-    Acknowledgements.Ledger ledger = parts.acks.of(fresh, prefetches.getOrDefault(queue, 1));
-    ConsumerChannel open = new ConsumerChannel(this, fresh, ledger);
+    windows.values().forEach(PrefetchWindow::channelLost);
+    suspended.clear();
+    // A slot is idle until its task is acknowledged, so those acknowledgements wait for no others.
+    PrefetchWindow ofNew = windows.get(queue);
+    int prefetch = role == Role.SLOTS || ofNew == null ? 1 : ofNew.capacity();
+    ConsumerChannel open = new ConsumerChannel(this, fresh, parts.acks.of(fresh, prefetch));
     channel = open;
     consume(open, leftOut);
   }
 
+  /** Starts the consumers that are missing, except the suspended ones. */
   private synchronized void consume(ConsumerChannel open, List<String> leftOut) throws IOException {
-    for (Map.Entry<String, Integer> source : prefetches.entrySet()) {
-      String name = source.getKey();
-      int missing = leftOut.contains(name) ? 0 : size - count(name);
-      for (; missing > 0 && !stopped; missing--) {
-        open.consume(name, source.getValue());
+    for (Map.Entry<String, PrefetchWindow> entry : windows.entrySet()) {
+      String source = entry.getKey();
+      if (!leftOut.contains(source)
+          && !suspended.contains(source)
+          && open.consumer(source).isEmpty()) {
+        consume(open, source, entry.getValue(), 0);
       }
+    }
+  }
+
+  private void consume(ConsumerChannel open, String source, PrefetchWindow window, int minPrefetch)
+      throws IOException {
+    // SharedConsumers plans with the prefetch that it has asked for.
+    int prefetch =
+        role == Role.SHARED ? window.capacity() : Math.max(minPrefetch, window.nextPrefetch());
+    if (prefetch == 0) { // which would mean no limit to the broker
+      suspended.add(source);
+    } else if (!stopped) {
+      open.consume(source, prefetch, window);
+      suspended.remove(source);
     }
   }
 

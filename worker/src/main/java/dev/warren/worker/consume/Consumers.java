@@ -15,11 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The consumers of a worker. Each queue has one channel, with a consumer for each of the first
- * slots. {@link SharedConsumers} serve the further slots. While tasks are short, {@link
+ * The consumers of a worker. Each queue has one channel, with one consumer whose prefetch serves
+ * the first slots. {@link SharedConsumers} serve the further slots. While tasks are short, {@link
  * PrefetchConsumers} prefetch for all. Thread-safe; changes run one after the other, and block for
  * calls to the broker.
  *
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class Consumers {
 
-  /** So many slots have consumers of their own. The broker deals tasks out consumer by consumer. */
+  /** So many slots count towards the prefetch that each queue always has. */
   private static final int MAX_OWN = 64;
 
   private final Broker broker;
@@ -168,10 +167,10 @@ public final class Consumers {
     if (hasChanged) {
       changed();
     }
-    ofSlots.forEach(group -> group.trim(isEmpty));
-    Stream.concat(ofSlots.stream(), ahead.consumers().stream())
-        .filter(ConsumerGroup::isSuspended)
-        .forEach(group -> group.resume(isEmpty, idleSlots));
+    // Only a queue that has a consumer shows its backlog, and so gets shared consumers.
+    int minPrefetch = count > MAX_OWN && idleSlots > 0 ? 1 : 0;
+    ofSlots.forEach(group -> group.adjust(isEmpty, idleSlots > 0, minPrefetch));
+    ahead.consumers().forEach(group -> group.adjust(isEmpty, idleSlots > 0, 0));
   }
 
   /** Follows a new number of slots. */
@@ -272,6 +271,8 @@ public final class Consumers {
     return all.stream()
         .collect(
             Collectors.toMap(
-                ConsumerGroup::queue, one -> one.consumers(one.queue()).size(), Integer::sum));
+                ConsumerGroup::queue,
+                one -> one.consumer(one.queue()).isPresent() ? 1 : 0,
+                Integer::sum));
   }
 }

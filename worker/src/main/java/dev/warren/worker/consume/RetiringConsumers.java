@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 final class RetiringConsumers {
 
   /** The timeout for a consumer to end with no delivery on its way. */
-  private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(3);
+  static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration STOP_CHECK = Duration.ofMillis(20);
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -52,10 +53,7 @@ final class SharedConsumers {
 
     /** All of the prefetch is unused until the channel is open. */
     int room() {
-      return group.consumers(source).stream()
-          .mapToInt(QueueConsumer::room)
-          .findAny()
-          .orElse(prefetch);
+      return group.consumer(source).map(QueueConsumer::room).orElse(prefetch);
     }
   }
 
@@ -153,14 +151,13 @@ final class SharedConsumers {
   }
 
   private PrefetchPlan.Use use(String source, long weight, ConsumerGroup group) {
-    List<QueueConsumer> fixed = group.consumers(source);
+    Optional<QueueConsumer> fixed = group.consumer(source);
     return new PrefetchPlan.Use(
         source,
         weight,
-        fixed.stream().mapToInt(QueueConsumer::prefetch).sum(),
+        fixed.map(QueueConsumer::prefetch).orElse(0),
         of(source).mapToInt(one -> one.prefetch).sum(),
-        fixed.stream().mapToInt(QueueConsumer::room).sum()
-            + of(source).mapToInt(Shared::room).sum(),
+        fixed.map(QueueConsumer::room).orElse(0) + of(source).mapToInt(Shared::room).sum(),
         held(source).get());
   }
 

@@ -14,20 +14,26 @@
  * while no message is on its way to it ({@code ConsumerChannel}).
  *
  * <ul>
- *   <li>Each of the first 64 slots has two consumers: one for {@code <queue>} and one for {@code
- *       <queue>.due}, each with prefetch 1. If the worker has several queues, the first prefetch is
- *       2 to 10, depending on the queue's weight. For a queue that Celery declared, it is 5.
- *       Workers prefetch ahead of short tasks only from {@code <queue>}. So ready and held tasks
- *       together stay within {@code max-length} plus 2 for each slot (several queues: up to 11).
- *       While tasks are short, add 500 per queue and worker. Tasks with a countdown, and retries,
- *       are outside the bound until they are due. So is the next step of a chain.
+ *   <li>A worker has one consumer for {@code <queue>} and one for {@code <queue>.due}, on one
+ *       channel for each queue. Each has a prefetch of 1 for each of the first 64 slots. If the
+ *       worker has several queues, that of {@code <queue>} is 2 to 10 for each slot, depending on
+ *       the queue's weight. For a queue that Celery declared, it is 5. One acknowledgement covers
+ *       all settled deliveries before the oldest unsettled one. Workers prefetch ahead of short
+ *       tasks only from {@code <queue>}. So ready and held tasks together stay within {@code
+ *       max-length} plus 2 for each slot (several queues: up to 11). While tasks are short, add 500
+ *       per queue and worker. Tasks with a countdown, and retries, are outside the bound until they
+ *       are due. So is the next step of a chain.
  *   <li>Prefetched messages take at most a sixteenth of the heap, judged by the largest recent one.
  *       Batches of large calls are then smaller. Messages that are already on their way still
  *       arrive, so give large tasks another queue than very short ones.
- *   <li>These consumers share one channel for each queue. Further slots share consumers, up to 500
- *       for each, with a channel of its own. They go to the queues that have a backlog, by their
- *       weights. Such a worker holds about 3 % more tasks than it has slots, and more for a moment
- *       if a second queue gets a burst.
+ *   <li>When a delivery is renewed, or the number of slots changes, another consumer takes over
+ *       with the prefetch that is left ({@code PrefetchWindow}). If none is left, the queue has no
+ *       consumer until a task ends. While tasks take less than 2 s, the new consumer does not wait
+ *       for those of the old one, so the worker briefly holds up to twice its prefetch.
+ *   <li>Slots beyond the first 64 share further consumers, up to 500 for each, with a channel of
+ *       its own. They go to the queues that have a backlog, by their weights. Such a worker holds
+ *       about 3 % more tasks than it has slots, and more for a moment if a second queue gets a
+ *       burst.
  *   <li>If the queue is empty, a busy worker offers its waiting tasks to other workers after half a
  *       second. Each further offer waits twice as long, up to 8 s. If the queue has messages, no
  *       worker is idle, and the task would only lose its place. After {@code renew-after} the task

@@ -72,9 +72,9 @@ public final class WorkerQueues {
   }
 
   /**
-   * The prefetch of a slot's consumer. With a single queue, a slot never gets a second new task.
-   * With several queues, the next tasks must be there when a slot becomes free, although earlier
-   * ones are not settled yet. Queues with a higher weight get a higher prefetch.
+   * The prefetch for each slot. With a single queue, a slot never gets a second new task. With
+   * several queues, the next tasks must be there when a slot becomes free, although earlier ones
+   * are not settled yet. Queues with a higher weight get a higher prefetch.
    *
    * <p>For a queue that Celery declared, the prefetch is Celery's. The broker silently drops a task
    * that expires there, so the caller gets a reply only if a worker holds the task.

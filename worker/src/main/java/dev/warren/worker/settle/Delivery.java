@@ -103,7 +103,12 @@ public final class Delivery implements Comparable<Delivery>, HeldTask, ReplySend
 
   /** As {@link Receiver#takesNoMore}; true if settling frees no room in the prefetch anyway. */
   public boolean leavesNoRoom() {
-    return replaced != null || receiver.takesNoMore();
+    return isRenewed() || receiver.takesNoMore();
+  }
+
+  /** Whether a copy has replaced the delivery, so that its consumer's prefetch has room again. */
+  public boolean isRenewed() {
+    return replaced != null;
   }
 
   /** Whether this process has stood still while it held the message, or just before. */

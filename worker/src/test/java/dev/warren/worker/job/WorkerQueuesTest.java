@@ -6,7 +6,7 @@ import dev.warren.worker.ConsumedQueue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The prefetch of a slot's consumer follows the queues of its worker. */
+/** The prefetch for each slot follows the queues of its worker. */
 class WorkerQueuesTest {
 
   @Test
