@@ -1,7 +1,6 @@
 package dev.warren.engine.db;
 
-import dev.warren.wire.codec.Causes;
-import java.net.SocketTimeoutException;
+import dev.warren.sql.DatabaseErrors;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -45,7 +44,7 @@ final class CommitGate {
 
   /** Notes the failure of a statement that commits. */
   void commitFailed(Throwable failure) {
-    if (Causes.of(failure).stream().anyMatch(SocketTimeoutException.class::isInstance)) {
+    if (DatabaseErrors.isSilent(failure)) {
       isClosed = true;
     }
   }

@@ -3,6 +3,7 @@ package dev.warren.engine.db;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.concurrent.FailingJobs;
 import dev.warren.concurrent.Threads;
+import dev.warren.sql.DatabaseErrors;
 import dev.warren.wire.codec.Causes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -68,8 +69,8 @@ public final class Database {
   private static final String LOCK_TIMEOUT = "55P03";
   private static final String QUERY_CANCELED = "57014";
 
-  /** SQL states for wrong values, constraints, a read-only server, conflicts, rights and limits. */
-  private static final Pattern REFUSED = Pattern.compile("0A|22|23|25006|40001|40P01|42|53|54");
+  /** SQL states for wrong values, constraints, conflicts, rights and limits. */
+  private static final Pattern REFUSED = Pattern.compile("0A|22|23|40001|40P01|42|53|54");
 
   private static final Pattern WRITES = Pattern.compile("update|insert|delete");
   private static final String NO_CONNECTION = "there is no connection to the database";
@@ -251,7 +252,7 @@ public final class Database {
         gate.commitFailed(e);
       }
       String state = String.valueOf(e.getSQLState());
-      if (isConnected && REFUSED.matcher(state).lookingAt()) {
+      if (isConnected && (REFUSED.matcher(state).lookingAt() || DatabaseErrors.isReadOnly(e))) {
         log.debug("The database has refused an optimistic write; a transaction follows", e);
         return false;
       }

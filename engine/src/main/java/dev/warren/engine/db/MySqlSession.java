@@ -117,8 +117,6 @@ final class MySqlSession implements InvocationHandler {
           new SQLTransactionRollbackException(e.getMessage(), "40001", code);
       case 1044, 1142, 1143 /* access denied */ -> new SQLException(e.getMessage(), "42501", code);
       case 1049 /* unknown database */ -> new SQLException(e.getMessage(), "3D000", code);
-      case 1290, 1792, 1836 /* read-only */ ->
-          new SQLException(e.getMessage(), StoreHealth.READ_ONLY, code);
       default -> e;
     };
   }

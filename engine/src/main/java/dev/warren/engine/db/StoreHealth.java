@@ -4,8 +4,8 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.concurrent.SerialScheduler;
 import dev.warren.concurrent.Threads;
 import dev.warren.logging.OncePerMinute;
+import dev.warren.sql.DatabaseErrors;
 import dev.warren.time.Deadline;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -26,9 +26,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * one connection. Thread-safe.
  */
 public final class StoreHealth implements HealthIndicator, AutoCloseable {
-
-  /** The SQL state of a write to a server or database that is read-only. */
-  public static final String READ_ONLY = "25006";
 
   private static final Logger log = LoggerFactory.getLogger(StoreHealth.class);
   private static final Duration CHECK = Duration.ofSeconds(5);
@@ -129,7 +126,7 @@ public final class StoreHealth implements HealthIndicator, AutoCloseable {
   }
 
   private void refused(Throwable cause) {
-    boolean isReadOnly = cause instanceof SQLException sql && READ_ONLY.equals(sql.getSQLState());
+    boolean isReadOnly = DatabaseErrors.isReadOnly(cause);
     String why = isReadOnly ? "The database is read-only" : "The database accepts no writes";
     refusal = why;
     if (logLimit.tryAcquire(why)) {

@@ -3,7 +3,7 @@ package dev.warren.engine.schema;
 import dev.warren.concurrent.Threads;
 import dev.warren.engine.db.DatabaseSettings;
 import dev.warren.engine.db.Dialect;
-import dev.warren.engine.db.StoreHealth;
+import dev.warren.sql.DatabaseErrors;
 import dev.warren.time.Backoff;
 import dev.warren.time.RetryLoop;
 import dev.warren.wire.codec.Causes;
@@ -40,8 +40,6 @@ final class Migration implements DisposableBean {
   private static final long OPEN_TIMEOUT_NANOS = 10_000_000_000L;
 
   private static final int H2_IN_USE = 90020;
-  private static final String NO_CONNECTION = "08";
-  private static final String STARTING_OR_STOPPING = "57P";
   private static final String NOT_AUTHORIZED = "28";
 
   private static final String NOT_PERMITTED = "42501";
@@ -165,10 +163,7 @@ final class Migration implements DisposableBean {
             "The producer creates its tables, but not the database (%s). Create it first."
                 .formatted(cause.getMessage()));
       }
-      if (cause instanceof SQLTransientConnectionException
-          || state.equals(StoreHealth.READ_ONLY)
-          || state.startsWith(NO_CONNECTION)
-          || state.startsWith(STARTING_OR_STOPPING)) {
+      if (DatabaseErrors.isAway(cause)) {
         return cause;
       }
       throw e;
