@@ -35,6 +35,17 @@
       <artifactId>spring-boot-starter-jdbc</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Optional: a task with once may run in a transaction of JPA. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>

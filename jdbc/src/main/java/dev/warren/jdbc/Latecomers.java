@@ -59,7 +59,7 @@ final class Latecomers implements Predicate<Intake.Entry> {
     // A failed insert may have committed, so the id stays reserved.
     var _ = Intake.of(outbox.direct()).reserveIds(entries);
     long dueAt = System.currentTimeMillis() + transaction.lease().toMillis();
-    return SqlWork.apart(
+    return SqlWork.locking(
         outbox.source(),
         connection -> OutboxRows.insert(connection, entries, outbox.series(), dueAt));
   }

@@ -19,21 +19,12 @@ final class OnceMarkers {
   /** A driver's wait for a lock ignores interrupts, so it ends after this time. */
   private static final int WAIT_SECONDS = 2;
 
-  private static final String POSTGRESQL = "PostgreSQL";
   private static final String INSERT =
       "insert into warren_once (task_id, task_name, item, expires_at) ";
 
-  /** A shared advisory lock blocks nobody. It only shows which session holds a marker. */
+  /** Labels the session for {@link MarkerHolders}. */
   private static final String WITH_LABEL =
       "select ?, ?, ?, ? where pg_try_advisory_xact_lock_shared(?) is not null";
-
-  private static final String END_HOLDER =
-      """
-      select pg_terminate_backend(pid) from pg_locks join pg_stat_activity using (pid)
-      where locktype = 'advisory' and objsubid = 1 and (classid::bigint << 32 | objid::bigint) = ?
-        and datname = current_database() and wait_event_type = 'Client'
-        and state_change < clock_timestamp() - interval '5 seconds'
-      """;
 
   private static final String OF_KEY = " where task_id = ? and task_name = ? and item = ?";
 
@@ -48,12 +39,12 @@ final class OnceMarkers {
 
   /** Waits while another transaction has inserted the same marker, and fails if that commits. */
   static void insert(Connection connection, Marker marker, long expiresAt) throws SQLException {
-    String product = connection.getMetaData().getDatabaseProductName();
-    boolean isPostgres = product.equals(POSTGRESQL);
+    Vendor vendor = Vendor.of(connection);
+    boolean isPostgres = vendor == Vendor.POSTGRESQL;
     try (PreparedStatement insert =
         connection.prepareStatement(INSERT + (isPostgres ? WITH_LABEL : "values (?, ?, ?, ?)"))) {
       // H2 limits its waits itself, and would keep a timeout for all statements of the connection.
-      if (!product.equals("H2")) {
+      if (vendor != Vendor.H2) {
         insert.setQueryTimeout(WAIT_SECONDS);
       }
       Statements.bind(insert, marker.id(), marker.name(), marker.item(), expiresAt);
@@ -64,13 +55,10 @@ final class OnceMarkers {
     }
   }
 
-  /**
-   * On PostgreSQL, ends a session that holds a marker and stands still. Returns whether there was
-   * one.
-   */
-  static boolean endHolder(Connection connection, Marker marker) throws SQLException {
-    return OutboxRows.isPostgres(connection)
-        && Statements.query(connection, END_HOLDER, ResultSet::next, marker.label());
+  /** Writes to the marker without changing it, which fails if the database takes no writes. */
+  static int touch(Connection connection, Marker marker) throws SQLException {
+    String sql = "update warren_once set expires_at = expires_at" + OF_KEY;
+    return Statements.update(connection, sql, marker.id(), marker.name(), marker.item());
   }
 
   /** Returns false if the marker is gone, because the database has rolled the transaction back. */

@@ -3,14 +3,13 @@ package dev.warren.jdbc;
 import dev.warren.WarrenException;
 import dev.warren.jdbc.OnceMarkers.Marker;
 import dev.warren.logging.ErrorText;
+import dev.warren.sql.DatabaseErrors;
 import dev.warren.time.Backoff;
 import dev.warren.time.Deadline;
 import dev.warren.wire.codec.Causes;
 import dev.warren.worker.step.OnceDeferredException;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
-import java.sql.SQLTransactionRollbackException;
-import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -21,15 +20,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionStatus;
 
 /**
  * One attempt of a task with {@code once}: transactions, until one has committed the marker with
  * the result. That may be the transaction of another copy. Used by the task's thread only.
+ *
+ * <ol>
+ *   <li>A transaction that meets a database that is away is repeated. The next insert of the marker
+ *       tells whether its commit has happened, and whether the database is back.
+ *   <li>While the marker cannot be inserted, the task is deferred. That uses up no retry.
+ *   <li>A task that keeps losing its connection to a database that works is at fault itself. It
+ *       fails, but only after a marker has proved that nothing is committed.
+ * </ol>
  */
 final class OnceRun {
   /** How long conflicts and lost connections repeat the transaction before the attempt fails. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** A transaction may take longer than all of that time, and still gets these repeats. */
+  private static final int MIN_REPEATS_AFTER_OUTAGE = 3;
+
+  /** How long the transaction of a superseded run may be idle before its successor ends it. */
+  private static final Duration MAX_SUPERSEDED_IDLE = Duration.ofSeconds(5);
 
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(10), Duration.ofSeconds(1));
   private static final Set<String> CONFLICTS = Set.of("40001", "40P01");
@@ -50,38 +62,49 @@ final class OnceRun {
   private final TransactionDefinition definition;
   private final Marker marker;
   private final Duration retention;
+  private final OnceHeartbeats heartbeats;
   private Stage stage = Stage.MARKING;
-  private boolean hasLostConnection; // that of this transaction, and no other that the method uses
+  private boolean hasMetOutage; // in the last transaction, and not in another that the method began
 
   OnceRun(
       SpringTransactions transactions,
       PlatformTransactionManager manager,
       TransactionDefinition definition,
       Marker marker,
-      Duration retention) {
+      Duration retention,
+      OnceHeartbeats heartbeats) {
     this.transactions = transactions;
     this.manager = manager;
     this.definition = definition;
     this.marker = marker;
     this.retention = retention;
+    this.heartbeats = heartbeats;
   }
 
   /** Returns the result that is committed. */
   byte[] run(Callable<byte[]> method, Predicate<byte[]> isStale) throws Exception {
     Deadline patience = null;
+    Callable<byte[]> work = method;
     for (int failures = 1; ; failures++) {
       try {
-        byte[] result = firstOrStored(method, isStale);
+        byte[] result = firstOrStored(work, isStale);
         if (result != null) {
           return result;
         }
       } catch (Exception e) {
         if (stage == Stage.MARKING) {
+          deferIfAway(e);
           deferIfBlocked(e);
         }
         patience = patience == null ? Deadline.in(PATIENCE) : patience;
-        if (!isPassing(e) || patience.hasPassed()) {
+        if (!hasMetOutage && (!has(e, OnceRun::isConflict) || patience.hasPassed())) {
           throw e;
+        }
+        if (hasMetOutage && patience.hasPassed() && failures > MIN_REPEATS_AFTER_OUTAGE) {
+          work =
+              () -> {
+                throw e;
+              };
         }
         log.debug("Repeating the transaction of task {}: {}", marker.id(), ErrorText.of(e));
       }
@@ -89,34 +112,43 @@ final class OnceRun {
     }
   }
 
-  private void deferIfBlocked(Exception e) {
-    if (has(e, OnceRun::isLockTimeout)) {
-      throw new OnceDeferredException(
-          "another run of it has an open transaction", e, this::endBlocker);
-    }
-    if (has(e, OnceRun::isAbsence)) {
-      throw new OnceDeferredException("its database does not answer: " + ErrorText.of(e), e, null);
+  /** Throws {@link OnceDeferredException} if the failure means that the database is away. */
+  static void deferIfAway(Exception e) {
+    if (DatabaseErrors.isAway(e)) {
+      String why = DatabaseErrors.isReadOnly(e) ? "is read-only" : "does not answer";
+      throw new OnceDeferredException("its database " + why + ": " + ErrorText.of(e), e, null);
     }
   }
 
-  private void endBlocker() {
+  private void deferIfBlocked(Exception e) {
+    if (has(e, OnceRun::isLockTimeout)) {
+      endBlocker(
+          "an abandoned",
+          connection ->
+              !OnceHeartbeats.isAlive(connection, marker)
+                  && MarkerHolders.end(connection, marker, OnceHeartbeats.TIMEOUT));
+      throw new OnceDeferredException(
+          "another run of it has an open transaction", e, this::endSuperseded);
+    }
+  }
+
+  private void endSuperseded() {
+    endBlocker(
+        "a superseded", connection -> MarkerHolders.end(connection, marker, MAX_SUPERSEDED_IDLE));
+  }
+
+  private void endBlocker(String kind, SqlWork<Boolean> end) {
     try {
-      if (SqlWork.apart(
-          transactions.source(), connection -> OnceMarkers.endHolder(connection, marker))) {
-        log.warn("Ended the open transaction of a superseded run of task {}", marker.id());
+      if (SqlWork.apart(transactions.source(), end)) {
+        log.warn("Ended the open transaction of {} run of task {}", kind, marker.id());
       }
     } catch (SQLException e) {
       log.warn(
-          "Failed to end the open transaction of a superseded run of task {}; stop its process: {}",
+          "Failed to end the open transaction of {} run of task {}; stop its process: {}",
+          kind,
           marker.id(),
           ErrorText.of(e));
     }
-  }
-
-  /** A lost connection leaves the outcome of a commit open. The marker then tells it. */
-  private boolean isPassing(Exception e) {
-    return has(e, OnceRun::isConflict)
-        || ((stage != Stage.RUNNING || hasLostConnection) && has(e, OnceRun::isAbsence));
   }
 
   /** Returns null if the marker has expired meanwhile, or was that of an earlier task. */
@@ -130,7 +162,7 @@ final class OnceRun {
       }
     }
     byte[] stored =
-        SqlWork.apart(
+        SqlWork.locking(
                 transactions.source(),
                 connection -> OnceMarkers.result(connection, marker, isStale))
             .orElse(null);
@@ -145,35 +177,24 @@ final class OnceRun {
 
   private byte[] first(Callable<byte[]> method) throws Exception {
     stage = Stage.MARKING;
-    hasLostConnection = false;
-    TransactionStatus transaction = manager.getTransaction(definition);
-    byte[] result;
-    try {
-      transactions.use(connection -> {
-        OnceMarkers.insert(connection, marker, expiry());
-        return marker;
-      });
-      stage = Stage.RUNNING;
-      byte[] value = method.call();
-      stage = Stage.COMMITTING;
-      if (!transactions.use(
-          connection -> OnceMarkers.complete(connection, marker, value, expiry()))) {
-        throw new SQLTransactionRollbackException(
-            "the transaction of task '%s' was rolled back while it ran".formatted(marker.name()),
-            "40001");
-      }
-      result = value;
-    } catch (Exception | Error e) {
+    hasMetOutage = false;
+    try (OnceTransaction transaction = new OnceTransaction(transactions, manager, marker)) {
       try {
-        manager.rollback(transaction);
-      } catch (RuntimeException broken) {
-        e.addSuppressed(broken);
-        hasLostConnection = true;
+        transaction.begin(definition, expiry());
+        try (var _ = heartbeats.begin(transactions.routedSource(), marker)) {
+          stage = Stage.RUNNING;
+          byte[] result = method.call();
+          stage = Stage.COMMITTING;
+          transaction.commit(result, expiry());
+          return result;
+        }
+      } catch (Exception | Error e) {
+        hasMetOutage =
+            DatabaseErrors.isAway(e) && (stage != Stage.RUNNING || transaction.isDatabaseAway());
+        transaction.rollBack(e, hasMetOutage);
+        throw e;
       }
-      throw e;
     }
-    manager.commit(transaction);
-    return result;
   }
 
   private long expiry() {
@@ -203,11 +224,5 @@ final class OnceRun {
     return e instanceof SQLTimeoutException
         || LOCK_TIMEOUTS.contains(state(e))
         || e.getErrorCode() == MYSQL_LOCK_TIMEOUT;
-  }
-
-  private static boolean isAbsence(SQLException e) {
-    return e instanceof SQLTransientConnectionException
-        || state(e).startsWith("08")
-        || state(e).startsWith("57P");
   }
 }

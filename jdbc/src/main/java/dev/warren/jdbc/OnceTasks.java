@@ -37,6 +37,7 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
   private final SpringTransactions transactions;
   private final Duration retention;
   private final ScheduledExecutorService timer = Threads.scheduler("warren-once-expiry");
+  private final OnceHeartbeats heartbeats = new OnceHeartbeats();
   private final AtomicBoolean isExpiring = new AtomicBoolean();
 
   OnceTasks(SpringTransactions transactions, Duration retention) {
@@ -72,17 +73,29 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
     if (isExpiring.compareAndSet(false, true)) {
       long pause = Math.min(retention.toMillis(), LONGEST_PAUSE.toMillis());
       var _ = timer.scheduleWithFixedDelay(this::expire, pause, pause, TimeUnit.MILLISECONDS);
+      heartbeats.start();
     }
     return (id, item, body, isStale) ->
-        new OnceRun(transactions, manager, definition, new Marker(id, name, item), retention)
+        new OnceRun(
+                transactions,
+                manager,
+                definition,
+                new Marker(id, name, item),
+                retention,
+                heartbeats)
             .run(body, isStale);
   }
 
   @Override
   public void forget(List<String> ids) throws SQLException {
-    if (!ids.isEmpty()) {
-      SqlWork.apart(
-          transactions.source(), connection -> OnceMarkers.deleteWithListed(connection, ids));
+    try {
+      if (!ids.isEmpty()) {
+        SqlWork.locking(
+            transactions.source(), connection -> OnceMarkers.deleteWithListed(connection, ids));
+      }
+    } catch (SQLException e) {
+      OnceRun.deferIfAway(e);
+      throw e;
     }
   }
 
@@ -91,7 +104,7 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
       int deleted = OnceMarkers.BATCH;
       while (deleted == OnceMarkers.BATCH && !timer.isShutdown()) {
         deleted =
-            SqlWork.apart(
+            SqlWork.locking(
                 transactions.source(),
                 connection -> OnceMarkers.deleteExpired(connection, System.currentTimeMillis()));
       }
@@ -102,6 +115,7 @@ final class OnceTasks implements OnceTransactions, AutoCloseable {
 
   @Override
   public void close() {
+    heartbeats.close();
     Threads.finish(timer, Duration.ofSeconds(2));
   }
 }

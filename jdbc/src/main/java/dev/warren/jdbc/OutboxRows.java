@@ -126,7 +126,7 @@ final class OutboxRows {
     if (keys.isEmpty()) {
       return Map.of();
     }
-    boolean hasArrays = isPostgres(connection);
+    boolean hasArrays = Vendor.of(connection) == Vendor.POSTGRESQL;
     String places =
         hasArrays
             ? ANY_ID
@@ -184,7 +184,7 @@ final class OutboxRows {
   }
 
   static int delete(Connection connection, Collection<RowKey> keys) throws SQLException {
-    if (isPostgres(connection)) {
+    if (Vendor.of(connection) == Vendor.POSTGRESQL) {
       return Statements.update(
           connection,
           "delete from warren_outbox where task_id "
@@ -241,17 +241,32 @@ final class OutboxRows {
 
   /**
    * Looks for rows in one statement. Outside a transaction, that takes no lock at any isolation.
+   *
+   * <p>It also asks whether the server is read-only. An idle outbox writes nothing, and would go on
+   * reading a former primary while new rows go to its successor.
    */
   static boolean hasAny(DataSource source) throws SQLException {
-    String sql = "select min(due_at) from warren_outbox";
+    record Poll(boolean hasRows, boolean isReadOnly) {}
     return SqlWork.autoCommitted(
         source,
-        connection ->
-            Statements.query(connection, sql, row -> row.next() && row.getObject(1) != null));
-  }
-
-  static boolean isPostgres(Connection connection) throws SQLException {
-    return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+        connection -> {
+          String isReadOnly =
+              switch (Vendor.of(connection)) {
+                case POSTGRESQL -> "current_setting('transaction_read_only') = 'on'";
+                // MariaDB 12 has made read_only a word.
+                case MYSQL -> "concat(@@read_only) not in ('0', 'OFF') or @@innodb_read_only";
+                case H2 -> "false";
+              };
+          Poll poll =
+              Statements.query(
+                  connection,
+                  "select min(due_at), " + isReadOnly + " from warren_outbox",
+                  row -> new Poll(row.next() && row.getObject(1) != null, row.getBoolean(2)));
+          if (poll.isReadOnly()) {
+            StaleConnections.evict(source, connection);
+          }
+          return poll.hasRows();
+        });
   }
 
   private static Array ids(Connection connection, Collection<RowKey> keys) throws SQLException {

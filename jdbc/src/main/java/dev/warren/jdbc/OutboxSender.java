@@ -218,7 +218,7 @@ final class OutboxSender implements AutoCloseable {
     watch.look();
     if (confirmed.size() >= SendWindow.BATCH
         || (!confirmed.isEmpty() && (isHurried || nextDelete.hasPassed() || !orders.isEmpty()))) {
-      statements.run(connection -> OutboxRows.delete(connection, confirmed));
+      statements.write(connection -> OutboxRows.delete(connection, confirmed));
       confirmed.clear();
       nextDelete = Deadline.in(DELETES);
     }
@@ -348,7 +348,7 @@ final class OutboxSender implements AutoCloseable {
       return;
     }
     Map<RowKey, byte[]> rows =
-        SqlWork.apart(
+        SqlWork.locking(
             source,
             connection ->
                 OutboxRows.read(

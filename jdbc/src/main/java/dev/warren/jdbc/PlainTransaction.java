@@ -9,27 +9,28 @@ import java.util.UUID;
 record PlainTransaction(Connection connection, Outbox outbox) implements CallersTransaction {
   @Override
   public void write(Inserts inserts) throws SQLException {
-    if (connection.isReadOnly()) {
+    if (SqlWork.on(connection, Connection::isReadOnly)) {
       throw new IllegalStateException(
           "enqueue writes to the outbox, but this connection is read-only");
     }
-    if (!outbox.catalog().equals(String.valueOf(connection.getCatalog()))) {
+    String catalog = SqlWork.on(connection, own -> String.valueOf(own.getCatalog()));
+    if (!outbox.catalog().equals(catalog)) {
       throw new IllegalStateException(
           "this connection is to database '%s', but tasks are sent from the outbox in '%s'"
-              .formatted(connection.getCatalog(), outbox.catalog()));
+              .formatted(catalog, outbox.catalog()));
     }
-    inserts.dueIn(Duration.ZERO).run(connection);
+    SqlWork.on(connection, inserts.dueIn(Duration.ZERO));
     outbox.sender().expectRows();
   }
 
   @Override
   public boolean isOpen() throws SQLException {
-    return !connection.getAutoCommit() && !connection.isReadOnly();
+    return !connection.getAutoCommit() && !SqlWork.on(connection, Connection::isReadOnly);
   }
 
   @Override
   public <T> T read(SqlWork<T> select) throws SQLException {
-    return select.run(connection);
+    return SqlWork.on(connection, select);
   }
 
   @Override

@@ -26,6 +26,11 @@ final class SingleStatements {
     return SqlWork.autoCommitted(source, work);
   }
 
+  /** As {@link #run}, for work that changes rows. */
+  <T> T write(SqlWork<T> work) throws SQLException {
+    return isAutoCommitSafe() ? SqlWork.autoCommitted(source, work) : SqlWork.locking(source, work);
+  }
+
   /** PostgreSQL never reads what is not committed, whatever a pool has left on a connection. */
   private boolean isAutoCommitSafe() throws SQLException {
     Boolean known = isAutoCommitSafe;
@@ -34,7 +39,7 @@ final class SingleStatements {
           SqlWork.autoCommitted(
               source,
               connection ->
-                  OutboxRows.isPostgres(connection)
+                  Vendor.of(connection) == Vendor.POSTGRESQL
                       && connection.getTransactionIsolation()
                           == Connection.TRANSACTION_READ_COMMITTED);
       isAutoCommitSafe = known;

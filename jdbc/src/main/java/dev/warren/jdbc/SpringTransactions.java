@@ -85,6 +85,11 @@ final class SpringTransactions {
     return !Objects.equals(home, target(source));
   }
 
+  /** Returns a data source that leads any thread to the database that this one writes to. */
+  DataSource routedSource() {
+    return isRoutedAway() ? Objects.requireNonNullElse(target(source), source) : source;
+  }
+
   /** Returns the data source that this thread would get a connection of; null if there is none. */
   private static @Nullable DataSource target(@Nullable DataSource source) {
     if (source instanceof DelegatingDataSource proxy) {
@@ -146,7 +151,12 @@ final class SpringTransactions {
   <T> T use(SqlWork<T> work) throws SQLException {
     Connection connection = DataSourceUtils.doGetConnection(source);
     try {
-      return work.run(connection);
+      return SqlWork.on(connection, work);
+    } catch (SQLException e) {
+      if (StaleConnections.areCauseOf(e)) {
+        StaleConnections.evictAll(source);
+      }
+      throw e;
     } finally {
       DataSourceUtils.releaseConnection(connection, source);
     }

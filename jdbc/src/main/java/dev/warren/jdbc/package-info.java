@@ -55,19 +55,30 @@
  *       search waits for at most 300 ms. Other threads see the task a moment after the commit.
  * </ul>
  *
+ * <h2>Failover</h2>
+ *
+ * <p>Warren waits 10 s for the answer to each of its statements, or less if the connection has a
+ * shorter network timeout. It restores that timeout afterwards. The server ends Warren's own short
+ * transactions once they have been idle for 8 s.
+ *
+ * <p>When Warren finds the server silent or read-only, it has HikariCP replace the pool's
+ * connections, each when it is not in use. In another pool it aborts the one connection.
+ *
  * <h2>Once</h2>
  *
  * <ul>
  *   <li>The marker has the task's id and name. A second copy of the task waits for it for 2 s, then
- *       frees its slot and comes again. On PostgreSQL, the run that owns a stored task ends the
- *       transaction of a superseded run once that has stood still for 5 s. Both need the same
- *       database user. On MySQL and MariaDB, the server's {@code wait_timeout} ends it.
+ *       frees its slot and comes again. The run that owns a stored task ends the transaction of a
+ *       superseded run once that has been idle for 5 s. Any copy ends a transaction whose process
+ *       has sent no heartbeat for 20 s; a heartbeat briefly borrows a second connection. Both runs
+ *       need the same database user, and on MySQL a server that allows {@code GET_LOCK}.
  *   <li>A flush that fails at the commit rolls back like any exception. A retry then runs the
  *       method again.
  *   <li>After a deadlock, a serialization failure or a lost connection, the worker repeats the
- *       transaction for up to a minute, which uses up no retry.
- *   <li>A worker that gets no connection defers the task, for any worker and for as long as that
- *       lasts.
+ *       transaction, which uses up no retry. The attempt fails only if that goes on for a minute
+ *       while the database accepts the marker.
+ *   <li>While the database is unreachable or read-only, the worker defers the task, for any worker
+ *       and for as long as that lasts.
  *   <li>{@code @Transactional} on the method may set the isolation, the timeout and the transaction
  *       manager. One that is read-only or leaves the transaction, such as {@code REQUIRES_NEW},
  *       stops the start.

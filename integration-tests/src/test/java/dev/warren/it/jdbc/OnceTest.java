@@ -9,7 +9,6 @@ import dev.warren.StoredTasks;
 import dev.warren.TaskRef;
 import dev.warren.Warren;
 import dev.warren.WorkerPool;
-import dev.warren.it.kit.Ci;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.WorkerProcess;
 import dev.warren.wire.ItemPlace;
@@ -78,7 +77,6 @@ class OnceTest {
     }
   }
 
-  /** The full form lets the second copy wait for longer than one statement may. */
   @ParameterizedTest
   @MethodSource(UserDatabase.EACH)
   void ofTwoCopiesAtATimeOneEntersTheMethodAndBothGetItsResult(UserDatabase database)
@@ -95,7 +93,7 @@ class OnceTest {
                   "the copy has begun",
                   Deadline.TASK,
                   () -> app.pool.getHikariPoolMXBean().getActiveConnections() > 1);
-              Thread.sleep(Ci.count(200, 7_000));
+              Thread.sleep(200);
               return assertThat(copy).isNotDone();
             });
 

@@ -10,6 +10,7 @@ import dev.warren.Warren;
 import dev.warren.WorkerPool;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.TestPostgres;
+import dev.warren.worker.DoNotRetry;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -18,8 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Tasks with once whose transaction cannot begin. */
 class BlockedOnceTest {
@@ -69,6 +72,39 @@ class BlockedOnceTest {
         assertThat(successor.result(id)).isEqualTo("successor");
       }
       frozen.reconnect();
+    }
+  }
+
+  /** Makes the pool's only connection read-only, before its step and before its undo. */
+  static class Demoting {
+    private final JdbcTemplate jdbc;
+
+    Demoting(DataSource source) {
+      jdbc = new JdbcTemplate(source);
+    }
+
+    @Durable("demoting")
+    public void run(TaskContext context) {
+      String demote = "set default_transaction_read_only = on";
+      context.step("demote", () -> jdbc.execute(demote));
+      context.stepOnce(
+          "book", Integer.class, () -> jdbc.update("insert into effect values ('step', 'once')"));
+      context.undoWith("undo", Chores.ONCE.with("undo"));
+      context.step("demote again", () -> jdbc.execute(demote));
+      throw new DoNotRetry("as planned");
+    }
+  }
+
+  @Test
+  void aStepAndItsUndoWaitForAConnectionThatCanWrite() {
+    try (Instance one = new Instance(database)) {
+      ((HikariDataSource) one.jdbc.getDataSource()).setMaximumPoolSize(1);
+      one.start(Demoting.class);
+
+      one.tasks().enqueue(TaskRef.of("demoting", Void.class).with());
+
+      one.awaitEffects("undo", "once", 1);
+      assertThat(one.count("step", "once")).isOne();
     }
   }
 

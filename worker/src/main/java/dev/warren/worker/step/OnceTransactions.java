@@ -19,6 +19,8 @@ public interface OnceTransactions {
   /**
    * Deletes the markers with these ids, and their results. The result of a negative item lists
    * further ids, separated by commas. Their markers go too.
+   *
+   * @throws OnceDeferredException if the database is away
    */
   void forget(List<String> ids) throws SQLException;
 
