@@ -164,6 +164,16 @@ public final class TestMysql implements AutoCloseable {
     return url(name);
   }
 
+  /** Refuses or accepts the writes of all users but {@link #USER}, also in open transactions. */
+  public void setReadOnly(boolean isReadOnly) {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("set global read_only = " + (isReadOnly ? 1 : 0));
+    } catch (SQLException e) {
+      throw new IllegalStateException("read_only could not be set", e);
+    }
+  }
+
   private String url(String database) {
     return "jdbc:%s://127.0.0.1:%d/%s?sslMode=%s&allowPublicKeyRetrieval=true"
         .formatted(

@@ -59,6 +59,17 @@ public interface TestPostgres extends TestServer {
     return url(name);
   }
 
+  /** Refuses or accepts writes in all new transactions. Only for a server of the caller's own. */
+  default void setReadOnly(boolean isReadOnly) {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("alter system set default_transaction_read_only = " + isReadOnly);
+      statement.execute("select pg_reload_conf()");
+    } catch (SQLException e) {
+      throw new IllegalStateException("default_transaction_read_only could not be set", e);
+    }
+  }
+
   /** Whether it takes connections. */
   default boolean answers() {
     try (Connection connection = connect()) {

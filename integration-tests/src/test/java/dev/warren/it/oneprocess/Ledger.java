@@ -2,6 +2,8 @@ package dev.warren.it.oneprocess;
 
 import static org.assertj.core.api.Assertions.linesOf;
 
+import dev.warren.StoredTasks;
+import dev.warren.TaskRef;
 import dev.warren.worker.Durable;
 import dev.warren.worker.Task;
 import dev.warren.worker.TaskContext;
@@ -18,6 +20,7 @@ import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -28,16 +31,19 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnProperty("ledger")
 public class Ledger {
   static final long NEVER = Long.MAX_VALUE;
+  private static final TaskRef<Void> FOLLOWER = TaskRef.of("ledger.follower", Void.class);
 
   /** One run of a task's code. Its times are milliseconds since 1970. */
   record Run(String id, String tag, long pid, long begin, long end, boolean isComplete) {}
 
   private final String file;
   private final JdbcTemplate jdbc;
+  private final StoredTasks tasks;
 
-  Ledger(@Value("${ledger}") String file, JdbcTemplate jdbc) {
+  Ledger(@Value("${ledger}") String file, JdbcTemplate jdbc, StoredTasks tasks) {
     this.file = file;
     this.jdbc = jdbc;
+    this.tasks = tasks;
   }
 
   /** Returns the runs in the order of their begins. */
@@ -69,11 +75,34 @@ public class Ledger {
     return run;
   }
 
-  @Task(value = "ledger.once", once = true, maxRetries = 20, maxBackoff = "1s")
+  /** Has no retries, so each fault that fails it shows. Its follower leaves through the outbox. */
+  @Task(value = "ledger.once", once = true)
   public String once(String tag, long millis) {
     String run = plain(tag, millis);
-    jdbc.update("insert into effect values (?, 'once')", run);
+    insertEffect(run, "once");
+    tasks.enqueue(FOLLOWER.with(run));
     return run;
+  }
+
+  @Task(value = "ledger.follower", once = true)
+  public void follow(String run) {
+    insertEffect(run, "follower");
+  }
+
+  /** A socketTimeout in the URL would also cover the statements that Warren has to bound itself. */
+  private void insertEffect(String run, String what) {
+    setNetworkTimeout(10_000);
+    jdbc.update("insert into effect values (?, ?)", run, what);
+    setNetworkTimeout(0);
+  }
+
+  private void setNetworkTimeout(int millis) {
+    jdbc.execute(
+        (ConnectionCallback<Boolean>)
+            connection -> {
+              connection.setNetworkTimeout(Runnable::run, millis);
+              return true;
+            });
   }
 
   @Durable("ledger.steps")

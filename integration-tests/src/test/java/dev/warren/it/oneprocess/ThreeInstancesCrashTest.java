@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.warren.it.kit.Ci;
+import dev.warren.it.kit.DatabaseProxy;
 import dev.warren.it.kit.Deadline;
 import dev.warren.it.kit.Rest;
 import dev.warren.it.kit.ShopProcess;
@@ -29,6 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -61,6 +63,7 @@ class ThreeInstancesCrashTest {
     FREEZE,
     SHORT_OUTAGE,
     LONG_OUTAGE,
+    FAILOVER,
     DEPLOYMENT
   }
 
@@ -68,7 +71,12 @@ class ThreeInstancesCrashTest {
   private record Failure(Fault fault, long pid, long begin, long end) {}
 
   /** A database server that the test may kill. */
-  record OwnServer(String url, Runnable kill, Runnable start, AutoCloseable all) {}
+  record OwnServer(
+      String url,
+      Runnable kill,
+      Runnable start,
+      Consumer<Boolean> setReadOnly,
+      AutoCloseable all) {}
 
   private enum Kind {
     PLAIN("plain", 300, Map.of()),
@@ -97,6 +105,7 @@ class ThreeInstancesCrashTest {
 
   private final long seed = Turn.seed("warren.instances.seed");
   private final OwnServer database = startDatabase();
+  private final DatabaseProxy proxy = new DatabaseProxy(database.url());
   private final ExecutorService caller = Executors.newSingleThreadExecutor();
   private final List<ShopProcess> started = new ArrayList<>();
   private final List<ShopProcess> serving = new CopyOnWriteArrayList<>();
@@ -110,6 +119,7 @@ class ThreeInstancesCrashTest {
   void stopAll() throws Exception {
     caller.shutdownNow();
     started.forEach(ShopProcess::close);
+    proxy.close();
     database.all.close();
   }
 
@@ -136,7 +146,7 @@ class ThreeInstancesCrashTest {
 
   OwnServer startDatabase() {
     TestPostgres server = TestPostgres.own();
-    return new OwnServer(server.url(), server::kill9, server::start, server);
+    return new OwnServer(server.url(), server::kill9, server::start, server::setReadOnly, server);
   }
 
   Map<String, String> brokerSettings() {
@@ -148,7 +158,7 @@ class ThreeInstancesCrashTest {
   }
 
   private ShopProcess launch() throws IOException {
-    Map<String, String> settings = ChoresApplication.settings(database.url());
+    Map<String, String> settings = ChoresApplication.settings(proxy.url());
     settings.put("ledger", ledger().toString());
     settings.put("warren.limits.pair.concurrent", String.valueOf(LIMIT));
     settings.put("warren.worker.concurrency", "4");
@@ -243,6 +253,16 @@ class ThreeInstancesCrashTest {
         database.start.run();
         note(fault, 0, begin);
       }
+      case FAILOVER -> {
+        database.setReadOnly.accept(true);
+        Thread.sleep(Duration.ofSeconds(3));
+        database.setReadOnly.accept(false);
+        // The pools have just connected again, and transactions have begun.
+        awaitRun(run -> run.begin() > begin + 3_000 && Kind.of(run) == Kind.ONCE);
+        proxy.silenceOpenConnections();
+        awaitAllWork();
+        note(fault, 0, begin);
+      }
       case DEPLOYMENT -> {
         for (ShopProcess old : List.copyOf(serving)) {
           serve(launch());
@@ -278,21 +298,30 @@ class ThreeInstancesCrashTest {
           .as("runs that no failure explains, of %s in %s", ofTask, failures)
           .allMatch(run -> recorded.contains(run) || failuresOf(run).findAny().isPresent());
     });
-    softly
-        .assertThat(
-            new JdbcTemplate(
-                    new DriverManagerDataSource(
-                        database.url(), TestPostgres.USER, TestPostgres.PASSWORD))
-                .queryForList("select tag from effect", String.class))
-        .as("the committed effects")
-        .containsExactlyInAnyOrderElementsOf(
-            only(Kind.ONCE, runs).stream().map(run -> results.get(run.tag())).distinct().toList());
+    List<String> committed =
+        only(Kind.ONCE, runs).stream().map(run -> results.get(run.tag())).distinct().toList();
+    Deadline.await(
+        "the outbox has sent the followers",
+        Deadline.HEALED,
+        () -> effects("follower").size() >= committed.size());
+    for (String what : List.of("once", "follower")) {
+      softly
+          .assertThat(effects(what))
+          .as("the committed effects: %s", what)
+          .containsExactlyInAnyOrderElementsOf(committed);
+    }
 
     List<Run> ordered = only(Kind.ORDERED, runs);
     softly.assertThat(ordered.stream().map(Run::tag).toList()).isSorted();
     assertAtMost(1, ordered, softly);
     assertAtMost(LIMIT, only(Kind.LIMITED, runs), softly);
     softly.assertAll();
+  }
+
+  private List<String> effects(String what) {
+    return new JdbcTemplate(
+            new DriverManagerDataSource(database.url(), TestPostgres.USER, TestPostgres.PASSWORD))
+        .queryForList("select tag from effect where what = ?", String.class, what);
   }
 
   private String awaitResult(String id) {
@@ -322,7 +351,8 @@ class ThreeInstancesCrashTest {
             switch (one.fault) {
               case KILL, FREEZE -> one.pid == run.pid();
               case DEPLOYMENT -> one.pid == run.pid() && !run.isComplete();
-              case SHORT_OUTAGE, LONG_OUTAGE -> kind == Kind.ONCE; // its transaction fails
+              case SHORT_OUTAGE, LONG_OUTAGE, FAILOVER ->
+                  kind == Kind.ONCE; // its transaction fails
             });
   }
 

@@ -10,6 +10,7 @@ class ThreeInstancesOnMysqlTest extends ThreeInstancesCrashTest {
   @Override
   OwnServer startDatabase() {
     TestMysql server = TestMysql.own(TestMysql.Kind.MYSQL);
-    return new OwnServer(server.newDatabase(), server::close, server::start, server);
+    return new OwnServer(
+        server.newDatabase(), server::close, server::start, server::setReadOnly, server);
   }
 }
