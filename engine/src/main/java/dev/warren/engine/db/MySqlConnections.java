@@ -48,20 +48,12 @@ final class MySqlConnections extends LocalLoginTimeout {
 
   @Override
   public Connection getConnection() throws SQLException {
-    try {
-      return prepared(super.getConnection());
-    } catch (SQLException e) {
-      throw MySqlErrors.withStandardState(e);
-    }
+    return prepared(super.getConnection());
   }
 
   @Override
   public Connection getConnection(String user, String password) throws SQLException {
-    try {
-      return prepared(super.getConnection(user, password));
-    } catch (SQLException e) {
-      throw MySqlErrors.withStandardState(e);
-    }
+    return prepared(super.getConnection(user, password));
   }
 
   String schema() {

@@ -3,22 +3,18 @@ package dev.warren.engine.db;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 
-/** Gives the errors of MySQL that the store tells apart the SQL states of PostgreSQL. */
+/** Gives MySQL's conflicts between transactions the SQL state of the standard. */
 public final class MySqlErrors {
   static final int DEADLOCK = 1213;
+  private static final int LOCK_WAIT_TIMEOUT = 1205;
 
   private MySqlErrors() {}
 
+  /** Returns any other error as it is. */
   public static SQLException withStandardState(SQLException e) {
     int code = e.getErrorCode();
-    return switch (code) {
-      case DEADLOCK, 1205 /* lock wait timeout */ ->
-          new SQLTransactionRollbackException(e.getMessage(), "40001", code);
-      case 1044, 1142, 1143 /* access denied */ -> new SQLException(e.getMessage(), "42501", code);
-      case 1049 /* unknown database */ -> new SQLException(e.getMessage(), "3D000", code);
-      case 1290, 1792, 1836 /* read-only */ ->
-          new SQLException(e.getMessage(), StoreHealth.READ_ONLY, code);
-      default -> e;
-    };
+    return code == DEADLOCK || code == LOCK_WAIT_TIMEOUT
+        ? new SQLTransactionRollbackException(e.getMessage(), "40001", code)
+        : e;
   }
 }

@@ -3,7 +3,7 @@ package dev.warren.engine.schema;
 import dev.warren.concurrent.Threads;
 import dev.warren.engine.db.DatabaseSettings;
 import dev.warren.engine.db.Dialect;
-import dev.warren.engine.db.StoreHealth;
+import dev.warren.sql.DatabaseErrors;
 import dev.warren.time.Backoff;
 import dev.warren.time.RetryLoop;
 import dev.warren.wire.codec.Causes;
@@ -39,13 +39,6 @@ final class Migration implements DisposableBean {
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
   private static final long OPEN_TIMEOUT_NANOS = 10_000_000_000L;
-
-  private static final String NO_CONNECTION = "08";
-  private static final String STARTING_OR_STOPPING = "57P";
-  private static final String TOO_MANY_CONNECTIONS = "53300";
-
-  /** The server or the user has too many connections, or the server is in offline mode. */
-  private static final Set<Integer> MYSQL_BUSY = Set.of(1040, 1203, 1226, 3032);
 
   private static final Set<String> LOCKED = Set.of("55P03", "40P01", "40001");
 
@@ -138,17 +131,11 @@ final class Migration implements DisposableBean {
       if (cause == null) {
         throw e;
       }
-      String state = String.valueOf(cause.getSQLState());
       String remedy = wrongSettings.remedy(cause);
       if (remedy != null) {
         throw wrongSetting(remedy);
       }
-      if (cause instanceof SQLTransientConnectionException
-          || state.equals(StoreHealth.READ_ONLY)
-          || state.equals(TOO_MANY_CONNECTIONS)
-          || MYSQL_BUSY.contains(cause.getErrorCode())
-          || state.startsWith(NO_CONNECTION)
-          || state.startsWith(STARTING_OR_STOPPING)) {
+      if (DatabaseErrors.isAway(cause)) {
         return cause;
       }
       throw e;
