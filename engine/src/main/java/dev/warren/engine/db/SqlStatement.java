@@ -16,6 +16,7 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
  * A statement of Spring's {@code JdbcClient} whose parameters pass through the {@link Dialect}. Its
  * mappers read ids and timestamps with {@link SqlValues}. Not thread-safe.
  */
+@SuppressWarnings("overloads") // those of Spring's statement
 public final class SqlStatement {
   private StatementSpec statement;
   private final Dialect dialect;
