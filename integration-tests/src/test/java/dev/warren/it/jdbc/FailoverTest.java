@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import tools.jackson.databind.node.LongNode;
 
@@ -278,7 +279,8 @@ class FailoverTest {
     pool.setPassword(TestPostgres.PASSWORD);
     pool.setMaximumPoolSize(4);
     app = site.own(pool).withTables();
-    var _ = isJpa ? app.startWithJpa() : app.start();
+    // Spring Boot's manager tries to roll back a failed commit, and then throws only that failure.
+    var _ = isJpa ? app.startWithJpa() : app.start(new JdbcTransactionManager(pool));
   }
 
   private static String withTexts(String url) {

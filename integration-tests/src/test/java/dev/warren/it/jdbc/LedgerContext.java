@@ -80,8 +80,11 @@ final class LedgerContext implements AutoCloseable {
   }
 
   LedgerContext start() {
-    beans.registerBean(
-        "manager", PlatformTransactionManager.class, () -> new DataSourceTransactionManager(pool));
+    return start(new DataSourceTransactionManager(pool));
+  }
+
+  LedgerContext start(PlatformTransactionManager manager) {
+    beans.registerBean("manager", PlatformTransactionManager.class, () -> manager);
     return refresh();
   }
 
