@@ -19,7 +19,7 @@ import org.springframework.util.FileSystemUtils;
  * stored tasks and a small one. Small backlogs are timed before and after the large one, so that a
  * machine which changes its speed favours neither.
  *
- * <p>Arguments: {@code large} (200000), {@code small} (2000), {@code rounds} (5) of small backlogs
+ * <p>Arguments: {@code large} (200000), {@code small} (2000), {@code rounds} (20) of small backlogs
  * each time, {@code database} (a JDBC URL with its user; else a file of H2).
  */
 @NullMarked
@@ -27,6 +27,7 @@ import org.springframework.util.FileSystemUtils;
 public class DrainBenchmark {
   private static final TaskRef<Void> WAIT = TaskRef.of("wait", Void.class);
   private static final int BATCH = 1000;
+  private static final int WARM_UP_TASKS = 150_000;
 
   private final Semaphore done = new Semaphore(0);
   private volatile CountDownLatch isFull = new CountDownLatch(0);
@@ -66,8 +67,8 @@ public class DrainBenchmark {
   private void run(StoredTasks tasks, Arguments arguments) throws InterruptedException {
     int small = arguments.number("small", 2000);
     int large = arguments.number("large", 200_000);
-    int rounds = arguments.number("rounds", 5);
-    var _ = rate(tasks, small, 2 * rounds); // warms up
+    int rounds = arguments.number("rounds", 20);
+    var _ = rate(tasks, small, WARM_UP_TASKS / small + 1);
     double before = rate(tasks, small, rounds);
     double ofLarge = rate(tasks, large, 1);
     double after = rate(tasks, small, rounds);
