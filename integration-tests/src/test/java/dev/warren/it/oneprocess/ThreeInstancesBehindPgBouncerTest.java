@@ -19,6 +19,7 @@ class ThreeInstancesBehindPgBouncerTest extends ThreeInstancesCrashTest {
         bouncer.to(server.url()) + "?prepareThreshold=0", // for the application's own pool
         server::kill9,
         server::start,
+        server::setReadOnly,
         () -> {
           bouncer.close();
           server.close();
