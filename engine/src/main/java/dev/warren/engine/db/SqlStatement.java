@@ -71,12 +71,13 @@ public final class SqlStatement {
   }
 
   /** Queries a single column. */
+  @SuppressWarnings("NullAway") // it does not see that this mapper may return null
   public <T> MappedQuerySpec<@Nullable T> query(Class<T> type) {
     if (type == UUID.class) {
-      return statement.<@Nullable T>query((row, index) -> type.cast(SqlValues.id(row, 1)));
+      return statement.query((row, index) -> type.cast(SqlValues.id(row, 1)));
     }
     if (type == OffsetDateTime.class) {
-      return statement.<@Nullable T>query((row, index) -> type.cast(SqlValues.time(row, 1)));
+      return statement.query((row, index) -> type.cast(SqlValues.time(row, 1)));
     }
     return statement.query(type);
   }
