@@ -2,6 +2,7 @@ package dev.warren.engine.db;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.DriverDataSource;
+import dev.warren.WarrenException.ConfigurationException;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
  * Settings that the store needs beyond {@code spring.datasource.*}, which take precedence.
@@ -179,12 +179,20 @@ public final class DatabaseSettings {
   /** Refuses another kind of database, before Spring Boot looks for its driver. */
   public static void requireSupported(String url) {
     if (Dialect.of(url) == null) {
-      throw new InvalidConfigurationPropertyValueException(
+      throw wrongUrl(
           "spring.datasource.url",
-          url.replaceFirst("//.*@", "//").replaceFirst("[?;].*", ""), // without a password
           "The producer keeps its tasks in PostgreSQL, MySQL, MariaDB or H2. Set a URL such as"
               + " jdbc:postgresql://host:5432/warren, or remove the setting to use a file of H2.");
     }
+  }
+
+  /**
+   * Returns what stops the start for a URL that cannot work. It does not show the URL, which may
+   * hold a password. Spring Boot's exception for an invalid property would have its value logged.
+   */
+  public static ConfigurationException wrongUrl(String setting, String why) {
+    return new ConfigurationException(
+        "the database in %s cannot be used. %s".formatted(setting, why), null);
   }
 
   private static void setDefault(HikariDataSource pool, String url, String property, Object value) {
@@ -214,9 +222,8 @@ public final class DatabaseSettings {
     try {
       createPrivately(file);
     } catch (IOException e) {
-      throw new InvalidConfigurationPropertyValueException(
+      throw wrongUrl(
           "spring.datasource.url",
-          url,
           "The file cannot be written (%s). Set warren.producer.data to a folder that can, or"
                   .formatted(e)
               + " spring.datasource.url to a database server.");

@@ -1,5 +1,6 @@
 package dev.warren.engine.schema;
 
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.concurrent.Threads;
 import dev.warren.engine.db.DatabaseSettings;
 import dev.warren.engine.db.Dialect;
@@ -25,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
  * Migrates the tables to this version. If the database is unavailable, the producer starts without
@@ -42,7 +42,6 @@ final class Migration implements DisposableBean {
 
   private static final Set<String> LOCKED = Set.of("55P03", "40P01", "40001");
 
-  private final String url;
   private final String settings;
   private final @Nullable Dialect dialect;
   private final @Nullable String schema;
@@ -60,7 +59,6 @@ final class Migration implements DisposableBean {
    */
   Migration(String url, String settings, long maxValueBytes, Runnable onLateFailure) {
     this.settings = settings;
-    this.url = url.replaceFirst("[?].*", "");
     this.dialect = Dialect.of(url);
     this.schema = DatabaseSettings.schemaOf(url);
     this.maxValueBytes = maxValueBytes;
@@ -204,8 +202,8 @@ final class Migration implements DisposableBean {
     return cause != null && LOCKED.contains(String.valueOf(cause.getSQLState()));
   }
 
-  private InvalidConfigurationPropertyValueException wrongSetting(String why) {
-    return new InvalidConfigurationPropertyValueException(settings + ".url", url, why);
+  private ConfigurationException wrongSetting(String why) {
+    return DatabaseSettings.wrongUrl(settings + ".url", why);
   }
 
   /** The innermost cause; the outer ones only say that there was no connection. */

@@ -75,7 +75,7 @@ final class WrongSettings {
               prefix);
     }
     if (dialect == Dialect.MYSQL && MYSQL_NOT_PERMITTED.contains(code)) {
-      return "The user may not create or use the store's tables (%s). Grant it SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX and REFERENCES on this database, or set %s.username to another user."
+      return "The user may not create or use the store's tables (%s). Check that the URL's database exists. Grant the user SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, INDEX and REFERENCES on this database, or set %s.username to another user."
           .formatted(message, prefix);
     }
     if (state.equals("42501")) {
@@ -145,7 +145,7 @@ final class WrongSettings {
             message,
             prefix,
             dialect == Dialect.MYSQL
-                ? "sslMode=DISABLED for a server without TLS, sslMode=REQUIRED to encrypt without checking its certificate, or sslMode=VERIFY_IDENTITY with a trust store that has its CA."
+                ? "sslMode=DISABLED for a server without TLS, sslMode=REQUIRED to encrypt without checking its certificate, or sslMode=VERIFY_IDENTITY with its CA as serverSslCert (MariaDB's driver) or in trustCertificateKeyStoreUrl (MySQL's)."
                 : "sslmode=disable for a server without TLS, sslmode=require to encrypt without checking its certificate, or sslmode=verify-full with its CA as sslrootcert.");
   }
 

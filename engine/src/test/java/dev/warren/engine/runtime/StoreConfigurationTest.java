@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.engine.TaskStore;
 import dev.warren.engine.db.DatabaseSettings;
 import dev.warren.engine.db.StoreUnavailableException;
@@ -39,7 +40,6 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.AvailabilityState;
 import org.springframework.boot.availability.LivenessState;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -243,14 +243,12 @@ class StoreConfigurationTest {
   private static void assertStopped(AssertableApplicationContext failed, String why) {
     assertThat(failed).hasFailed();
     Throwable cause = failed.getStartupFailure();
-    while (!(cause instanceof InvalidConfigurationPropertyValueException)
-        && cause.getCause() != null) {
+    while (!(cause instanceof ConfigurationException) && cause.getCause() != null) {
       cause = cause.getCause();
     }
     assertThat(cause)
         .isInstanceOfSatisfying(
-            InvalidConfigurationPropertyValueException.class,
-            e -> assertThat(e.getReason()).contains(why));
+            ConfigurationException.class, e -> assertThat(e.getMessage()).contains(why));
   }
 
   private static TaskStore store(AssertableApplicationContext context) {

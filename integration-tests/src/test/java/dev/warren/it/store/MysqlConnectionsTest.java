@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.warren.WarrenException.ConfigurationException;
 import dev.warren.engine.schema.OwnDatabase;
 import dev.warren.engine.schema.StoreFixture;
 import dev.warren.it.kit.Deadline;
@@ -17,7 +18,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -127,7 +127,7 @@ class MysqlConnectionsTest {
 
   private static String refusal(String url, String user, String password) {
     Throwable thrown = catchThrowable(() -> open(url, user, password));
-    assertThat(thrown).as(url).isInstanceOf(InvalidConfigurationPropertyValueException.class);
+    assertThat(thrown).as(url).isInstanceOf(ConfigurationException.class);
     return String.valueOf(thrown.getMessage());
   }
 
