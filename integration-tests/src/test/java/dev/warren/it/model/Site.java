@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.warren.StoredTasks;
 import dev.warren.Warren;
+import dev.warren.engine.db.Database;
 import dev.warren.engine.db.Dialect;
 import dev.warren.engine.embed.WarrenEngineAutoConfiguration;
 import dev.warren.engine.schema.StoreFixture;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -33,6 +33,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.jdbc.core.ColumnMapRowMapper;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -64,7 +65,7 @@ final class Site implements AutoCloseable {
   final Bank bank = new Bank();
   final TransactionTemplate transaction;
   private final HikariDataSource storePool;
-  private final JdbcTemplate store;
+  private final Database store;
   private final Path blobs;
   private final EmbeddedProducer engine;
   private final HikariDataSource pool = new HikariDataSource();
@@ -92,7 +93,7 @@ final class Site implements AutoCloseable {
     storePool = StoreFixture.pool(url, TestPostgres.USER, TestPostgres.PASSWORD);
     storePool.setMinimumIdle(0);
     storePool.setConnectionTimeout(Deadline.TASK.toMillis());
-    store = new JdbcTemplate(storePool);
+    store = new Database(storePool);
 
     pool.setJdbcUrl(newDatabase.get());
     pool.setUsername(TestPostgres.USER);
@@ -144,7 +145,7 @@ final class Site implements AutoCloseable {
   }
 
   Set<String> placesOf(String text) throws IOException {
-    return StoredText.placesOf(text, blobs, Objects.requireNonNull(store.getDataSource()), pool);
+    return StoredText.placesOf(text, blobs, storePool, pool);
   }
 
   boolean isInOutbox(Object id) {
@@ -163,14 +164,15 @@ final class Site implements AutoCloseable {
                     "* from turn",
                     "* from lane",
                     // The timer of a cancelled task stays until it is due.
-                    "* from turn_request where due_at <= current_timestamp")
+                    "* from turn_request where due_at <= {now}")
                 .flatMap(query -> rows(store, query)),
-            rows(new JdbcTemplate(pool), "task_id from warren_outbox"))
+            rows(new Database(pool), "task_id from warren_outbox"))
         .toList();
   }
 
-  private static Stream<String> rows(JdbcTemplate database, String query) {
-    return database.queryForList("select " + query).stream().map(row -> query + ": " + row);
+  private static Stream<String> rows(Database database, String query) {
+    return database.sql("select " + query).query(new ColumnMapRowMapper()).list().stream()
+        .map(row -> query + ": " + row);
   }
 
   @Override
