@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -33,6 +35,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  */
 @Tag(Ci.SLOW)
 @Tag(Ci.IN_PROCESS)
+@Timeout(value = 20, unit = TimeUnit.MINUTES) // each test runs ten suites
 class StatementCostTest {
   private static final String CONTRACTS =
       "(Admission|AuditTrail|Bulk|ConsoleSessions|Observer|Schedules|Series|StepStore|TaskStore|Uniqueness)Test";
